@@ -158,6 +158,37 @@ class MovingVotersTest {
     assertEquals(Register.EMPTY, network.site(0).register(KEY));
   }
 
+  /// That all voters held it says nothing about those of today. A repair will ask them.
+  @Test
+  void aTombstoneIsKeptIfTheVotersHaveChangedSinceAllHeldIt() {
+    RegisterNetwork network = written(Rule.ALL);
+    delete(network);
+    network.site(0).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3));
+    network.run(4_000, _ -> false);
+    assertTrue(network.site(0).register(KEY).record().isPresent());
+  }
+
+  @Test
+  void aTombstoneIsKeptWhileItsPartitionMoves() {
+    assertTrue(isTombstoneKeptBy(FIRST.moving(2, ids(0, 1, 3))));
+    assertFalse(isTombstoneKeptBy(FIRST.moving(2, ids(0, 1, 3)).moved(3)));
+  }
+
+  /// The absent voter still has the value.
+  @Test
+  void aTombstoneIsKeptWhileItsPartitionWaitsForAVoter() {
+    assertTrue(isTombstoneKeptBy(FIRST.forced(2, ids(0, 1), ids(0, 1), ids(2))));
+    assertFalse(isTombstoneKeptBy(FIRST.forced(2, ids(0, 1), ids(0, 1), ids())));
+  }
+
+  private static boolean isTombstoneKeptBy(ReplicaSet voters) {
+    RegisterNetwork network = written(Rule.ALL);
+    List.of(0, 1, 2, 3).forEach(node -> network.site(node).adopt(voters));
+    delete(network);
+    network.run(4_000);
+    return network.site(0).register(KEY).record().isPresent();
+  }
+
   /// With the tombstone the promise would go, too, and the floor lies below it.
   @Test
   void aTombstoneIsKeptAfterAHigherPromise() {

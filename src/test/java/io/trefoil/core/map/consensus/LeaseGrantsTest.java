@@ -68,6 +68,14 @@ final class LeaseGrantsTest {
   }
 
   @Test
+  void theLeaseOfOneNodeHasLapsedWhenItIsOverOnEveryClock() {
+    grants.inForce(MAP, 0);
+    grants.grant(LOST, 1, Optional.empty(), LEASE);
+    assertFalse(grants.hasLapsed(LOST, LEASE + SURELY - 1));
+    assertTrue(grants.hasLapsed(LOST, LEASE + SURELY));
+  }
+
+  @Test
   void grantsToOthersDoNotDelayIt() {
     grants.inForce(MAP, 0);
     assertTrue(grants.grant(SURVIVOR, 1, Optional.empty(), LEASE));

@@ -1,9 +1,11 @@
 package io.trefoil.core.register.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -13,9 +15,11 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Node 2 has returned to a partition that was forced to go on with node 1 in epoch 2. Which record
@@ -26,14 +30,16 @@ class CopyTableTest {
   private static final NodeId SELF = new NodeId(2);
   private static final long NOW = 1_000;
 
+  private static final ReplicaSet FIRST = ReplicaSet.of(1, List.of(SURVIVOR, SELF));
   private static final ReplicaSet REUNITED =
-      ReplicaSet.of(1, List.of(SURVIVOR, SELF))
+      FIRST
           .forced(2, List.of(SURVIVOR), List.of(SURVIVOR), List.of(SELF))
           .moving(3, List.of(SURVIVOR, SELF));
 
-  private static final OnePartition DIRECTORY = () -> REUNITED;
+  private ReplicaSet voters = REUNITED;
+  private final OnePartition directory = () -> voters;
 
-  private final CopyTable copies = new CopyTable(SELF, DIRECTORY, Rule.ALL, List.of());
+  private final CopyTable copies = new CopyTable(SELF, directory, Rule.ALL, List.of());
 
   @Test
   void theRecordThatWasWrittenLaterIsNewer() {
@@ -71,6 +77,70 @@ class CopyTableTest {
   void whatNobodyCanSeeIsNotKept() {
     assertFalse(isUnknown(value(20, NOW - 1), writtenOver(version(10))));
     assertFalse(isUnknown(Record.tombstone(version(20)), writtenOver(version(10))));
+  }
+
+  @Test
+  void aRecordIsNotNewerThanItself() {
+    assertFalse(isNewer(accepted(10, value(10, 0)), value(10, 0)));
+  }
+
+  @Test
+  void whatThisNodeAcceptedSinceTheForcedEpochIsNotFromBefore() {
+    Ballot since = Ballot.lowestOf(2);
+    Register repaired = Register.accepting(since, value(20, 0));
+    assertTrue(copies.isOfBefore(0, accepted(20, value(20, 0))));
+    assertFalse(copies.isOfBefore(0, repaired));
+    assertFalse(isNewer(repaired, value(10, 0)));
+    Record writtenSince = Record.of(new Version(since), Value.of(new byte[1]));
+    assertFalse(isUnknown(writtenSince, writtenOver(version(10))));
+  }
+
+  @Test
+  void whenThePartitionWaitsNoMoreOnlyBallotsCount() {
+    voters = REUNITED.awaiting(4, List.of());
+    assertFalse(isNewer(accepted(20, value(20, 0)), value(10, 0)));
+    assertFalse(isUnknown(value(20, 0), writtenOver(version(10))));
+  }
+
+  @Test
+  void aValueThatBothSidesWroteIsNotKeptTwice() {
+    Record ours = value(20, 0);
+    assertFalse(
+        isUnknown(ours, new Record(version(30), ours.value(), 0, Optional.of(version(10)))));
+  }
+
+  @Test
+  void aVoterOfTheFirstEpochErasesNothingAndHasMissedNothing() {
+    assertEquals(List.of(), adopt(FIRST).erased());
+    assertEquals(List.of(), adopt(FIRST).kept());
+    assertEquals(Long.MAX_VALUE, copies.memoryMillis(0, at(NOW + 5)));
+  }
+
+  @Test
+  void aReturningVoterKeepsItsCopyAndRemembersOnlyTheTimeSinceItsReturn() {
+    adopt(FIRST);
+    assertEquals(List.of(), adopt(REUNITED).erased());
+    assertEquals(5, copies.memoryMillis(0, at(NOW + 5)));
+  }
+
+  @Test
+  void aDamagedCopyIsErasedWhenItsNodeEntersAgain() {
+    adopt(FIRST);
+    assertTrue(copies.damage(0));
+    assertFalse(copies.damage(0));
+    assertEquals(Set.of(0), copies.damaged());
+    assertEquals(List.of(0), adopt(FIRST.readmitting(2, SELF, FIRST.all())).erased());
+    assertEquals(Set.of(), copies.damaged());
+    assertTrue(copies.held().get(0));
+  }
+
+  private RegisterWrite.Copied adopt(ReplicaSet next) {
+    voters = next;
+    return copies.adopt(at(NOW));
+  }
+
+  private static Now at(long millis) {
+    return new Now(millis * 1_000_000, millis);
   }
 
   private boolean isUnknown(Record ours, Record theirs) {
