@@ -55,7 +55,7 @@
     <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto</trefoil.test-flags>
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
-    <trefoil.skip-aot-cache>false</trefoil.skip-aot-cache>
+    <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait: two classes at a time take little more than half as long. -->
     <trefoil.processes-at-once>2</trefoil.processes-at-once>
     <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
@@ -337,12 +337,29 @@
         </executions>
       </plugin>
 
-      <!-- target/quarkus-app/app.aot: the classes of a start, loaded and linked, for the next start. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-plugin.version}</version>
         <executions>
+          <!-- Before the cache is recorded: it is valid only for jars that have not changed since. -->
+          <execution>
+            <id>make-reproducible</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${trefoil.without-jars}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/ReproducibleJar.java</argument>
+                <argument>${project.build.directory}/quarkus-app/quarkus/generated-bytecode.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- target/quarkus-app/app.aot: the classes of a start, loaded and linked, for the next start. -->
           <execution>
             <id>record-aot-cache</id>
             <phase>package</phase>
@@ -350,7 +367,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${trefoil.skip-aot-cache}</skip>
+              <skip>${trefoil.without-jars}</skip>
               <executable>${java.home}/bin/java</executable>
               <quietLogs>true</quietLogs>
               <outputFile>${project.build.directory}/rehearsal.log</outputFile>
@@ -404,6 +421,7 @@
           <skip>${skipTests}</skip>
           <java>
             <includes>
+              <include>src/build/*.java</include>
               <include>src/main/java/**/*.java</include>
               <include>src/test/java/**/*.java</include>
             </includes>
@@ -472,7 +490,9 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.short-test-flags}</argLine>
+                  <!-- The node shares a large heap with the builds of Quarkus. The serial collector would stop it for
+                       seconds, and after such a pause a node refuses requests (docs/decisions/0027). -->
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:+UseG1GC</argLine>
                   <includes>
                     <include>io/trefoil/*Test.java</include>
                     <include>io/trefoil/api/**/*Test.java</include>
@@ -576,7 +596,7 @@
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <trefoil.packaged-flags/>
         <trefoil.executable>${project.build.directory}/${project.build.finalName}-runner</trefoil.executable>
-        <trefoil.skip-aot-cache>true</trefoil.skip-aot-cache>
+        <trefoil.without-jars>true</trefoil.without-jars>
       </properties>
     </profile>
   </profiles>
