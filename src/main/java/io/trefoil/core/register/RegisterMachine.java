@@ -99,7 +99,7 @@ public final class RegisterMachine
             store,
             pending,
             history,
-            new TombstoneCollector(settings.collectAfter()),
+            new TombstoneCollector(settings.collectAfter(), listBytes),
             new OutcomeAges(settings.idempotency(), listBytes),
             displaced);
     this.coordinator = new Coordinator(self, directory, clock, random, settings);

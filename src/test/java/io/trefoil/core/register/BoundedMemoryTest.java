@@ -1,6 +1,7 @@
 package io.trefoil.core.register;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -64,6 +65,24 @@ class BoundedMemoryTest {
     for (int i = 0; i < KEYS; i++) {
       assertEquals(Register.EMPTY, network.site(0).register(key(i)));
     }
+  }
+
+  /// There is room for about 300. The others are left to the scrub, and slow no listing down.
+  @Test
+  void onlySoManyTombstonesWaitInMemory() {
+    network = new RegisterNetwork(4, Rule.ALL, 6 * 64 << 10);
+    for (int i = 0; i < 400; i++) {
+      network.ask(3, new Operation.Delete(key(i), new Condition.Always()));
+      network.run(2);
+    }
+    network.run(4_000);
+    assertEquals(Register.EMPTY, network.site(0).register(key(0)));
+    assertTrue(network.site(0).register(key(399)).record().isPresent());
+    assertFalse(network.site(0).isListed(key(399)));
+
+    network.ask(3, new Operation.Delete(key(399), new Condition.Always()));
+    network.run(4_000);
+    assertEquals(Register.EMPTY, network.site(0).register(key(399)), "there is room again");
   }
 
   private void writeLarge(int i) {

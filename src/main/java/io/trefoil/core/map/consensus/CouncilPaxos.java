@@ -191,7 +191,7 @@ public final class CouncilPaxos {
   private void vote(NodeId to, OfCouncil answer, MapTurn turn) {
     mapAcceptor.changed().ifPresent(vote -> barrier.write(vote, turn));
     if (rules.contains(Rule.PERSIST_COUNCIL_VOTES)) {
-      barrier.then(turn, later -> outbox.send(to, answer, later));
+      barrier.answer(turn, later -> outbox.send(to, answer, later));
     } else {
       outbox.send(to, answer, turn);
     }

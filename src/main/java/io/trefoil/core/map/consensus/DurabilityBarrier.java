@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 /// the rule "persist before you answer" is kept in one place.
 public final class DurabilityBarrier {
 
+  /// While so many actions wait for the disk, further answers are dropped.
+  static final int MOST_WAITING = 10_000;
+
   private final Queue<Held> held = new ArrayDeque<>();
   private long written;
   private long durable;
@@ -24,6 +27,13 @@ public final class DurabilityBarrier {
       deed.accept(turn);
     } else {
       held.add(new Held(written, deed));
+    }
+  }
+
+  /// As [#then], for the answer to a question that its sender repeats.
+  void answer(MapTurn turn, Consumer<MapTurn> send) {
+    if (held.size() < MOST_WAITING) {
+      then(turn, send);
     }
   }
 

@@ -231,7 +231,7 @@ public final class Genesis {
   /// Sends an answer as soon as the vote in it is on disk.
   private void vote(Peer to, Optional<MapMessage> answer, MapTurn turn) {
     genesisAcceptor.changed().ifPresent(vote -> barrier.write(vote, turn));
-    answer.ifPresent(a -> barrier.then(turn, later -> send(to, a, later)));
+    answer.ifPresent(a -> barrier.answer(turn, later -> send(to, a, later)));
   }
 
   private void defer(Peer to, MapBallot ballot, MapTurn turn) {

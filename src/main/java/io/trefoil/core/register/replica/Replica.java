@@ -188,7 +188,7 @@ public final class Replica {
 
   private void collectLater(Entry entry, RegisterTurn turn) {
     Duration wait = outcomesLeft(entry, turn.now());
-    if (wait.isPositive()) {
+    if (wait.isPositive() || collector.isFull()) {
       unlist(entry, entry.latest.accepted(), turn);
     }
     collector.add(entry.partition, entry.key, entry.latest.accepted(), wait, turn);

@@ -12,7 +12,15 @@ import java.util.function.Consumer;
 /// Forgets tombstones that every voter is known to hold, after a delay. The floor that replaces a
 /// tombstone refuses every ballot below it; without the delay it would refuse the writes of slower
 /// clocks.
+///
+/// Its memory is bounded. A tombstone that finds no room stays on disk until a scrub finds it.
 public final class TombstoneCollector {
+
+  /// About what one tombstone takes, without its key.
+  private static final int ENTRY_BYTES = 200;
+
+  /// A node has this much memory for them, however little it has for the rest.
+  private static final long LEAST_BYTES = 64 << 10;
 
   /// A tombstone that all voters hold under one ballot.
   ///
@@ -22,31 +30,49 @@ public final class TombstoneCollector {
 
     static final Comparator<Tombstone> ORDER =
         Comparator.comparingLong(Tombstone::dueNanos).thenComparingLong(Tombstone::number);
+
+    int bytes() {
+      return ENTRY_BYTES + 2 * key.text().length();
+    }
   }
 
   private final PriorityQueue<Tombstone> tombstones = new PriorityQueue<>(Tombstone.ORDER);
   private final Duration delay;
   private long added;
+  private long freeBytes;
 
   /// @param delay how long a tombstone waits at least
-  public TombstoneCollector(Duration delay) {
+  /// @param capacityBytes about how much memory the waiting ones may take
+  public TombstoneCollector(Duration delay, long capacityBytes) {
+    this.freeBytes = Math.max(LEAST_BYTES, capacityBytes);
     this.delay = delay;
+  }
+
+  /// Whether no further tombstone is taken.
+  boolean isFull() {
+    return freeBytes <= 0;
   }
 
   /// Every voter holds this tombstone.
   ///
   /// @param wait how long it is still needed; may be below 0
   void add(int partition, Key key, Ballot ballot, Duration wait, RegisterTurn turn) {
+    if (isFull()) {
+      return;
+    }
     long due = turn.nanos() + Math.max(delay.toNanos(), wait.toNanos());
     if (tombstones.isEmpty() || due < tombstones.peek().dueNanos()) {
       turn.wakeAt(new RegisterAlarm.CollectionDue(), due);
     }
-    tombstones.add(new Tombstone(partition, key, ballot, due, ++added));
+    var tombstone = new Tombstone(partition, key, ballot, due, ++added);
+    freeBytes -= tombstone.bytes();
+    tombstones.add(tombstone);
   }
 
   /// Passes on those that have waited long enough.
   void due(Consumer<Tombstone> collector, RegisterTurn turn) {
     while (!tombstones.isEmpty() && tombstones.peek().dueNanos() <= turn.nanos()) {
+      freeBytes += tombstones.element().bytes();
       collector.accept(tombstones.remove());
     }
     if (!tombstones.isEmpty()) {
