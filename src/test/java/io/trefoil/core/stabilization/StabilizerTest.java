@@ -18,6 +18,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -331,6 +332,25 @@ class StabilizerTest {
     assertEquals(400, net.site(1).held(0).size());
     assertTrue(
         net.site(1).machine.orElseThrow().copiedBytes() < 400 * 164 / 16, "one bucket of 64");
+  }
+
+  /// Otherwise the session would go back, and copy all later pages again.
+  @Test
+  void aPageThatComesAgainIsIgnored() {
+    net.copyBytesPerSecond = 20_000;
+    net.map(ReplicaSet.of(1, ids(1, 2)));
+    for (int i = 0; i < 200; i++) {
+      net.site(2).put(0, "key" + i, value(1, i + 1, 1_000));
+    }
+    start(1, 2);
+    net.run(Duration.ofSeconds(5));
+    long copied = net.site(1).machine.orElseThrow().copiedBytes();
+    var first =
+        net.sent.stream()
+            .filter(sent -> sent.message() instanceof Page && sent.to().equals(net.site(1).peer()))
+            .findFirst();
+    net.deliver(first.orElseThrow());
+    assertEquals(copied, net.site(1).machine.orElseThrow().copiedBytes());
   }
 
   @Test

@@ -94,16 +94,18 @@ public final class Council {
   /// none.
   private Optional<Long> finishNanos = Optional.empty();
 
-  /// Everything that an audit depends on.
+  /// Everything that an audit depends on, and the next map while all nodes are alive.
   ///
   /// @param alive the members that are alive
   /// @param silent the members that have not reported for the length of a lease
+  /// @param outdated the nodes that came back with an earlier copy of their disk
   /// @param reports how often the nodes' reports have changed
   /// @param orders the operator's orders, by member name
   private record AuditInput(
       ClusterMap map,
       List<MapMember> alive,
       Set<NodeId> silent,
+      List<NodeId> outdated,
       long reports,
       Map<String, Standing> orders) {}
 
@@ -389,6 +391,7 @@ public final class Council {
                 inForce,
                 snapshot.alive(),
                 silent,
+                stores.outdated(),
                 reports.changes(),
                 new TreeMap<>(pendingOrders.byName())));
     if (!now.equals(lastAudit)) {

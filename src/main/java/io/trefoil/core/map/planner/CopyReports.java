@@ -45,7 +45,7 @@ public final class CopyReports {
         || report.number() > before.report.number()
         || nanos - before.nanos > PACKET_LIFE.toNanos()) {
       var copyReport = report.copyReport();
-      boolean same = before != null && before.report.copyReport().equals(copyReport);
+      boolean same = before != null && before.report.copyReport().hasSameStates(copyReport);
       changes += same ? 0 : 1;
       heard.put(
           from,
@@ -101,7 +101,7 @@ public final class CopyReports {
     return silent;
   }
 
-  /// Grows whenever a report differs from the one before.
+  /// Grows whenever a report tells other states of the copies than the one before.
   public long changes() {
     return changes;
   }

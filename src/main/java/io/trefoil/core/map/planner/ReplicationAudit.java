@@ -85,7 +85,8 @@ public final class ReplicationAudit {
 
   /// Whether a voter that the partition went on without is back, and may hold what others lack.
   private boolean isReuniting(ReplicaSet set) {
-    return set.absent().stream().anyMatch(absent -> snapshot.isAlive(absent.node()));
+    return !set.absent().isEmpty()
+        && set.absent().stream().anyMatch(absent -> snapshot.isAlive(absent.node()));
   }
 
   /// Whether as many voters are alive as there should be copies, apart from those that reported an

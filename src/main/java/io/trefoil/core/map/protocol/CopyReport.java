@@ -28,6 +28,13 @@ public record CopyReport(
     return new CopyReport(epoch, List.of(), List.of(), List.of(), List.of(), 0, 0);
   }
 
+  /// Whether another report differs at most in the numbers of keys and bytes. These change with
+  /// every write.
+  public boolean hasSameStates(CopyReport other) {
+    return other.equals(
+        new CopyReport(epoch, behind, unequal, surplus, damaged, other.keys, other.bytes));
+  }
+
   /// Whether all copies are complete and equal to those of the other voters, without surplus
   /// copies.
   public boolean isFullyReplicated() {

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The partitions of which this node has a copy, and whether each copy is valid.
@@ -38,7 +37,10 @@ public final class CopyTable {
   private final NodeId self;
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
-  private final Map<Integer, PartitionCopy> held = new TreeMap<>();
+  private final Map<Integer, PartitionCopy> held = new LinkedHashMap<>();
+
+  /// The partitions of [#held].
+  private final BitSet partitions = new BitSet();
 
   /// The partitions of which something cannot be read.
   private final SortedSet<Integer> damaged = new TreeSet<>();
@@ -52,7 +54,12 @@ public final class CopyTable {
     this.self = self;
     this.directory = directory;
     this.rules = rules;
-    recovered.forEach(copy -> held.put(copy.partition(), copy));
+    recovered.forEach(this::hold);
+  }
+
+  private void hold(PartitionCopy copy) {
+    held.put(copy.partition(), copy);
+    partitions.set(copy.partition());
   }
 
   /// Takes over a new map.
@@ -67,7 +74,7 @@ public final class CopyTable {
         adopt(partition, set, now, kept, erased);
       }
     }
-    kept.forEach(copy -> held.put(copy.partition(), copy));
+    kept.forEach(this::hold);
     damaged.removeAll(erased);
     return new RegisterWrite.Copied(kept, erased);
   }
@@ -106,9 +113,7 @@ public final class CopyTable {
 
   /// The partitions that have a copy here, as a set that the caller may change.
   public BitSet held() {
-    BitSet partitions = new BitSet();
-    held.keySet().forEach(partitions::set);
-    return partitions;
+    return (BitSet) partitions.clone();
   }
 
   /// Notes that something of a copy cannot be read. It may have been a promise or an accept that a
@@ -192,6 +197,7 @@ public final class CopyTable {
   /// Forgets a copy.
   public void drop(int partition) {
     held.remove(partition);
+    partitions.clear(partition);
     damaged.remove(partition);
     enteredNanos.remove(partition);
   }

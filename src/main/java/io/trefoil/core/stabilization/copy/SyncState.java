@@ -3,6 +3,7 @@ package io.trefoil.core.stabilization.copy;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class SyncState {
   public final int partition;
   public final ReplicaSet set;
   private final NodeId self;
+  private final BitSet unfinished;
   private boolean complete;
   private boolean inSync;
   private final List<NodeId> sources;
@@ -48,7 +50,9 @@ public final class SyncState {
   ///
   /// @param isTrusted whether the copy counts as complete without a comparison: a broken rule, for
   ///   the simulator
-  SyncState(int partition, ReplicaSet set, NodeId self, boolean isTrusted) {
+  /// @param unfinished has this partition while the copy is not both complete and in sync
+  SyncState(int partition, ReplicaSet set, NodeId self, boolean isTrusted, BitSet unfinished) {
+    this.unfinished = unfinished;
     this.partition = partition;
     this.set = set;
     this.self = self;
@@ -60,15 +64,15 @@ public final class SyncState {
       sources.remove(self);
     }
     this.complete = isTrusted || !isNeeded() || isMajoritySynced();
-    this.inSync = isSyncedWithAll();
+    update();
   }
 
   /// The state of a copy whose node founded the cluster in this run. Nothing had been accepted
   /// before, so there is nothing to compare. What a co-voter accepts is pending there until it is
   /// here, too. A co-voter that has been restarted since, and may have forgotten this, compares its
   /// copies.
-  static SyncState ofFounder(int partition, ReplicaSet set, NodeId self) {
-    SyncState state = new SyncState(partition, set, self, true);
+  static SyncState ofFounder(int partition, ReplicaSet set, NodeId self, BitSet unfinished) {
+    SyncState state = new SyncState(partition, set, self, true, unfinished);
     List.copyOf(state.sources).forEach(source -> state.synced(source, FIRST_RUN));
     return state;
   }
@@ -102,8 +106,9 @@ public final class SyncState {
     return inSync;
   }
 
-  private boolean isSyncedWithAll() {
-    return !set.isMoving() && syncedRuns.keySet().containsAll(sources);
+  private void update() {
+    inSync = !set.isMoving() && syncedRuns.keySet().containsAll(sources);
+    unfinished.set(partition, !complete || !inSync);
   }
 
   /// Whether there is a source to compare with.
@@ -140,8 +145,8 @@ public final class SyncState {
     scrubbing.remove(source);
     if (runs.getOrDefault(source, run) <= run) {
       syncedRuns.put(source, run);
-      inSync = isSyncedWithAll();
     }
+    update();
   }
 
   /// Records that a source holds an equal copy.
@@ -168,7 +173,7 @@ public final class SyncState {
   /// Records that a co-voter may hold something that is missing here.
   public void markOutOfSync(NodeId other) {
     syncedRuns.remove(other);
-    inSync = isSyncedWithAll();
+    update();
   }
 
   /// Records a co-voter's current run. If the last comparison was with an older run, the co-voter

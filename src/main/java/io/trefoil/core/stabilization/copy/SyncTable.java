@@ -12,9 +12,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The sync states of all partitions that this node votes for.
@@ -24,7 +24,14 @@ public final class SyncTable {
   private final ClusterDirectory directory;
   private final LocalCopies local;
   private final Set<Rule> rules;
-  private final SortedMap<Integer, SyncState> copies = new TreeMap<>();
+  private final NavigableMap<Integer, SyncState> copies = new TreeMap<>();
+
+  /// The partitions of [#copies].
+  private final BitSet voted = new BitSet();
+
+  /// Those whose copy is not both complete and in sync. Reports are made several times a second,
+  /// and need not look at the others.
+  private final BitSet unfinished = new BitSet();
 
   /// The epochs in which this node entered the replica sets of copies that were complete.
   private final Map<Integer, Long> completed = new LinkedHashMap<>();
@@ -57,9 +64,9 @@ public final class SyncTable {
 
   /// The first partition after a given one, or the first of all; empty if there is none.
   public Optional<SyncState> following(int partition) {
-    SortedMap<Integer, SyncState> rest = copies.tailMap(partition + 1);
-    SortedMap<Integer, SyncState> from = rest.isEmpty() ? copies : rest;
-    return from.values().stream().findFirst();
+    return Optional.ofNullable(copies.higherEntry(partition))
+        .or(() -> Optional.ofNullable(copies.firstEntry()))
+        .map(Map.Entry::getValue);
   }
 
   /// Follows the current map. Where the voters have changed, the state starts again from nothing.
@@ -76,6 +83,7 @@ public final class SyncTable {
         changed.add(partition);
         find(partition).filter(this::wasComplete).ifPresent(this::remember);
         copies.remove(partition);
+        voted.set(partition, set.isPresent());
         int number = partition;
         set.ifPresent(voters -> copies.put(number, copy(number, voters)));
       }
@@ -102,7 +110,7 @@ public final class SyncTable {
 
   /// The partitions that this node votes for, and whose copy was not complete yet.
   public List<Integer> neverComplete() {
-    return copies.values().stream()
+    return unfinishedOr(new BitSet()).stream()
         .filter(state -> !wasComplete(state))
         .map(state -> state.partition)
         .toList();
@@ -114,7 +122,7 @@ public final class SyncTable {
     List<Integer> unequal = new ArrayList<>();
     List<Integer> damaged = new ArrayList<>();
     BitSet overdue = local.overdue();
-    for (SyncState state : copies.values()) {
+    for (SyncState state : unfinishedOr(overdue)) {
       if (!isComplete(state)) {
         behind.add(state.partition);
       } else if (!isFullyReplicated(state, overdue)) {
@@ -131,14 +139,14 @@ public final class SyncTable {
   /// completely.
   public int partitionsToCopy() {
     return (int)
-        copies.values().stream()
+        unfinishedOr(new BitSet()).stream()
             .filter(state -> state.set.since(self) > 1 && !isComplete(state))
             .count();
   }
 
   /// The number of partitions that are not in sync with every co-voter.
   public int partitionsLeft() {
-    return (int) copies.values().stream().filter(state -> !state.isInSync()).count();
+    return (int) unfinishedOr(new BitSet()).stream().filter(state -> !state.isInSync()).count();
   }
 
   /// Whether a copy holds everything that was chosen before its epoch.
@@ -155,21 +163,30 @@ public final class SyncTable {
     return isComplete(state) && state.isInSync() && !overdue.get(state.partition);
   }
 
+  /// The copies that are unfinished, damaged, or of these partitions, in rising order.
+  private List<SyncState> unfinishedOr(BitSet others) {
+    BitSet wanted = (BitSet) unfinished.clone();
+    wanted.or(others);
+    local.damaged().forEach(wanted::set);
+    wanted.and(voted);
+    return wanted.stream().mapToObj(copies::get).toList();
+  }
+
   private int rank(int partition) {
     return find(partition).map(state -> state.set.all().indexOf(self)).orElse(0);
   }
 
   private List<Integer> surplus() {
     BitSet surplus = local.held();
-    copies.keySet().forEach(surplus::clear);
+    surplus.andNot(voted);
     return surplus.stream().boxed().toList();
   }
 
   private SyncState copy(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
-      return SyncState.ofFounder(partition, voters, self);
+      return SyncState.ofFounder(partition, voters, self, unfinished);
     }
     boolean trusted = !rules.contains(Rule.CATCH_UP_FIRST) && voters.old().contains(self);
-    return new SyncState(partition, voters, self, trusted);
+    return new SyncState(partition, voters, self, trusted, unfinished);
   }
 }

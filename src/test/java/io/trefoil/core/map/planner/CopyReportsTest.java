@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.Partitions;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +41,21 @@ final class CopyReportsTest {
     reports.forgetSilent(MAP, SILENCE, SILENCE.toNanos() + 1);
     assertTrue(reports.of(OTHER).isEmpty());
     assertTrue(reports.of(MEMBER).isPresent());
+    assertEquals(changes + 1, reports.changes());
+  }
+
+  /// Otherwise each council member would check all partitions twice a second while clients write.
+  @Test
+  void moreKeysAreNoChangeOfTheCopies() {
+    report(MEMBER, List.of());
+    long changes = reports.changes();
+    var grown = new CopyReport(1, List.of(), List.of(), List.of(), List.of(), 5, 500);
+    reports.take(MEMBER, new Report(2, grown), 0);
+    assertEquals(changes, reports.changes());
+    assertEquals(List.of(new NodeUsage(MEMBER, 5, 500)), reports.nodeUsages());
+
+    var unequal = new CopyReport(1, List.of(), List.of(2), List.of(), List.of(), 5, 500);
+    reports.take(MEMBER, new Report(3, unequal), 0);
     assertEquals(changes + 1, reports.changes());
   }
 
