@@ -38,9 +38,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -166,6 +169,36 @@ class SealedTransportTest {
     eventually(() -> b.rejectedCount("unknown-key") == 2);
     eventually(() -> a.transport.stats().streams() == 0);
     assertEquals(List.of(), b.received);
+  }
+
+  /// Each has one changed bit, and some lack their end. `-Dtrefoil.packets=1000000` sends more of
+  /// them.
+  @Test
+  void changedPacketsReachNoNode() {
+    TestPeer a = open(1, K);
+    TestPeer b = open(2, K);
+    List<byte[]> recorded = new CopyOnWriteArrayList<>();
+    DatagramSocket wire = listen(recorded::add);
+    a.send(new Peer(b.id, at(wire).address()), List.of(nack(1), accept(100)));
+    eventually(() -> !recorded.isEmpty());
+    byte[] real = recorded.getFirst();
+    Address to = b.transport.address();
+    var random = new Random(1);
+    int packets = Integer.getInteger("trefoil.packets", 5_000);
+    while (b.rejected.size() < packets && b.received.isEmpty()) {
+      byte[] changed =
+          Arrays.copyOf(
+              real, random.nextInt(8) == 0 ? 1 + random.nextInt(real.length) : real.length);
+      changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(8));
+      join(wire.send(Buffer.buffer(changed), to.port(), to.host()));
+    }
+    assertEquals(List.of(), b.received);
+
+    eventually(
+        () -> {
+          join(wire.send(Buffer.buffer(real), to.port(), to.host()));
+          return b.messages().contains(nack(1));
+        });
   }
 
   @Test
