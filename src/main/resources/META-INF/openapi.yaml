@@ -1092,7 +1092,7 @@ components:
               The Content-Encoding 'gzip' would not be stored with the value; send the bytes without it.
             outcome: none
     Overloaded:
-      description: This node is at its limit of simultaneous operations. Nothing was done.
+      description: This node is at its limit of simultaneous operations, or the client asks too fast. Nothing was done.
       headers:
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content:

@@ -15,7 +15,7 @@ import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.kv.BatchResource;
-import io.trefoil.api.kv.KeyValueResource;
+import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.api.watch.WatchRoute;
@@ -101,8 +101,8 @@ public class AccessPolicy implements HttpSecurityPolicy {
       // The batch checks each of its operations.
       return Need.of(Role.READER);
     }
-    if (target.isUnder(KeyValueResource.ROOT)) {
-      return Need.of(reads ? Role.READER : Role.WRITER, keysOf(target, KeyValueResource.ROOT));
+    if (target.isUnder(KeyValueRoute.ROOT)) {
+      return Need.of(reads ? Role.READER : Role.WRITER, keysOf(target, KeyValueRoute.ROOT));
     }
     if (target.path().equals(WatchRoute.PATH)) {
       return Need.of(Role.READER, keysOf(target, WatchRoute.PATH));

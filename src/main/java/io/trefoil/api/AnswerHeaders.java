@@ -2,7 +2,6 @@ package io.trefoil.api;
 
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.kv.ReadAnswers;
 import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
 import io.vertx.core.http.HttpHeaders;
@@ -58,10 +57,6 @@ final class AnswerHeaders {
     }
     if (node.draining() && response.streamId() < 0) {
       closeAfter(http);
-    }
-    String type = http.get(ReadAnswers.MEDIA_TYPE);
-    if (type != null) {
-      response.putHeader(HttpHeaders.CONTENT_TYPE, type);
     }
     String sent = response.headers().get(HttpHeaders.CONTENT_TYPE);
     if (sent != null && sent.startsWith(MediaType.SERVER_SENT_EVENTS)) {

@@ -1,5 +1,6 @@
 package io.trefoil.api;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quarkus.vertx.http.runtime.filters.AbstractResponseWrapper;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -80,7 +81,10 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public Future<Void> end(Buffer body) {
-    if (!response.headWritten() && !response.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+    boolean hasLength = response.getStatusCode() != HttpResponseStatus.NOT_MODIFIED.code();
+    if (hasLength
+        && !response.headWritten()
+        && !response.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
     }
     return response.end();

@@ -13,7 +13,7 @@ import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.ValueBody;
 import io.trefoil.api.kv.BatchResource;
-import io.trefoil.api.kv.KeyValueResource;
+import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.api.memory.UnreadableRequests;
 import io.trefoil.api.memory.UnreadableRequests.Reason;
@@ -56,7 +56,7 @@ public class RequestFilter {
   static final String API_ROOT = "/v1";
 
   private static final List<String> ROOTS_OF_KEYS =
-      List.of(KeyValueResource.ROOT, ClusterResource.KEYS);
+      List.of(KeyValueRoute.ROOT, ClusterResource.KEYS);
 
   /// Before the framework's own handlers, which lie between -1 and -10,000.
   private static final int PRIORITY = 10_000;

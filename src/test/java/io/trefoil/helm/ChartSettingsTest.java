@@ -135,7 +135,7 @@ class ChartSettingsTest {
                 ? prefix.substring(0, prefix.length() - 1)
                 : prefix + method.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
         Class<?> type = method.getReturnType();
-        if (type.isInterface() && type.getEnclosingClass() == TrefoilSettings.class) {
+        if (type.isInterface() && type.getPackage() == TrefoilSettings.class.getPackage()) {
           collect(name + ".", type, names);
         } else {
           names.add(name);

@@ -27,10 +27,7 @@ class ByNameTest {
           "api.cluster.OperatorResource.member -> Response.accepted",
           // Bytes.
           "api.http.ProblemAnswers.response -> ResponseBuilder.entity",
-          "api.kv.ReadAnswers.of -> ResponseBuilder.entity",
           "api.kv.BatchResource.response -> Response.ok",
-          // Text.
-          "api.kv.KeyValueResource.add -> Response.ok",
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.

@@ -250,7 +250,7 @@ public class FakeFacade extends NodeFacade {
   @Override
   public synchronized Uni<Optional<PreviewView>> preview(PreviewView.Change change) {
     commands.add(change.toString());
-    return hanging ? Uni.createFrom().nothing() : Uni.createFrom().item(preview);
+    return hanging ? Uni.createFrom().nothing() : unlessItFails(Optional.of(preview));
   }
 
   @Override

@@ -3,9 +3,12 @@ package io.trefoil.api.http;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.BearerTokens;
 import io.trefoil.api.problem.Problem;
+import io.trefoil.api.problem.ProblemException;
 import io.trefoil.api.problem.ProblemKind;
+import io.trefoil.api.problem.ProblemKind.Effect;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeFacade;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
@@ -17,11 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
 
 /// Makes HTTP answers from problems: RFC 9457 problem JSON, and the headers that belong to it.
 @Singleton
 public class ProblemAnswers {
 
+  private static final Logger LOG = Logger.getLogger(ProblemAnswers.class);
   private static final String RETRY_SECONDS = "1";
 
   private final NodeFacade node;
@@ -73,6 +78,44 @@ public class ProblemAnswers {
     return Problem.of(
         ProblemKind.METHOD_NOT_ALLOWED,
         "'%s' does not support %s.".formatted(path, request.method()));
+  }
+
+  /// The problem of a request that failed. If the reason is a defect of the program, it is logged
+  /// and not sent to the client.
+  public static Problem problemOf(Throwable failure, HttpServerRequest http) {
+    return switch (failure) {
+      case ProblemException refusal -> refusal.problem();
+      case ReplyException silence -> unanswered(silence, http);
+      default -> {
+        LOG.errorf(failure, "%s %s failed", http.method(), http.uri());
+        yield internalError(http);
+      }
+    };
+  }
+
+  /// A node that did not answer the API: it is starting or stopping, its event loop is busy, or it
+  /// failed, which it has logged.
+  private static Problem unanswered(ReplyException failure, HttpServerRequest http) {
+    return switch (failure.failureType()) {
+      case NO_HANDLERS -> Problem.of(ProblemKind.NOT_READY, "This node is starting or stopping.");
+      case TIMEOUT ->
+          Problem.of(ProblemKind.NOT_READY, "This node did not answer in time.")
+              .effect(effectOf(http));
+      case RECIPIENT_FAILURE, ERROR -> internalError(http);
+    };
+  }
+
+  /// The problem of a request that met a defect of the program.
+  public static Problem internalError(HttpServerRequest http) {
+    return Problem.of(
+            ProblemKind.INTERNAL_ERROR,
+            "This node could not process the request because of an internal error; see its log.")
+        .effect(effectOf(http));
+  }
+
+  /// What a request has changed if its answer is not known.
+  private static Effect effectOf(HttpServerRequest http) {
+    return RequestCheck.READ_METHODS.contains(http.method()) ? Effect.NONE : Effect.UNKNOWN;
   }
 
   private static void send(HttpServerResponse response, Problem problem, List<String> missing) {

@@ -39,6 +39,9 @@ public record QueryParameters(Map<String, String> values) {
   ///
   /// @throws ProblemException for a wanted parameter that is given twice
   public static QueryParameters some(String query, List<String> wanted) {
+    if (query.isEmpty()) {
+      return parse(query, wanted);
+    }
     String found =
         Arrays.stream(query.split("&"))
             .filter(pair -> wanted.contains(pair.split("=", 2)[0]))

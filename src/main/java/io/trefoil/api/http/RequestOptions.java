@@ -97,7 +97,7 @@ public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long tim
       throw ProblemException.badRequest(
           "The header " + name + " is given " + lines.size() + " times.");
     }
-    return lines.stream().findFirst();
+    return lines.isEmpty() ? Optional.empty() : Optional.of(lines.getFirst());
   }
 
   private static Ack ackOf(String text) {

@@ -17,7 +17,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
-import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.settings.LimitSettings;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -73,8 +73,7 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
   ///
   /// @param options those of the whole batch
   /// @throws ProblemException naming the field that is wrong
-  static BatchOperation parse(
-      JsonObject json, RequestOptions options, TrefoilSettings.Limits limits) {
+  static BatchOperation parse(JsonObject json, RequestOptions options, LimitSettings limits) {
     JsonBody fields = new JsonBody(json);
     Method method = methodOf(fields);
     fields.requireKnown(
@@ -158,7 +157,7 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private static Value valueOf(JsonBody fields, TrefoilSettings.Limits limits) {
+  private static Value valueOf(JsonBody fields, LimitSettings limits) {
     Optional<String> text = fields.optionalText(ValueJson.TEXT);
     Optional<String> base64 = fields.optionalText(ValueJson.BASE64);
     if (text.isPresent() == base64.isPresent()) {

@@ -18,6 +18,7 @@ import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -50,7 +51,7 @@ import java.util.function.Function;
 public class BatchResource {
 
   /// The path of batches.
-  public static final String ROOT = KeyValueResource.ROOT + ":batch";
+  public static final String ROOT = KeyValueRoute.ROOT + ":batch";
 
   private static final String OPERATIONS = "operations";
   private static final String OUTCOMES = "outcomes";
@@ -59,17 +60,19 @@ public class BatchResource {
   private static final int MOST_PARTS = 50;
 
   private final FairQueue queue;
+  private final RateLimit rateLimit;
   private final UploadMemory memory;
   private final ReadMemory readMemory;
   private final ProblemAnswers answers;
   private final TokenFile tokens;
-  private final TrefoilSettings.Limits limits;
+  private final LimitSettings limits;
   private final BoundedJson json;
 
   /// Batches for this node.
   @Inject
   BatchResource(
       FairQueue queue,
+      RateLimit rateLimit,
       UploadMemory memory,
       ReadMemory readMemory,
       ProblemAnswers answers,
@@ -77,6 +80,7 @@ public class BatchResource {
       TrefoilSettings settings) {
     this.tokens = tokens;
     this.queue = queue;
+    this.rateLimit = rateLimit;
     this.memory = memory;
     this.readMemory = readMemory;
     this.answers = answers;
@@ -157,6 +161,7 @@ public class BatchResource {
       RequestOptions options,
       RoutingContext context,
       Function<List<JsonObject>, Response> form) {
+    rateLimit.countBatch(context, texts.size());
     ClientRights rights = tokens.rightsOf(context);
     List<Uni<JsonObject>> results = new ArrayList<>(Collections.nCopies(texts.size(), null));
     Map<Integer, BatchOperation> writes = new LinkedHashMap<>();

@@ -13,9 +13,7 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /// Shares the node between its clients. The node works on a limited number of operations at once,
@@ -31,6 +30,9 @@ import java.util.function.LongFunction;
 /// thousands of requests does not delay the others. [ClientLimit#clientOf] says what one client is.
 ///
 /// A client with nothing under way need not wait, unless there are very many such clients.
+///
+/// If a client leaves, what it has waiting is dropped. What has begun counts until the node has
+/// done it.
 @Singleton
 public class FairQueue {
 
@@ -55,7 +57,7 @@ public class FairQueue {
   private final SequencedSet<Work> begun = new LinkedHashSet<>();
 
   /// What waits, by client. The first client is the next one.
-  private final Map<String, Deque<Waiting>> waiting = new LinkedHashMap<>();
+  private final Map<String, SequencedSet<Waiting>> waiting = new LinkedHashMap<>();
 
   /// Whether the timer for the next [#check] runs.
   private boolean isCheckDue;
@@ -98,21 +100,41 @@ public class FairQueue {
   }
 
   /// Operations that wait.
-  ///
-  /// @param context the event loop of their client
-  /// @param turn is told when they may begin; empty if their time is over
-  private record Waiting(
-      int operations, long endNanos, Context context, UniEmitter<? super Optional<Work>> turn) {
+  private final class Waiting {
 
+    private final int operations;
+    private final long endNanos;
+    private final UniEmitter<? super Optional<Work>> turn;
+
+    /// The event loop of their client.
+    private final Context context = vertx.getOrCreateContext();
+
+    private volatile boolean isOver;
+
+    /// @param turn is told when they may begin; empty if their time is over
+    Waiting(int operations, long endNanos, UniEmitter<? super Optional<Work>> turn) {
+      this.operations = operations;
+      this.endNanos = endNanos;
+      this.turn = turn;
+    }
+
+    /// If the client leaves before it is told, its turn goes to the next one.
     void tell(Optional<Work> work) {
-      context.runOnContext(_ -> turn.complete(work));
+      context.runOnContext(
+          _ -> {
+            if (isOver) {
+              work.ifPresent(FairQueue.this::end);
+            } else {
+              turn.complete(work);
+            }
+          });
     }
   }
 
   /// Executes an operation when it is the client's turn; otherwise as [NodeFacade#execute].
   Uni<Outcome> execute(RoutingContext client, Request request) {
     return inTurn(
-        ClientLimit.clientOf(client),
+        client,
         1,
         request.timeoutMillis(),
         left -> node.execute(request.within(left)),
@@ -126,7 +148,7 @@ public class FairQueue {
     }
     long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
     return inTurn(
-        ClientLimit.clientOf(client),
+        client,
         requests.size(),
         millis,
         left ->
@@ -147,22 +169,42 @@ public class FairQueue {
   /// @param start takes the milliseconds that are left
   /// @param tooLate the answer if nothing was begun in this time
   <T> Uni<T> inTurn(
+      RoutingContext http, int operations, long millis, LongFunction<Uni<T>> start, T tooLate) {
+    long left = millis - RateLimit.waitedMillis(http);
+    return left > 0
+        ? inTurn(ClientLimit.clientOf(http), operations, left, start, tooLate)
+        : Uni.createFrom().item(tooLate);
+  }
+
+  /// The same for the client of this name.
+  <T> Uni<T> inTurn(
       String client, int operations, long millis, LongFunction<Uni<T>> start, T tooLate) {
     Optional<Work> now = beginNow(client, operations);
     if (now.isPresent()) {
-      return start.apply(millis).onTermination().invoke(() -> end(now.get()));
+      return run(now.get(), start.apply(millis));
     }
     long end = System.nanoTime() + millis * NANOS_PER_MILLI;
     return Uni.createFrom()
-        .<Optional<Work>>emitter(
-            turn -> await(client, new Waiting(operations, end, vertx.getOrCreateContext(), turn)))
+        .<Optional<Work>>emitter(turn -> await(client, new Waiting(operations, end, turn)))
         .flatMap(
             work -> {
               long left = Math.max(1, (end - System.nanoTime()) / NANOS_PER_MILLI);
               return work.isPresent()
-                  ? start.apply(left).onTermination().invoke(() -> end(work.get()))
+                  ? run(work.get(), start.apply(left))
                   : Uni.createFrom().item(tooLate);
             });
+  }
+
+  /// The operations have a subscription of their own, which a client that leaves does not cancel.
+  private <T> Uni<T> run(Work work, Uni<T> operations) {
+    return Uni.createFrom()
+        .emitter(
+            client ->
+                operations
+                    .onTermination()
+                    .invoke(() -> end(work))
+                    .subscribe()
+                    .with(client::complete, client::fail));
   }
 
   private synchronized Optional<Work> beginNow(String client, int operations) {
@@ -181,9 +223,15 @@ public class FairQueue {
   }
 
   private synchronized void await(String client, Waiting next) {
-    waiting.computeIfAbsent(client, _ -> new ArrayDeque<>()).add(next);
+    waiting.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(next);
+    next.turn.onTermination(() -> remove(client, next));
     beginNext();
     checkSoon();
+  }
+
+  private synchronized void remove(String client, Waiting gone) {
+    gone.isOver = true;
+    waiting.computeIfPresent(client, (_, own) -> own.remove(gone) && own.isEmpty() ? null : own);
   }
 
   private synchronized void end(Work work) {
@@ -200,8 +248,8 @@ public class FairQueue {
 
   private void beginNext() {
     while (underWay < limit && !waiting.isEmpty()) {
-      Iterator<Map.Entry<String, Deque<Waiting>>> clients = waiting.entrySet().iterator();
-      Map.Entry<String, Deque<Waiting>> client = clients.next();
+      Iterator<Map.Entry<String, SequencedSet<Waiting>>> clients = waiting.entrySet().iterator();
+      Map.Entry<String, SequencedSet<Waiting>> client = clients.next();
       clients.remove();
       Waiting next = client.getValue().removeFirst();
       if (!client.getValue().isEmpty()) {
@@ -229,7 +277,7 @@ public class FairQueue {
   private synchronized void check() {
     isCheckDue = false;
     long now = System.nanoTime();
-    for (Deque<Waiting> own : waiting.values()) {
+    for (SequencedSet<Waiting> own : waiting.values()) {
       own.removeIf(
           each -> {
             boolean isOver = now - each.endNanos >= 0;
@@ -239,7 +287,7 @@ public class FairQueue {
             return isOver;
           });
     }
-    waiting.values().removeIf(Deque::isEmpty);
+    waiting.values().removeIf(Set::isEmpty);
     forgetSlow();
     beginNext();
     checkSoon();

@@ -82,7 +82,7 @@ public class KeyListRoute {
   private static boolean isListing(RoutingContext http) {
     RequestTarget target = RequestTarget.of(http.request().uri());
     return (http.request().method() == HttpMethod.GET || isHead(http))
-        && target.path().equals(KeyValueResource.ROOT)
+        && target.path().equals(KeyValueRoute.ROOT)
         && !("&" + target.query()).contains("&key=");
   }
 

@@ -10,45 +10,51 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Response.ResponseBuilder;
+import jakarta.ws.rs.core.MediaType;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Makes the answer to a POST, PUT or DELETE: the new version, or a problem.
-final class WriteAnswers {
+/// Makes the answer to a POST, PUT or DELETE: the new version, or a problem. Each method sets the
+/// status and the headers, and returns the body.
+record WriteAnswers(HttpServerResponse response) {
 
   /// The header that says how many replicas had the write on disk at the time of the answer.
   static final String ACKNOWLEDGEMENTS = "Trefoil-Acknowledgements";
 
-  private WriteAnswers() {}
-
   /// The answer to a create by POST.
   ///
   /// @throws ProblemException unless it was done
-  static Response ofPost(Key key, Outcome outcome) {
-    return written(201, created(outcome))
-        .header(HttpHeaders.LOCATION, KeyEncoding.write(key, KeyValueResource.ROOT))
-        .build();
+  Buffer ofPost(Key key, Outcome outcome) {
+    Outcome.Done done = created(outcome);
+    response.putHeader(HttpHeaders.LOCATION, KeyEncoding.write(key, KeyValueRoute.ROOT));
+    return withVersion(201, done);
   }
 
   /// The answer to a PUT.
   ///
   /// @param condition the condition in its headers
   /// @throws ProblemException unless it was done
-  static Response ofPut(Condition condition, Outcome outcome) {
+  Buffer ofPut(Condition condition, Outcome outcome) {
     boolean creates = condition instanceof Condition.Absent;
-    return written(creates ? 201 : 204, written(outcome)).build();
+    return withVersion(creates ? 201 : 204, written(outcome));
   }
 
   /// The answer to a DELETE.
   ///
   /// @param conditional whether the headers have a condition
   /// @throws ProblemException unless it was done
-  static Response ofDelete(boolean conditional, Outcome outcome) {
-    int acknowledgements = deleted(conditional, outcome).acknowledgements();
-    return Response.status(204).header(ACKNOWLEDGEMENTS, acknowledgements).build();
+  Buffer ofDelete(boolean conditional, Outcome outcome) {
+    return withoutBody(204, deleted(conditional, outcome));
+  }
+
+  /// The answer to an addition: the new number.
+  Buffer ofAddition(Adder.Sum sum) {
+    sum.version().ifPresent(known -> response.putHeader(HttpHeaders.ETAG, EntityTags.write(known)));
+    response.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_PLAIN);
+    return Buffer.buffer(Long.toString(sum.number()));
   }
 
   /// How a create by POST was done.
@@ -85,10 +91,15 @@ final class WriteAnswers {
     };
   }
 
-  private static ResponseBuilder written(int status, Outcome.Done done) {
-    return Response.status(status)
-        .header(HttpHeaders.ETAG, EntityTags.write(done.version()))
-        .header(ACKNOWLEDGEMENTS, done.acknowledgements());
+  private Buffer withVersion(int status, Outcome.Done done) {
+    response.putHeader(HttpHeaders.ETAG, EntityTags.write(done.version()));
+    return withoutBody(status, done);
+  }
+
+  private Buffer withoutBody(int status, Outcome.Done done) {
+    response.setStatusCode(status);
+    response.putHeader(ACKNOWLEDGEMENTS, Integer.toString(done.acknowledgements()));
+    return Buffer.buffer(0);
   }
 
   private static Problem exists(Optional<Record> current) {

@@ -1,2 +1,2 @@
-/// Keys and values over HTTP. Begin with [KeyValueResource].
+/// Keys and values over HTTP. Begin with [KeyValueRoute].
 package io.trefoil.api.kv;

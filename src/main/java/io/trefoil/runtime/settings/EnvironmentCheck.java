@@ -32,6 +32,7 @@ public final class EnvironmentCheck {
           "limits.list-keys",
           "limits.open-operations",
           "limits.operations-at-once",
+          "limits.operations-per-second",
           "limits.slow-watcher",
           "limits.ttl",
           "limits.value-bytes",

@@ -82,6 +82,11 @@ public final class SettingsReader {
         settings.limits().operationsAtOnce().orElse(1),
         1,
         MAX_OPEN);
+    between(
+        "trefoil.limits.operations-per-second",
+        settings.limits().operationsPerSecond().orElse(1),
+        1,
+        MAX_OPEN);
     between("trefoil.limits.watchers", settings.limits().watchers(), 1, MAX_WATCHERS);
     between("trefoil.limits.batch-requests", settings.limits().batchRequests(), 1, MAX_BATCH);
     between(

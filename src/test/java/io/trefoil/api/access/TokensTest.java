@@ -27,6 +27,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,7 @@ class TokensTest extends ApiTest {
   private static final String LINES =
       line("reader", "reader")
           + line("writer", "writer")
+          + line("greedy", "reader")
           + line("operator", "operator")
           + line("shop", "writer:orders/,reader:products/");
 
@@ -254,6 +256,20 @@ class TokensTest extends ApiTest {
     }
   }
 
+  /// The batch takes what its client may do in ten seconds.
+  @Test
+  void aClientThatAsksTooFastIsRefusedAndOthersAreNot() {
+    String reads =
+        String.join(",", Collections.nCopies(1_000, "{\"method\":\"GET\",\"key\":\"k\"}"));
+    Awaitility.await()
+        .until(
+            () -> {
+              as("greedy").body("{\"operations\":[" + reads + "]}").post("/v1/kv:batch");
+              return as("greedy").get("/v1/kv/k").asString().contains("operations-per-second");
+            });
+    as("reader").get("/v1/kv/k").then().statusCode(404);
+  }
+
   /// A fake node with the setting.
   public static final class WithTokens implements QuarkusTestProfile {
 
@@ -267,6 +283,7 @@ class TokensTest extends ApiTest {
       }
       Map<String, String> settings = new HashMap<>(new FakeNode().getConfigOverrides());
       settings.put("trefoil.security.tokens", FILE.toString());
+      settings.put("trefoil.limits.operations-per-second", "100");
       settings.put("trefoil.health-port", Integer.toString(Ports.free(1, 1)));
       return settings;
     }

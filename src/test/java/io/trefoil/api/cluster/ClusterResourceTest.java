@@ -10,9 +10,9 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
-import io.trefoil.api.ProblemMapper;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.core.model.Version;
 import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.view.KeyView;
@@ -97,7 +97,7 @@ class ClusterResourceTest extends ApiTest {
 
   @Test
   void aViewThatCannotBeHadIsAFailure() {
-    try (var log = new CapturedLog(ProblemMapper.class)) {
+    try (var log = new CapturedLog(ProblemAnswers.class)) {
       assertProblem(request().get("/v1/cluster").then(), 500, "internal-error", "none");
       assertEquals(1, log.lines.size());
     }
@@ -106,7 +106,7 @@ class ClusterResourceTest extends ApiTest {
   @Test
   void aNodeThatStartsOrStopsIsNotReady() {
     node.fail(ReplyFailure.NO_HANDLERS);
-    try (var log = new CapturedLog(ProblemMapper.class)) {
+    try (var log = new CapturedLog(ProblemAnswers.class)) {
       assertProblem(request().get("/v1/cluster").then(), 503, "not-ready", "none")
           .header("Retry-After", notNullValue());
       assertProblem(

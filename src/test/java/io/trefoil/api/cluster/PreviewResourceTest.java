@@ -62,6 +62,12 @@ class PreviewResourceTest extends ApiTest {
     assertProblem(answer, 404, "no-such-member", "refused").body("detail", containsString("'x'"));
   }
 
+  @Test
+  void aNameThatIsTakenCannotJoin() {
+    var answer = request().body("{\"join\": {\"name\": \"a\"}}").post("/v1/cluster:preview").then();
+    assertProblem(answer, 400, "bad-request", "none");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -93,8 +93,7 @@ class DescribedStatusesTest extends ApiTest {
         };
     switch (operation.path()) {
       case "/v1/kv:batch" -> request.body("{\"operations\":[{\"method\":\"GET\",\"key\":\"k\"}]}");
-      case "/v1/cluster:preview" ->
-          request.body(status == 503 ? "{\"join\":{\"name\":\"new\"}}" : "{\"leave\":\"node-b\"}");
+      case "/v1/cluster:preview" -> request.body("{\"leave\":\"node-b\"}");
       case "/v1/cluster/council:force" ->
           request.body(status == 404 ? "{\"giveUp\":[\"stranger\"]}" : "{\"giveUp\":[\"node-b\"]}");
       default -> {
@@ -127,7 +126,6 @@ class DescribedStatusesTest extends ApiTest {
       case 503 -> {
         node.next(new NotDone(new Reason.NotReady()));
         node.show(KeysView.failed(16, new Reason.NotReady()));
-        node.show((PreviewView) null);
         node.fail(ReplyFailure.TIMEOUT);
       }
       case 507 -> node.next(new NotDone(new Reason.DiskFull(List.of(new NodeId(1)))));

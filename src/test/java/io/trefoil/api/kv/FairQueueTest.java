@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.WaitLimit;
 import io.trefoil.runtime.RecordedTimers;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +37,11 @@ class FairQueueTest {
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 
-  private void ask(String client, long millis) {
-    queue.inTurn(client, 1, millis, _ -> begin(client), "late").subscribe().with(answers::add);
+  private Cancellable ask(String client, long millis) {
+    return queue
+        .inTurn(client, 1, millis, _ -> begin(client), "late")
+        .subscribe()
+        .with(answers::add);
   }
 
   private Uni<String> begin(String client) {
@@ -83,6 +89,38 @@ class FairQueueTest {
       await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == expected);
     }
     assertTrue(timers.millis.size() <= 1, timers.millis.size() + " timers");
+  }
+
+  @Test
+  void aClientThatLeftWhileItWaitedHasNothingUnderWay() {
+    for (int i = 0; i < LIMIT; i++) {
+      ask("a", PATIENCE_MILLIS);
+    }
+    ask("a", PATIENCE_MILLIS).cancel();
+    List.copyOf(begun).forEach(work -> work.complete("done"));
+    var isTold = new CompletableFuture<Void>();
+    vertx.runOnContext(isTold::complete);
+    isTold.join();
+
+    clients.clear();
+    for (int i = 0; i < LIMIT; i++) {
+      ask("b", PATIENCE_MILLIS);
+    }
+    ask("a", PATIENCE_MILLIS);
+    assertEquals(LIMIT, clients.indexOf("a"), "nobody waits: " + clients);
+  }
+
+  /// Otherwise a client could close each connection after its request, and never wait.
+  @Test
+  void whatHasBegunGoesOnWhenItsClientLeaves() {
+    var isEnded = new AtomicBoolean();
+    Uni<String> work = begin("b").onTermination().invoke(() -> isEnded.set(true));
+    queue
+        .inTurn("b", 1, PATIENCE_MILLIS, _ -> work, "late")
+        .subscribe()
+        .with(answers::add)
+        .cancel();
+    assertFalse(isEnded.get());
   }
 
   @Test

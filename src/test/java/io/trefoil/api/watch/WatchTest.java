@@ -15,23 +15,24 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.api.RealNode;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -170,27 +171,33 @@ class WatchTest {
 
   /// The values are more than a connection takes at once, and more than are read together.
   @Test
-  void aClientThatMissedManyLargeValuesGetsThemAll() throws InterruptedException {
+  void aClientThatMissedManyLargeValuesGetsThemAll() {
     String begin = position("/v1/watch?prefix=large/&wait=10s");
     String value = "x".repeat(500_000);
     for (int i = 0; i < 40; i++) {
       put("large/" + i, value);
     }
-    Set<String> told = ConcurrentHashMap.newKeySet();
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      Thread reader =
-          follow(
-              client,
-              "/v1/watch?prefix=large/&values=true",
-              begin,
-              line -> {
-                if (line.startsWith("data:{\"key\"")) {
-                  told.add(line.substring(0, 24));
-                }
-              });
-      await().atMost(Duration.ofSeconds(30)).until(() -> told.size() == 40);
-      client.shutdownNow();
-      reader.join();
+    await()
+        .until(
+            () -> keysOfOneWatch("/v1/watch?prefix=large/&values=true&since=" + begin, 40) == 40);
+  }
+
+  /// How many different keys the first events of a watch have. On a busy machine this client may
+  /// read too slowly, and then the watch ends early.
+  private static long keysOfOneWatch(String path, int events) throws IOException {
+    URL url = URI.create("http://localhost:" + RestAssured.port + path).toURL();
+    URLConnection watch = url.openConnection();
+    watch.setRequestProperty("Accept", "text/event-stream");
+    try (var text =
+        new BufferedReader(new InputStreamReader(watch.getInputStream(), StandardCharsets.UTF_8))) {
+      return text.lines()
+          .filter(line -> line.startsWith("data:{\"key\""))
+          .limit(events)
+          .map(line -> line.substring(0, 24))
+          .distinct()
+          .count();
+    } catch (UncheckedIOException _) {
+      return 0;
     }
   }
 
@@ -198,7 +205,7 @@ class WatchTest {
   /// may give it that time, so that several attempts may be needed.
   @Test
   void aClientThatDoesNotReadIsToldWhyItsWatchEnds() {
-    await().atMost(Duration.ofSeconds(60)).until(() -> endOfUnreadWatch().contains("slow-watcher"));
+    await().until(() -> endOfUnreadWatch().contains("slow-watcher"));
   }
 
   private static String endOfUnreadWatch() throws IOException, InterruptedException {
@@ -281,10 +288,6 @@ class WatchTest {
   }
 
   private static Thread follow(HttpClient client, String path, String id, List<String> lines) {
-    return follow(client, path, id, lines::add);
-  }
-
-  private static Thread follow(HttpClient client, String path, String id, Consumer<String> lines) {
     URI uri = URI.create("http://localhost:" + RestAssured.port + path);
     HttpRequest.Builder watch = HttpRequest.newBuilder(uri);
     HttpRequest sent = id.isEmpty() ? watch.build() : watch.header("Last-Event-ID", id).build();
@@ -292,8 +295,8 @@ class WatchTest {
         .start(
             () -> {
               try (Stream<String> text = client.send(sent, BodyHandlers.ofLines()).body()) {
-                text.forEach(lines);
-              } catch (IOException | java.io.UncheckedIOException | InterruptedException _) {
+                text.forEach(lines::add);
+              } catch (IOException | UncheckedIOException | InterruptedException _) {
                 // The test has seen enough.
               }
             });

@@ -264,6 +264,7 @@ class SettingsReaderTest {
           trefoil.limits.value-bytes | 2000000 | is 2000000; it must be between 1 and 1048576.
           trefoil.limits.open-operations | 0 | is 0; it must be between 1 and 1048576.
           trefoil.limits.operations-at-once | 0 | is 0; it must be between 1 and 1048576.
+          trefoil.limits.operations-per-second | 0 | is 0; it must be between 1 and 1048576.
           trefoil.membership.period | 10ms | is 10 ms; it must be between 400 ms and 60000 ms.
           trefoil.membership.suspicion-min | 1ms | is 1 ms; it must be between 100 ms and 60000 ms.
           trefoil.lease | 10ms | is 10 ms; it must be between 1000 ms and 60000 ms.

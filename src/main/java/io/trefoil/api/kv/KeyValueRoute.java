@@ -1,10 +1,11 @@
 package io.trefoil.api.kv;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.ClientLimit;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.EntityTags;
 import io.trefoil.api.http.KeyEncoding;
+import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
@@ -22,29 +23,26 @@ import io.trefoil.core.operation.Operation.Put;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Reads and writes keys over HTTP, as docs/http.md describes. Each method checks the whole request
-/// before it starts the operation. [ProblemMapper] answers its exceptions. The key is read from the
-/// raw request target, not from a path parameter.
+/// before it starts the operation. The key is read from the raw request target.
+///
+/// It is not a resource of the framework: values are bytes, so nothing has to be negotiated or
+/// converted, and nearly all requests come here (docs/decisions/0039).
 @Singleton
-@Path(KeyValueResource.ROOT + "{key: (/.*)?}")
-public class KeyValueResource {
+public class KeyValueRoute {
 
   /// The path before every key.
   public static final String ROOT = "/v1/kv";
@@ -60,6 +58,7 @@ public class KeyValueResource {
 
   private final FairQueue queue;
   private final Adder adder;
+  private final ProblemAnswers problems;
   private final UploadMemory memory;
   private final UnreadAnswers unreadAnswers;
   private final int valueBytes;
@@ -67,23 +66,70 @@ public class KeyValueResource {
 
   /// The keys, as this node reads and writes them.
   @Inject
-  KeyValueResource(
+  KeyValueRoute(
       FairQueue queue,
       Adder adder,
+      ProblemAnswers problems,
       UploadMemory memory,
       UnreadAnswers unreadAnswers,
       TrefoilSettings settings) {
     this.unreadAnswers = unreadAnswers;
     this.adder = adder;
+    this.problems = problems;
     this.queue = queue;
     this.memory = memory;
     this.valueBytes = settings.limits().valueBytes();
     this.mostTtl = settings.limits().ttl();
   }
 
+  void register(@Observes Router router) {
+    router.route(ROOT + "/*").handler(this::handle);
+  }
+
+  /// An operation that still waits for its turn is not begun when its client has left. Quarkus has
+  /// paused the request: a body that nobody reads is dropped once it is resumed.
+  private void handle(RoutingContext http) {
+    if (http.response().closed()) {
+      return;
+    }
+    HttpServerRequest request = http.request();
+    Cancellable work =
+        Uni.createFrom()
+            .deferred(() -> answer(http))
+            .subscribe()
+            .with(
+                http.response()::end,
+                failure ->
+                    problems.send(http.response(), ProblemAnswers.problemOf(failure, request)));
+    if (!http.response().ended()) {
+      http.addEndHandler(_ -> work.cancel());
+    }
+    if (!request.isEnded()) {
+      request.resume();
+    }
+  }
+
+  /// The body of the answer. Its status and its headers are set by then.
+  private Uni<Buffer> answer(RoutingContext http) {
+    return switch (http.request().method().name()) {
+      case "GET", "HEAD" -> get(http);
+      case "POST" -> create(http);
+      case "PUT" -> write(http);
+      case "DELETE" -> delete(http);
+      default -> listMethods(http.request());
+    };
+  }
+
+  private static Uni<Buffer> listMethods(HttpServerRequest http) {
+    http.response().putHeader(HttpHeaders.ALLOW, METHODS);
+    if (http.method() != HttpMethod.OPTIONS) {
+      throw new ProblemException(ProblemAnswers.methodNotAllowed(http));
+    }
+    return Uni.createFrom().item(Buffer.buffer(0));
+  }
+
   /// Reads a key.
-  @GET
-  public Uni<Response> get(@Context RoutingContext context) {
+  private Uni<Buffer> get(RoutingContext context) {
     HttpServerRequest http = context.request();
     RequestTarget target = RequestTarget.of(http.uri());
     var parameters = QueryParameters.parse(target.query(), READ_PARAMETERS);
@@ -94,12 +140,11 @@ public class KeyValueResource {
     return queue
         .execute(context, request)
         .invoke(unreadAnswers::checkRoom)
-        .map(new ReadAnswers(context, consistency, held)::of);
+        .map(new ReadAnswers(http, consistency, held)::of);
   }
 
   /// Creates a key, or adds to its number.
-  @POST
-  public Uni<Response> create(@Context RoutingContext context) {
+  private Uni<Buffer> create(RoutingContext context) {
     HttpServerRequest http = context.request();
     RequestTarget target = RequestTarget.of(http.uri());
     var parameters = QueryParameters.parse(target.query(), POST_PARAMETERS);
@@ -108,10 +153,11 @@ public class KeyValueResource {
       return add(context, key, parameters.values().get(ADD));
     }
     Condition condition = Conditions.ofPost(http.headers());
-    return put(context, key, condition).map(outcome -> WriteAnswers.ofPost(key, outcome));
+    return put(context, key, condition)
+        .map(outcome -> new WriteAnswers(http.response()).ofPost(key, outcome));
   }
 
-  private Uni<Response> add(RoutingContext context, Key key, String amount) {
+  private Uni<Buffer> add(RoutingContext context, Key key, String amount) {
     HttpServerRequest http = context.request();
     RequestOptions options = RequestOptions.of(http.headers());
     if (!amount.matches("-?[0-9]{1,18}")) {
@@ -128,7 +174,7 @@ public class KeyValueResource {
     long number = Long.parseLong(amount);
     return queue
         .inTurn(
-            ClientLimit.clientOf(context),
+            context,
             1,
             options.timeoutMillis(),
             left -> adder.add(key, number, left).map(Optional::of),
@@ -136,25 +182,20 @@ public class KeyValueResource {
         .map(
             done ->
                 done.orElseThrow(() -> OutcomeProblems.notDone(new Outcome.Reason.Overloaded())))
-        .map(
-            sum ->
-                Response.ok(Long.toString(sum.number()), MediaType.TEXT_PLAIN)
-                    .header(HttpHeaders.ETAG, sum.version().map(EntityTags::write).orElse(null))
-                    .build());
+        .map(new WriteAnswers(http.response())::ofAddition);
   }
 
   /// Writes a key, under the condition in the headers.
-  @PUT
-  public Uni<Response> write(@Context RoutingContext context) {
+  private Uni<Buffer> write(RoutingContext context) {
     HttpServerRequest http = context.request();
     Key key = keyToWrite(http);
     Condition condition = Conditions.ofPut(http.headers());
-    return put(context, key, condition).map(outcome -> WriteAnswers.ofPut(condition, outcome));
+    return put(context, key, condition)
+        .map(outcome -> new WriteAnswers(http.response()).ofPut(condition, outcome));
   }
 
   /// Deletes a key.
-  @DELETE
-  public Uni<Response> delete(@Context RoutingContext context) {
+  private Uni<Buffer> delete(RoutingContext context) {
     HttpServerRequest http = context.request();
     Key key = keyToWrite(http);
     Condition condition = Conditions.ofDelete(http.headers());
@@ -162,7 +203,7 @@ public class KeyValueResource {
     Request request = RequestOptions.of(http.headers()).request(new Delete(key, condition));
     return queue
         .execute(context, request)
-        .map(outcome -> WriteAnswers.ofDelete(conditional, outcome));
+        .map(outcome -> new WriteAnswers(http.response()).ofDelete(conditional, outcome));
   }
 
   private Uni<Outcome> put(RoutingContext context, Key key, Condition condition) {

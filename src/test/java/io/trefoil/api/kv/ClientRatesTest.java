@@ -1,0 +1,53 @@
+package io.trefoil.api.kv;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Each client may begin ten operations per second, and waits for one second at most.
+class ClientRatesTest {
+
+  private static final long REFUSED = -1;
+
+  private final ClientRates rates = new ClientRates(10);
+
+  @Test
+  void aClientThatAsksTooFastWaitsAndOthersDoNot() {
+    List<Long> waits = Stream.generate(() -> waitMillis("a", 0)).limit(4).toList();
+    assertEquals(List.of(0L, 0L, 100L, 200L), waits);
+    assertEquals(0, waitMillis("b", 0));
+  }
+
+  @Test
+  void aLongPauseAllowsNoLargerBurst() {
+    waitMillis("a", 0);
+    rates.count("a", 2, 60_000_000_000L);
+    assertEquals(100, waitMillis("a", 60_000));
+  }
+
+  @Test
+  void aLargeBatchBeginsAndDelaysWhatFollows() {
+    rates.count("a", 50, 0);
+    assertEquals(REFUSED, waitMillis("a", 0));
+    assertEquals(900, waitMillis("a", 4_000), "what was refused does not count");
+  }
+
+  @Test
+  void onlySoManyClientsAreRemembered() {
+    for (int client = 0; client <= ClientRates.MOST_CLIENTS; client++) {
+      rates.count("client " + client, 50, 0);
+    }
+    assertEquals(REFUSED, waitMillis("client 1", 0));
+    assertEquals(0, waitMillis("client 0", 0));
+  }
+
+  private long waitMillis(String client, long atMillis) {
+    return rates
+        .reserve(client, Duration.ofSeconds(1), atMillis * 1_000_000)
+        .map(Duration::toMillis)
+        .orElse(REFUSED);
+  }
+}
