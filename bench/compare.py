@@ -22,8 +22,6 @@ import urllib.request
 
 TOP = pathlib.Path(__file__).resolve().parent.parent
 TREFOIL = str(TOP / "trefoil")
-# The peers of this etcd are not encrypted either.
-PLAIN = {**os.environ, "TREFOIL_PEER_KEYS": "none"}
 TICKS = os.sysconf("SC_CLK_TCK")
 PAGE = os.sysconf("SC_PAGE_SIZE")
 
@@ -31,13 +29,16 @@ PAGE = os.sysconf("SC_PAGE_SIZE")
 class Cluster:
     """Three nodes as processes of this machine. Subclasses start them."""
 
+    # The peers of this etcd are not encrypted either.
+    environment = {**os.environ, "TREFOIL_PEER_KEYS": "none"}
+
     def __init__(self, folder):
         self.folder = folder
         self.others = []
 
     def launch(self, command, name):
         with open(f"{self.folder}/{name}.log", "a") as log:
-            return subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, env=PLAIN)
+            return subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, env=self.environment)
 
     def nodes(self):
         """The process ids, by the folder that is named on their command line."""
@@ -139,7 +140,9 @@ def resident_mib(store):
 def bench(store, *options):
     """One run of 'trefoil bench', as a list of measurements."""
     command = [TREFOIL, "bench", "--json", "--store", store.kind, "--endpoints", ",".join(store.endpoints), *options]
-    return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
+    # The client's optimizing compiler would take a processor from the nodes for as long as a measurement lasts.
+    light = {**os.environ, "JAVA_OPTS": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
+    return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True, env=light).stdout)
 
 
 def measure(store, label, results, *options):
@@ -167,8 +170,7 @@ def run(store, options, results, facts):
     measure(store, f"first {options.keys:,} writes, 32 clients", results, "--fill", "--clients", "32", *keys)
     measure(store, "after that, mixed 64", results, *several, *keys, *window)
     for label, mix, clients in (("mixed", 50, 16), ("write", 0, 64), ("read", 100, 64), ("mixed", 50, 1)):
-        measure(store, f"warm, {label} {clients}", results, "--clients", str(clients), "--mix", str(mix), *keys,
-                "--warm-up", "3", "--seconds", str(options.seconds))
+        measure(store, f"warm, {label} {clients}", results, "--clients", str(clients), "--mix", str(mix), *keys, *window)
     fact("resident memory of the largest node, MiB", resident_mib(store))
     store.stop()
     fact("start with its data, s", store.start())

@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+"""Measures what tokens, TLS and sealing cost, and what a flood does to another client. Prints tables in Markdown.
+
+    ./mvnw package -DskipTests && bench/security.py
+
+The same three processes serve all cases in turn, so that all are equally warm: they have a port with TLS and one
+without, allow clients without a token, and read their keys again while they run. Needs Python 3.9, Linux, and the
+programs wrk and openssl on the PATH. Everything listens on 127.0.0.1 only.
+"""
+
+import argparse
+import os
+import pathlib
+import secrets
+import shutil
+import signal
+import statistics
+import subprocess
+import tempfile
+import time
+
+from compare import TREFOIL, Trefoil, cpu_seconds
+
+HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
+HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
+READ_AGAIN_SECONDS = 2.5
+
+# For wrk. Its arguments: the percentage of reads, and the pause of a connection between two requests in milliseconds.
+REQUESTS = """
+function init(arguments)
+  reads, pause, value = tonumber(arguments[1]), tonumber(arguments[2]), string.rep("x", 100)
+  math.randomseed(os.time() + tonumber(wrk.port))
+  if pause > 0 then delay = function() return pause end end
+end
+function request()
+  local path = "/v1/kv/bench/" .. math.random(0, 9999)
+  if math.random(100) <= reads then return wrk.format("GET", path) end
+  return wrk.format("PUT", path, nil, value)
+end
+function done(all, micros)
+  local failed = all.errors.status + all.errors.timeout + all.errors.connect + all.errors.read + all.errors.write
+  print(all.requests - all.errors.status, failed, micros:percentile(50), micros:percentile(99))
+end
+"""
+
+
+class Secured(Trefoil):
+    """Three processes of 'trefoil serve' with tokens, a certificate and a key."""
+
+    environment = {**os.environ, "JAVA_OPTS": "-Xmx256m -XX:+UseSerialGC"}
+
+    def __init__(self, folder):
+        super().__init__(folder)
+        self.files = pathlib.Path(folder)
+        self.settings = []
+        self.key = secrets.token_hex(32)
+        self.is_sealed = None
+        self.seal(False)
+        (self.files / "requests.lua").write_text(REQUESTS)
+        (self.files / "tokens").write_text("anyone writer -\n")
+        self.token = output(TREFOIL, "token", "bench", "--role", "writer:bench/", "--file", f"{folder}/tokens").strip()
+        output("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+               "-subj", "/CN=localhost", "-keyout", f"{folder}/node.key", "-out", f"{folder}/node.crt")
+
+    def seal(self, is_on):
+        if is_on != self.is_sealed:
+            self.is_sealed = is_on
+            (self.files / "next").write_text(f"{self.key},none" if is_on else f"none,{self.key}")
+            (self.files / "next").replace(self.files / "keys")
+            time.sleep(READ_AGAIN_SECONDS)
+
+    def start_nodes(self):
+        for number in range(3):
+            settings = [
+                f"trefoil.node.name=n{number}", f"trefoil.node.data-dir={self.folder}/n{number}",
+                "trefoil.cluster.seeds=127.0.0.1:27400,127.0.0.1:27401,127.0.0.1:27402",
+                "trefoil.peer.host=127.0.0.1", f"trefoil.peer.port={27400 + number}",
+                f"trefoil.peer.keys-file={self.folder}/keys", f"trefoil.security.tokens={self.folder}/tokens",
+                "quarkus.http.host=127.0.0.1", f"quarkus.http.port={28080 + number}",
+                f"quarkus.http.ssl-port={28443 + number}", f"quarkus.tls.key-store.pem.a.cert={self.folder}/node.crt",
+                f"quarkus.tls.key-store.pem.a.key={self.folder}/node.key", *self.settings]
+            self.others.append(self.launch([TREFOIL, "serve", *(f"-D{each}" for each in settings)], f"n{number}"))
+
+    def load(self, urls, connections, reads, seconds, has_token=False, pause=0):
+        """Starts one client for each URL."""
+        token = ["-H", f"Authorization: Bearer {self.token}"] if has_token else []
+        return [subprocess.Popen(
+            ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--timeout", "10", "-s", f"{self.folder}/requests.lua",
+             *token, url, "--", str(reads), str(pause)], stdout=subprocess.PIPE, text=True) for url in urls]
+
+
+def output(*command):
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
+def results(clients):
+    """Waits for clients. Returns how many requests were done and failed, and the highest p50 and p99 in ms."""
+    done, failed, p50, p99 = zip(*(map(float, each.communicate()[0].splitlines()[-1].split()) for each in clients))
+    return sum(done), sum(failed), max(p50) / 1000, max(p99) / 1000
+
+
+def cpu_micros(cluster, case, reads, seconds):
+    """CPU time of all nodes for one operation, at full load."""
+    cluster.seal(case == "sealed")
+    before = cpu_seconds(cluster)
+    done, failed, _, _ = results(cluster.load(HTTPS if case == "tls" else HTTP, 16, reads, seconds, case == "tls"))
+    if failed:
+        print(f"{failed:.0f} requests failed in the case '{case}'")
+    return 1e6 * (cpu_seconds(cluster) - before) / done
+
+
+def print_costs(cluster, options):
+    for is_sealed in (False, True):
+        cluster.seal(is_sealed)
+        seconds = options.warm_up // 2
+        results(cluster.load(HTTP, 2, 50, seconds, pause=5) + cluster.load(HTTPS, 2, 50, seconds, True, pause=5))
+    rounds = {"PUT": [], "GET": []}
+    cases = ["tls", "plain", "sealed"]
+    for _ in range(options.rounds):
+        cases.reverse()
+        for method, reads in (("PUT", 0), ("GET", 100)):
+            cpu = {case: cpu_micros(cluster, case, reads, options.seconds) for case in cases}
+            rounds[method].append((cpu["plain"], cpu["tls"] / cpu["plain"] - 1, cpu["sealed"] / cpu["plain"] - 1))
+    print("| | CPU for each, plain | with token and TLS | with sealing |\n| --- | --- | --- | --- |")
+    for method, measured in rounds.items():
+        plain, *others = zip(*measured)
+        cells = [f"{statistics.median(more):+.0%} ({min(more):+.0%} to {max(more):+.0%})" for more in others]
+        print(f"| {method} | {statistics.median(plain):.0f} µs | " + " | ".join(cells) + " |", flush=True)
+
+
+def print_flood(cluster, label, seconds):
+    """One client with a token, alone and beside one without a token that has 1,000 connections."""
+    def single():
+        return results(cluster.load(HTTP[:1], 1, 50, seconds, has_token=True))
+
+    _, _, alone_p50, alone_p99 = single()
+    flood = cluster.load(HTTP[:1], 1000, 50, seconds + 4)
+    time.sleep(3)
+    _, failed, p50, p99 = single()
+    print(f"| {label} | {results(flood)[0] / (seconds + 4):,.0f}/s | {alone_p50:.1f}, {alone_p99:.1f} "
+          f"| {p50:.1f}, {p99:.1f} | {failed:.0f} |", flush=True)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
+    parser.add_argument("--rounds", type=int, default=6, help="how often each cost is measured")
+    parser.add_argument("--seconds", type=int, default=8, help="the length of each measurement")
+    parser.add_argument("--warm-up", type=int, default=180, help="seconds of load after a start, for Java's compilers")
+    parser.add_argument("--limit", type=int, default=1000, help="the operations per second that a flood gets")
+    options = parser.parse_args()
+    for program in ("wrk", "openssl"):
+        if not shutil.which(program):
+            parser.error(f"{program} is not on the PATH (Debian: apt-get install {program})")
+
+    with tempfile.TemporaryDirectory(prefix="trefoil-bench-") as folder:
+        cluster = Secured(folder)
+        try:
+            cluster.start()
+            output(TREFOIL, "bench", "--fill", "--clients", "8", "--endpoints", ",".join(cluster.endpoints))
+            print_costs(cluster, options)
+            print("\n| limit for each client | the flood gets | the other alone: p50, p99 ms | beside the flood "
+                  "| its failed requests |\n| --- | --- | --- | --- | --- |")
+            print_flood(cluster, "none", 2 * options.seconds)
+            cluster.stop()
+            cluster.settings = [f"trefoil.limits.operations-per-second={options.limit}"]
+            cluster.start()
+            results(cluster.load(HTTP[:1], 1000, 50, options.warm_up)
+                    + cluster.load(HTTP[:1], 1, 50, options.warm_up, has_token=True))
+            print_flood(cluster, f"{options.limit:,}/s", 2 * options.seconds)
+        finally:
+            cluster.stop(signal.SIGKILL)
+
+
+if __name__ == "__main__":
+    main()
