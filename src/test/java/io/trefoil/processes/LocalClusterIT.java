@@ -137,7 +137,7 @@ class LocalClusterIT {
     problem.path("missing").forEach(name -> missing.add(name.asText()));
     if (missing.remove("node-1")) {
       // On a slow machine its lease has ended by now, so it does not vote either.
-      String health = "http://" + cluster.endpoints(1) + "/q/health/ready";
+      String health = cluster.endpoints(1) + "/q/health/ready";
       Awaitility.await()
           .until(() -> RestAssured.get(health).asString().matches("(?s).*\"lease\": ?false.*"));
     }
