@@ -129,8 +129,9 @@ public final class TestCluster implements AutoCloseable {
     return new NodeFacade(vertx, statuses.get(name), address(name));
   }
 
+  /// Executes an operation with the longest timeout that a client can have.
   public Outcome ask(String name, Operation operation) {
-    return get(facade(name).execute(Request.of(operation)));
+    return get(facade(name).execute(Request.of(operation).within(60_000)));
   }
 
   public <T> T get(Uni<T> answer) {
