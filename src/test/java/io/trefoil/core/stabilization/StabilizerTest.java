@@ -334,9 +334,7 @@ class StabilizerTest {
         net.site(1).machine.orElseThrow().copiedBytes() < 400 * 164 / 16, "one bucket of 64");
   }
 
-  /// Otherwise the session would go back, and copy all later pages again.
-  @Test
-  void aPageThatComesAgainIsIgnored() {
+  private void copySlowlyForFiveSeconds() {
     net.copyBytesPerSecond = 20_000;
     net.map(ReplicaSet.of(1, ids(1, 2)));
     for (int i = 0; i < 200; i++) {
@@ -344,6 +342,12 @@ class StabilizerTest {
     }
     start(1, 2);
     net.run(Duration.ofSeconds(5));
+  }
+
+  /// Otherwise the session would go back, and copy all later pages again.
+  @Test
+  void aPageThatComesAgainIsIgnored() {
+    copySlowlyForFiveSeconds();
     long copied = net.site(1).machine.orElseThrow().copiedBytes();
     var first =
         net.sent.stream()
@@ -355,13 +359,7 @@ class StabilizerTest {
 
   @Test
   void ratePerSecondIsKept() {
-    net.copyBytesPerSecond = 20_000;
-    net.map(ReplicaSet.of(1, ids(1, 2)));
-    for (int i = 0; i < 200; i++) {
-      net.site(2).put(0, "key" + i, value(1, i + 1, 1_000));
-    }
-    start(1, 2);
-    net.run(Duration.ofSeconds(5));
+    copySlowlyForFiveSeconds();
     long copied = net.site(1).machine.orElseThrow().copiedBytes();
     assertTrue(copied > 80_000 && copied < 120_000, copied + " bytes in 5 s");
     net.run(Duration.ofSeconds(10));
