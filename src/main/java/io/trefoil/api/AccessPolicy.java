@@ -72,7 +72,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
         .invoke(client -> Access.grantRolesOf(client, http));
   }
 
-  /// Why an identity provider did not say who a client is.
+  /// Why an identity provider did not identify a client.
   static Problem problemOf(Throwable failure) {
     return failure instanceof AuthenticationException
         ? Problem.of(

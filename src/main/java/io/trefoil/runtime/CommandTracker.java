@@ -26,7 +26,7 @@ public final class CommandTracker implements NodeListener {
   private static final long LIST_GRACE_MILLIS = 1_000;
 
   /// How many commands may wait for an answer. Further ones end at once without one, so that
-  /// clients who ask faster than the cluster answers cannot fill the memory.
+  /// clients that ask faster than the cluster answers cannot fill the memory.
   static final int MAX_PENDING = 1_000;
 
   private final Vertx vertx;

@@ -51,7 +51,7 @@ public enum Scenario {
   LONG_SPLITS(FaultMix.LONG_SPLITS, Scenario::longRegisters),
   /// Many keys are created, read, updated and deleted, each by one client, with the same splits.
   /// Partitions soon go on with a survivor. When the others return, every key must show the last
-  /// result, also to those who watch it.
+  /// result, also to its watchers.
   REUNIONS(FaultMix.LONG_SPLITS, _ -> new Bulk(6, 400, Duration.ofMillis(300))),
 
   /// The same splits. Clients on both sides add elements to the same sets. What only one side knew

@@ -45,7 +45,7 @@ public final class Transport {
   private static final int IDLE_SECONDS = 60;
   private static final long SWEEP_MILLIS = 60_000;
 
-  /// The most addresses to which this node sends. Whoever sends a packet can name any address for
+  /// The most addresses to which this node sends. The sender of a packet can name any address for
   /// the answer.
   static final int CHANNELS = 20_000;
 

@@ -30,8 +30,8 @@ public final class ClientLimit {
     this.what = what;
   }
 
-  /// Who sent a request: clients with tokens of the same name are one, and without a token those
-  /// from the same [ClientNetwork].
+  /// The sender of a request: clients with tokens of the same name are one, and without a token
+  /// those from the same [ClientNetwork].
   public static String clientOf(RoutingContext http) {
     return clientOf(Access.of(http), http.request().remoteAddress());
   }

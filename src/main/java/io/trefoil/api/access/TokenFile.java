@@ -112,7 +112,7 @@ public final class TokenFile {
     return file.isPresent() || hasProvider;
   }
 
-  /// Whether the node serves only its own machine: it cannot tell who others are.
+  /// Whether the node serves only its own machine: it cannot authenticate other clients.
   public boolean isLocal() {
     return !isNeeded() && !isOpen;
   }

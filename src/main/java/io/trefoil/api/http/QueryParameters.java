@@ -35,7 +35,7 @@ public record QueryParameters(Map<String, String> values) {
     return new QueryParameters(values);
   }
 
-  /// Reads only some parameters of a query. The others are left to those who know them.
+  /// Reads only some parameters of a query. The others are left to the code that knows them.
   ///
   /// @throws ProblemException for a wanted parameter that is given twice
   public static QueryParameters some(String query, List<String> wanted) {

@@ -31,9 +31,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/// Whom a client trusts for https, and how it identifies itself.
+/// Which certificates a client trusts for https, and how it identifies itself.
 ///
-/// @param trust whom it trusts
+/// @param trust the certificates that it trusts
 /// @param identity its certificate and private key, if nodes ask for one
 public record ClientTls(TrustManagerFactory trust, Optional<KeyManagerFactory> identity) {
 

@@ -49,7 +49,8 @@ final class CallHandler {
   private final CommandTracker commands;
   private final WatchHub watches;
 
-  /// Who waits for a description of the cluster. All get the same one, made after the last came.
+  /// The calls that wait for a description of the cluster. All get the same one, which is made
+  /// after the last call arrived.
   private final List<Consumer<Object>> viewers = new ArrayList<>();
 
   private RingView ring = RingView.NONE;

@@ -27,7 +27,7 @@ final class Exposure {
   private final boolean hasTokens;
 
   /// @param keys the keys for peers
-  /// @param hasProvider whether an identity provider says who clients are
+  /// @param hasProvider whether an identity provider authenticates clients
   Exposure(TrefoilSettings settings, LocalHost machine, ClusterKeys keys, boolean hasProvider) {
     this.settings = settings;
     this.machine = machine;

@@ -4,5 +4,5 @@ package io.trefoil.runtime.settings;
 ///
 /// @param host the local host
 /// @param port 0 if there is none
-/// @param hasProvider whether an identity provider says who clients are
+/// @param hasProvider whether an identity provider authenticates clients
 public record HttpPort(String host, int port, boolean hasProvider) {}

@@ -205,7 +205,7 @@ public interface TrefoilSettings {
   /// Who may use the HTTP API.
   interface Security {
 
-    /// `trefoil.security`: whether other machines may reach a node that cannot check who they are;
+    /// `trefoil.security`: whether other machines may reach a node that cannot authenticate them;
     /// `closed` or `open`, default `closed`.
     ///
     /// With `closed`, a node without tokens serves clients of this machine only, and a node without

@@ -37,7 +37,7 @@ public final class Locks implements Workload {
   private int attempts;
   private int busy;
 
-  /// Who holds the lock, as far as it knows.
+  /// A client that believes that it holds the lock.
   private record Holder(int client, int token, long untilNanos) {}
 
   /// @param clients how many clients want the lock

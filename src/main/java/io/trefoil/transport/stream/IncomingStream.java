@@ -38,7 +38,7 @@ public final class IncomingStream {
     return sender.isPresent();
   }
 
-  /// Who opened the stream; empty before the hello.
+  /// The node that opened the stream; empty before the hello.
   Optional<NodeId> sender() {
     return sender.map(Peer::id);
   }

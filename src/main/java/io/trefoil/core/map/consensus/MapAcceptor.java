@@ -23,7 +23,7 @@ final class MapAcceptor {
   private boolean dirty;
 
   /// @param vote the vote found on disk
-  /// @param ticket a random number for everybody who gets a promise
+  /// @param ticket a random number that is sent with every promise
   MapAcceptor(CouncilVote vote, long ticket, Set<Rule> rules) {
     this.ticket = ticket;
     this.vote = vote;

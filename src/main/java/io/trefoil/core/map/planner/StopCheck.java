@@ -52,7 +52,7 @@ final class StopCheck {
       map.council().stream().filter(n -> !staying.contains(n)).forEach(away::add);
     }
     away.remove(leaver);
-    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + who());
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + causes());
   }
 
   /// Whether nothing would be lost if the others never returned. What a new voter has is also on a
@@ -88,7 +88,7 @@ final class StopCheck {
     }
   }
 
-  private String who() {
+  private String causes() {
     var names = new ArrayList<String>();
     away.forEach(node -> names.add(name(node) + " is away"));
     incomplete.forEach(node -> names.add(name(node) + " has copies to complete"));

@@ -109,9 +109,9 @@ public record ClusterMap(
   }
 
   /// The next map of the same cluster.
-  public ClusterMap next(List<MapMember> who, List<NodeId> deciders, List<ReplicaSet> sets) {
+  public ClusterMap next(List<MapMember> nodes, List<NodeId> deciders, List<ReplicaSet> sets) {
     return new ClusterMap(
-        clusterId, epoch + 1, partitions, replication, tokens, who, deciders, sets, forced);
+        clusterId, epoch + 1, partitions, replication, tokens, nodes, deciders, sets, forced);
   }
 
   /// This map after the changes of a delta.

@@ -52,7 +52,7 @@ public final class OwnClaim {
   /// Refutes a claim about this node that is stronger than its own, by a higher incarnation.
   ///
   /// A claim about another run is ignored, because no incarnation overrides it. One that is far
-  /// above may need several steps: whoever believes it repeats it.
+  /// above may need several steps: a node that believes it repeats it.
   ///
   /// @return whether there was something to refute
   boolean refute(Claim heard) {

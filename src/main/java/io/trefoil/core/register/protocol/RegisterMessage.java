@@ -59,7 +59,7 @@ public sealed interface RegisterMessage {
   record Delegate(RoundId roundId, long run, Request request, long deadlineMillis)
       implements RegisterMessage {}
 
-  /// Tells a replica who holds these ballots.
+  /// Tells a replica which voters hold these ballots.
   record Settle(Holders holders, List<Settled> settled) implements RegisterMessage {}
 
   /// Answers [Read].
@@ -103,7 +103,7 @@ public sealed interface RegisterMessage {
   /// One key of a [Settle].
   record Settled(Key key, int partition, Ballot ballot) {}
 
-  /// Who holds a ballot.
+  /// Which voters hold a ballot.
   enum Holders {
     /// All voters: the key is no longer pending.
     ALL,

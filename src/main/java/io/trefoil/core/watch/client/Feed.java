@@ -79,7 +79,7 @@ final class Feed {
     return isNew;
   }
 
-  /// Forgets that a change was seen: whoever has not seen it cannot go on here.
+  /// Forgets that a change was seen: a watcher that has not seen it cannot go on here.
   void forget(Place place) {
     if (place.run() == run) {
       start = Math.max(start, place.number());

@@ -64,7 +64,8 @@ final class OpenChanges {
   /// What a voter reported last of a key.
   ///
   /// @param since the number of its first report of the key that is still undecided. A position
-  ///   must not lie behind it: whoever goes on from there has not been told the key's last change
+  ///   must not lie behind it: a watcher that goes on from there has not been told the key's last
+  ///   change
   private record Report(Feed feed, Place place, HeldKey held, long since) {
 
     /// The report that follows in the same log.
@@ -278,7 +279,7 @@ final class OpenChanges {
     }
   }
 
-  /// Whoever has not seen what is forgotten here must begin anew.
+  /// A watcher that has not seen what is forgotten here must begin anew.
   private void makeRoom() {
     int left = MOST_LOOKED_AT;
     for (var all = open.entrySet().iterator(); open.size() >= MOST && left > 0; left--) {

@@ -88,7 +88,7 @@ final class Watchers {
     return taken;
   }
 
-  /// Notes a change for everyone who watches the key. They are told by [#tell], and only of the
+  /// Notes a change for all watchers of the key. They are told by [#tell], and only of the
   /// last change of each key.
   void add(KeyChange change) {
     Key key = change.key();
