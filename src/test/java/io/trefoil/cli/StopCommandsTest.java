@@ -62,7 +62,7 @@ class StopCommandsTest {
   }
 
   @Test
-  void whoIsNeededToTheEndIsToldWithTheNodesSentence() {
+  void aMemberStillNeededAfterTheWaitIsReportedWithTheNodesExplanation() {
     store.next(Reply.problem(503, "not-safe-to-stop", "none", "It is needed."));
     store.next(Reply.problem(503, "not-safe-to-stop", "none", "It is needed."));
     assertEquals(3, run("prepare-stop", "n", "--wait", "1"));

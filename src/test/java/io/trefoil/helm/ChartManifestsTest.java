@@ -248,7 +248,7 @@ class ChartManifestsTest {
     assertEquals(List.of("this release"), clients("networkPolicy: {clients: []}"));
   }
 
-  /// Who may reach HTTP; a rule without a sender would let in everyone.
+  /// The clients that may reach HTTP; a rule without a sender would let in everyone.
   private static List<String> clients(String values) {
     return Chart.of(values).all(NetworkPolicy.class).getFirst().getSpec().getIngress().stream()
         .filter(rule -> rule.getPorts().getFirst().getPort().getIntVal() == 8080)

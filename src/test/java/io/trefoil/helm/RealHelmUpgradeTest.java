@@ -88,7 +88,7 @@ class RealHelmUpgradeTest {
   }
 
   @Test
-  void anUpgradeThatChangesWhoFoundsIsRefused() throws Exception {
+  void anUpgradeThatChangesTheSeedsIsRefused() throws Exception {
     Said said = helm.template("replicas: 5\ncluster: {seeds: 5}", UPGRADE);
     assertEquals(1, said.exit());
     assertTrue(said.text().contains("different seed lists can found two clusters"), said.text());

@@ -53,14 +53,14 @@ class NativeBuilderTest {
   }
 
   @Test
-  void whoDoesNotAskForAnExecutableNeedsNoBuilder() throws Exception {
+  void aBuildWithoutAnExecutableNeedsNoBuilder() throws Exception {
     assertEquals(new Said(0, "on\n"), start(Map.of(), "verify", "-Dnatives"));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"-Dquarkus.native.sources-only=true", "-Dquarkus.native.graalvm-home=/graal"})
-  void whoSaysWhereTheBuilderIsIsBelieved(String argument) throws Exception {
+  void aBuilderNamedInAnArgumentIsNotChecked(String argument) throws Exception {
     assertEquals(new Said(0, "on\n"), start(Map.of(), argument, "-Dnative"));
   }
 

@@ -31,13 +31,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Who may import whom, the table of docs/ARCHITECTURE.md row by row; and what the protocol and the
-/// simulator must do without ([Bans]).
+/// Which package may import which, the table of docs/ARCHITECTURE.md row by row; and what the
+/// protocol and the simulator must do without ([Bans]).
 class PackageRulesTest {
 
   /// Every package under io.trefoil, and what it may import of the others. A protocol's messages
   /// live in its own package, so "messages of the one below" is that package; the runtime facade is
-  /// the runtime package; and who may use a package may use the values of core.model it speaks in.
+  /// the runtime package; and code that may use a package may also use the values of core.model in
+  /// its interface.
   private static final List<String> TABLE =
       """
       files              :

@@ -125,7 +125,7 @@ class LocalClusterIT {
 
   @Test
   @Order(5)
-  void withOneOfThreeLeftNothingIsDoneAndItIsSaidWhoIsMissing() throws IOException {
+  void withOneOfThreeLeftNothingIsDoneAndTheMissingNodesAreNamed() throws IOException {
     cluster.kill(3);
     assertEquals(3, captured.run("get", "before 7", "-e", cluster.endpoints(1)));
     assertEquals(3, writeOnceTheDeathIsKnown(), captured.out());

@@ -34,7 +34,7 @@ class CommandTrackerTest {
   }
 
   @Test
-  void whoAsksFasterThanTheClusterAnswersGetsNoAnswer() {
+  void aCommandAboveTheLimitEndsAtOnceWithoutAnAnswer() {
     Vertx vertx = Vertx.vertx();
     try {
       List<Notice> given = new ArrayList<>();

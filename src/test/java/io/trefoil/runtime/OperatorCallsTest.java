@@ -65,7 +65,7 @@ class OperatorCallsTest {
   }
 
   @Test
-  void everyNodeTellsWhatEachKeepsAndWhoIsComplete() throws Exception {
+  void everyNodeTellsWhatEachStoresAndWhichCopiesAreComplete() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       Key key = new Key("apple");

@@ -77,8 +77,8 @@ final class HostilePacketsTest {
     assertTrue(all > PACKETS / 4, () -> "only " + all + " packets were decoded");
   }
 
-  /// Whether a node ended because its identity seemed to be void. Who can read the packets of
-  /// others can cause that; only encryption prevents it.
+  /// Whether a node ended because its identity seemed to be void. An attacker who can read the
+  /// packets of others can cause that; only encryption prevents it.
   private static boolean hasGivenUp(Host host, Cluster cluster) {
     return cluster.said.reversed().stream()
         .filter(said -> said.host() == host.number())

@@ -98,7 +98,7 @@ class OldCouncilsTest {
   /// the same old map.
   @ParameterizedTest
   @MethodSource("seeds")
-  void aNodeThatWasTheWholeCouncilAlsoListensToThoseWhoAreLate(long seed) {
+  void aNodeThatWasTheWholeCouncilAlsoWaitsForLateAnswers(long seed) {
     Cluster cluster = founded(WorldSettings.of(seed, 4), 2);
     int whole = steward(cluster);
     cluster.world.apply(new Fault.Copy(whole));

@@ -159,7 +159,7 @@ class SealedTransportTest {
   }
 
   @Test
-  void whoHasAnotherKeyIsHeardByNobodyAndItsStreamsAreClosed() {
+  void packetsUnderAnotherKeyAreRejectedAndTheirStreamsAreClosed() {
     TestPeer a = open(1, K);
     TestPeer b = open(2, L);
 

@@ -182,7 +182,7 @@ class OperatorResourceTest extends ApiTest {
   }
 
   @Test
-  void whoHasNoSeatCannotBeGivenUp() {
+  void givingUpAnUnknownMemberIsRefused() {
     var answer =
         request().body("{\"giveUp\": [\"node-9\"]}").post("/v1/cluster/council:force").then();
     assertProblem(answer, 404, "no-such-member", "refused");

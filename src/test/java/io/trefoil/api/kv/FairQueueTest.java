@@ -124,7 +124,7 @@ class FairQueueTest {
   }
 
   @Test
-  void whoHasNoTurnInTimeIsTold() {
+  void aRequestThatWaitsTooLongIsAnsweredAsLate() {
     for (int i = 0; i < 1 + LIMIT; i++) {
       ask("a", 1);
     }

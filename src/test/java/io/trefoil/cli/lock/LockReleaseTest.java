@@ -15,7 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whoever does not need the lock any more frees it. Otherwise others wait for the whole `--ttl`.
+/// A client that does not need the lock any more frees it. Otherwise others wait for the whole
+/// `--ttl`.
 class LockReleaseTest {
 
   private static final String POSITION = "{\"position\":\"1\"}";

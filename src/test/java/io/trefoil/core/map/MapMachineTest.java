@@ -203,7 +203,7 @@ final class MapMachineTest {
   }
 
   @Test
-  void whoeverIsPreemptedLeavesTheLeadForAWhile() {
+  void anOutbidSeedWaitsBeforeItPreparesAgain() {
     var node = unmapped();
     resolve(node, SELF, OTHER);
     assertEquals(List.of(), heard(node, new GenesisOutbid(FIRST, THEIRS)));
@@ -225,7 +225,7 @@ final class MapMachineTest {
   }
 
   @Test
-  void aMapIsHandedToWhoeverLacksIt() {
+  void aMapIsSentToANodeThatLacksIt() {
     var node = mapped();
     assertEquals(
         List.of(new Announce<>(new Event.MapAdopted(1)), new Wake<>(new RoundDue(), FIRST_ROUND)),
@@ -379,7 +379,7 @@ final class MapMachineTest {
   }
 
   @Test
-  void whoeverIsBehindIsHandedWhatHasChangedSince() {
+  void aNodeWithAnOlderMapGetsOnlyTheChanges() {
     var node = mapped();
     on(node, new Told<>(new Notice.Started()));
     ClusterMap second = moving(MAP, 3);
@@ -470,9 +470,9 @@ final class MapMachineTest {
     assertEquals(refused, heard(node, new Advanced(delta, 0)));
   }
 
-  /// Who is no member of the map gets no question, and so cannot answer.
+  /// A node that is not a member of the map gets no question, and so cannot answer.
   @Test
-  void whoIsNoMemberIsNotAskedForAMap() {
+  void onlyMembersAreAskedForAMap() {
     var node = mapped();
     effects.clear();
     node.heardOfEpoch(new Peer(EARLIER.id(), EARLIER.address()), 7, now(), effects::add);

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Map machines without links: a test, or a seeded run, says which packet arrives, which write
-/// becomes durable, who dies.
+/// becomes durable, which node dies.
 public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWrite, MapMachine> {
 
   public final List<Site> sites = new ArrayList<>();
@@ -85,7 +85,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
   /// One node, and what it sees of the others.
   public final class Site extends Host implements NodeView {
 
-    /// Whom it takes for dead, for the moment, though they may run, and since how many nanoseconds.
+    /// The nodes that it considers dead, though they may run, and since how many nanoseconds.
     final Map<Site, Long> doubted = new LinkedHashMap<>();
 
     /// The nodes whose packets do not arrive here.
@@ -197,7 +197,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
       return machine.map(MapMachine::epoch).orElse(0L);
     }
 
-    /// Sees who runs, as membership would after a while.
+    /// Sees which nodes run, as membership would after a while.
     @Override
     public List<Liveness> liveness(Now now) {
       return sites.stream().filter(site -> site.runs > 0).map(this::see).toList();

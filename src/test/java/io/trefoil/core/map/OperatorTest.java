@@ -80,7 +80,7 @@ final class OperatorTest {
   }
 
   @Test
-  void nobodyLeavesWhoIsNeededForThreeCopies() {
+  void aMemberNeededForThreeCopiesCannotLeave() {
     var network = network(3);
     network.site(2).command(new Command.Decommission(7, "node-1"));
     network.run(2_000);

@@ -51,7 +51,7 @@ final class SteadyStateCost implements NodeView {
   private long nanos;
   private long reports;
 
-  /// What the steward's answers carry. It believes only who shows it.
+  /// What the steward's answers carry. It believes only reports that contain it.
   private List<Long> tickets = List.of();
 
   private SteadyStateCost(ClusterMap map, Optional<Liveness> exception) {

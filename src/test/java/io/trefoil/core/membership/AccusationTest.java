@@ -133,7 +133,7 @@ class AccusationTest {
 
     assertEquals(5, node.swim.self().incarnation());
     assertEquals(MemberState.ALIVE, node.swim.self().state());
-    assertEquals(1, node.swim.localHealth(), "who is accused doubts itself");
+    assertEquals(1, node.swim.localHealth(), "an accusation raises the health score");
   }
 
   @Test
@@ -203,7 +203,7 @@ class AccusationTest {
   /// Found by `lab --nodes 100 --loss 30 --hours 200`: denials that came by rumour alone came too
   /// late to some, 17 times.
   @Test
-  void whoIsAboutToBeHeldDeadIsRungOnceMoreAndItsAnswerSavesIt() {
+  void aSuspectThatAnswersAFinalPingIsAliveAgain() {
     OneNode node = OneNode.among(10);
     assertEquals(MAX.minus(LAST_CALL), wakeOf(node.learn(suspect(5)), new FinalProbeDue(TWO)));
     Ping call = sent(node.fire(new FinalProbeDue(TWO)), Ping.class).getFirst();
@@ -247,7 +247,7 @@ class AccusationTest {
   }
 
   @Test
-  void whoDeniedIsNotRung() {
+  void aMemberThatRefutedGetsNoFinalPing() {
     OneNode node = OneNode.among(10);
     node.learn(suspect(5));
     node.learn(alive(2, 1));

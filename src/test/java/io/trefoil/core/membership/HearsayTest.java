@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Deaths told by others. After a split each half tells those of the other: nobody who is there is
-/// suspected or held dead for that.
+/// Deaths reported by others. After a split each half reports the other half as dead. No running
+/// member is suspected or declared dead for that.
 class HearsayTest {
 
   private static final NodeId TWO = new NodeId(2);
@@ -56,7 +56,7 @@ class HearsayTest {
 
   @ParameterizedTest
   @MethodSource("tellings")
-  void whoSaysNothingToItIsSuspect(MembershipMessage telling) {
+  void aMemberReportedDeadBecomesSuspectIfItDoesNotAnswer(MembershipMessage telling) {
     OneNode node = OneNode.among(10);
     Ping ping = sent(node.hear(3, telling), Ping.class).getFirst();
 
@@ -76,7 +76,7 @@ class HearsayTest {
   }
 
   @Test
-  void manyWhoTellItMakeOneQuestion() {
+  void aDeathReportedTwiceCausesOneProbe() {
     OneNode node = OneNode.among(10);
     node.learn(DEAD);
 

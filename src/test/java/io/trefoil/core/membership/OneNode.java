@@ -167,7 +167,7 @@ public final class OneNode {
     return found;
   }
 
-  /// To whom messages of one kind go.
+  /// The receivers of the messages of one kind.
   static List<NodeId> receivers(
       List<Effect<MembershipMessage, MembershipAlarm, Void>> effects,
       Class<? extends MembershipMessage> kind) {

@@ -115,7 +115,7 @@ class ExpiringValuesTest {
     assertEquals(Optional.empty(), read());
   }
 
-  /// It cannot be forgotten. But those who watch the key learn from the new ballot that the value
+  /// It cannot be forgotten. But the watchers of the key learn from the new ballot that the value
   /// has expired.
   @Test
   void anExpiredValueIsAcceptedAgainOnceWhileAVoterIsDown() {

@@ -49,7 +49,7 @@ class MovingVotersTest {
   }
 
   @Test
-  void whatLiesThereWithoutACopyIsErasedByWhoComesIn() {
+  void aNewVoterErasesRegistersThatBelongToNoCopy() {
     RegisterNetwork network = written(Rule.ALL);
     network.site(3).leave(KEY, network.site(0).register(KEY));
     network.site(3).adopt(FIRST.moving(2, ids(0, 1, 3)));

@@ -425,7 +425,7 @@ class RegisterMachineTest {
   }
 
   @Test
-  void aRepeatedCreateDoesNotBringADeletedKeyBackWhoeverRestarts() {
+  void aCreateRepeatedAfterARestartDoesNotBringADeletedKeyBack() {
     Request once = new Request(create("a"), Request.Ack.QUORUM, 77, 2_000);
     long first = network.ask(0, once);
     network.run(100, f -> to(f) != 2);

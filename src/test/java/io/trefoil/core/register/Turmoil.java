@@ -83,7 +83,7 @@ final class Turmoil
   private final List<Site> sites = new ArrayList<>();
   private final List<Page> pages = new ArrayList<>();
 
-  /// Who copied all that a majority of the old voters held, in the newest epoch.
+  /// The nodes that copied all that a majority of the old voters held, in the newest epoch.
   private final Set<NodeId> complete = new LinkedHashSet<>();
 
   private ReplicaSet newest =

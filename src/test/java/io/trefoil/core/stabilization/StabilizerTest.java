@@ -204,7 +204,7 @@ class StabilizerTest {
   }
 
   @Test
-  void whoIsAboutToLeaveOwesNothing() {
+  void aDepartingVoterCountsAsComplete() {
     net.map(MOVING);
     start(3);
 
@@ -215,7 +215,7 @@ class StabilizerTest {
   /// The copy of a third voter was damaged. If that of the second one is damaged as well, the
   /// partition goes on with the one that is about to leave, and it lacked a chosen record.
   @Test
-  void whoIsAboutToLeaveCatchesUpIfOnlyTwoOldVotersAreLeft() {
+  void aDepartingVoterCatchesUpIfOnlyTwoOldVotersAreLeft() {
     net.map(ReplicaSet.of(1, ids(2, 3)).moving(2, ids(1, 2, 4)));
     net.site(2).put(0, "a", value(1, 1, 10));
     start(3);
@@ -259,7 +259,7 @@ class StabilizerTest {
   }
 
   @Test
-  void whoeverIsFoundEqualByAnAskerNeedNotAsk() {
+  void aSourceFoundEqualStartsNoComparisonOfItsOwn() {
     net.map(ReplicaSet.of(1, ids(1, 2)));
     start(1, 2);
     net.run(Duration.ofSeconds(3));

@@ -393,7 +393,7 @@ class WatchMachineTest {
 
   /// The log of node 3 always comes last, so the other two are the quorum.
   @Test
-  void whoeverMissedAForgottenChangeBeginsAnew() {
+  void aWatcherThatMissedAForgottenChangeBeginsAnew() {
     int kept = 1 << 16;
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));

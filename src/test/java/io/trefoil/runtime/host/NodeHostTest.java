@@ -259,7 +259,7 @@ class NodeHostTest {
   }
 
   @Test
-  void whoWaitsWhenTheNodeEndsIsToldThatNobodyKnows() {
+  void anOperationThatIsOpenWhenTheNodeStopsHasAnUnknownOutcome() {
     onLoop(
         () -> {
           host.execute(READ, outcomes::add);

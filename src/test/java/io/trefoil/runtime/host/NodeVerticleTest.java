@@ -164,7 +164,7 @@ class NodeVerticleTest {
   }
 
   @Test
-  void loneSeedSaysForWhomItWaitsAndTakesNothingOn() throws Exception {
+  void aLoneSeedNamesTheMissingSeedAndRefusesOperations() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b")) {
       cluster.start("a");
       NodeFacade facade = cluster.facade("a");

@@ -98,7 +98,7 @@ class OperationTracingTest {
   }
 
   @Test
-  void whoAnswersLateEndsItsSpanLateAndWhoNeverDoesLeavesAnError() {
+  void aLateAnswerEndsItsSpanLateAndAMissingAnswerIsAnError() {
     operationTracing.operationBegan(1, READ, Context.root());
     ask(1, ALDER);
     ask(1, BIRCH);

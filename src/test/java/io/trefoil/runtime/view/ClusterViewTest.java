@@ -179,7 +179,7 @@ class ClusterViewTest {
   }
 
   @Test
-  void keyShowsWhatEachVoterSaidAndWhoWasSilent() {
+  void keyShowsWhatEachVoterSaidAndWhichDidNotAnswer() {
     Key key = new Key("apple");
     Ballot ballot = new Ballot(1, HybridTimestamp.ofMillis(1), A, 1);
     Version version = new Version(ballot);

@@ -44,7 +44,7 @@ class ReadinessTest {
   }
 
   @Test
-  void whoIsLeftAloneSaysWhyItIsUnreadyAndStaysLive(@TempDir Path folder) throws Exception {
+  void aNodeLeftAloneSaysWhyItIsUnreadyAndStaysLive(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       cluster.stop("b");

@@ -66,20 +66,20 @@ class AddressesTest {
             viewer -> cluster.world.hosts().stream().allMatch(h -> isKnown(cluster, viewer, h)));
   }
 
-  private static boolean isKnown(Cluster cluster, Host viewer, Host whom) {
+  private static boolean isKnown(Cluster cluster, Host viewer, Host subject) {
     var node = cluster.node(viewer.number());
     boolean seen =
         node.membership()
-            .claimOf(whom.id())
+            .claimOf(subject.id())
             .filter(claim -> claim.state() == MemberState.ALIVE)
-            .filter(claim -> claim.metadata().address().equals(whom.address()))
+            .filter(claim -> claim.metadata().address().equals(subject.address()))
             .isPresent();
     return seen
         && node.isReady()
         && node.map()
-            .flatMap(map -> map.member(whom.id()))
+            .flatMap(map -> map.member(subject.id()))
             .map(MapMember::address)
-            .filter(whom.address()::equals)
+            .filter(subject.address()::equals)
             .isPresent();
   }
 }

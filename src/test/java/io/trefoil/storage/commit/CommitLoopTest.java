@@ -145,7 +145,7 @@ class CommitLoopTest {
   }
 
   @Test
-  void whoReadsBetweenTwoErasuresWaitsForTheLater() throws Exception {
+  void aReadBetweenTwoErasuresWaitsForTheSecond() throws Exception {
     store.closeGate();
     commits.persist(1, erasing(7));
     commits.fetch(2, 7, APPLE);
@@ -245,7 +245,7 @@ class CommitLoopTest {
   }
 
   @Test
-  void damageIsToldToWhoAskedAndNothingElseStops() {
+  void damageFailsOnlyTheReadThatFoundIt() {
     store.forgetMemory();
     store.breakWith(new DamagedRegisterException(0, APPLE, new IOException("checksum mismatch")));
     commits.fetch(1, 0, APPLE);
@@ -263,7 +263,7 @@ class CommitLoopTest {
   }
 
   @Test
-  void damageFoundByAScanIsToldToWhoAsked() {
+  void aScanReportsTheDamageThatItFinds() {
     store.breakWith(new DamagedRegisterException(0, new IOException("checksum mismatch")));
     commits.scan(1, new Selection.OfPartition(0, Optional.empty()), 1 << 20);
     loop.runUntil(() -> !journal.lines().isEmpty());

@@ -156,7 +156,7 @@ class SealHeaderTest {
   }
 
   @Test
-  void whoHasOtherKeysIsToldByTheReason() {
+  void theReasonOfARejectionTellsHowTheKeysDiffer() {
     byte[] sealed = PacketCodec.encode(packetSealer, HEADER, NACK);
     byte[] open = PacketCodec.encode(PacketSealer.NONE, HEADER, NACK);
 

@@ -62,7 +62,7 @@ final class GenesisTest {
   }
 
   @Test
-  void withASeedMissingNothingIsFoundedAndTheOthersSayWhomTheyWaitFor() {
+  void genesisWaitsForAMissingSeedAndTheOthersNameIt() {
     var network = new MapNetwork(1, 3, 0);
     network.site(1).start();
     network.site(2).start();

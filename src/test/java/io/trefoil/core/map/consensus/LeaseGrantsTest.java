@@ -48,7 +48,7 @@ final class LeaseGrantsTest {
   }
 
   @Test
-  void nobodyIsForcedOutWhoWasGrantedALeaseOfLate() {
+  void aNodeWithARecentGrantIsNotForcedOut() {
     grants.inForce(MAP, 0);
     assertTrue(grants.grant(LOST, 1, Optional.empty(), LEASE));
     assertFalse(grants.permit(FORCED, SURELY));
@@ -83,7 +83,7 @@ final class LeaseGrantsTest {
   }
 
   @Test
-  void whoeverIsAskedTooSoonStopsGrantingToThoseForcedOut() {
+  void aForcedMapProposedTooSoonPausesGrantsToTheNodesThatItRemoves() {
     grants.inForce(MAP, 0);
     assertFalse(grants.permit(FORCED, 1));
     assertFalse(grants.grant(LOST, 1, Optional.empty(), 2));
@@ -99,7 +99,7 @@ final class LeaseGrantsTest {
   }
 
   @Test
-  void afterAForcedMapOnlyThoseWhoGoByItGetALease() {
+  void afterAForcedMapOnlyNodesThatAdoptedItGetALease() {
     grants.inForce(MAP, 0);
     grants.inForce(FORCED, SURELY);
     assertFalse(grants.grant(LOST, 1, Optional.empty(), SURELY));
@@ -107,7 +107,7 @@ final class LeaseGrantsTest {
   }
 
   @Test
-  void anotherCouncilGrantsOnlyToThoseWhoGoByItAndWaitsOneLease() {
+  void aNewCouncilGrantsOnlyToNodesWithItsMapAndWaitsOneLease() {
     grants.inForce(MAP, 0);
     var council = MAP.next(MEMBERS, MAP.council().subList(0, 3), MAP.replicaSets());
     assertFalse(grants.grant(LOST, 1, Optional.of(council), SURELY));

@@ -69,7 +69,7 @@ class MapAcceptorTest {
   }
 
   @Test
-  void onlyWhoeverGotAPromiseIsInvited() {
+  void aProposalNeedsTheTicketOfAPromise() {
     assertTrue(acceptor.isInvited(new Accept(EPOCH, ballot(5), MAP, List.of(1L, TICKET))));
     assertFalse(acceptor.isInvited(new Accept(EPOCH, ballot(5), MAP, List.of(1L, 2L))));
   }

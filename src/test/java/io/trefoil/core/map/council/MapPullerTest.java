@@ -42,7 +42,7 @@ class MapPullerTest {
   /// All nodes lost power when only the one that joined knew that the map was decided. Found by
   /// seed 99011690 of mayhem with 4 nodes, which stood still.
   @Test
-  void whoeverJoinsWithTheAcceptedMapIsAsked() {
+  void aNodeThatJoinsWithTheAcceptedMapIsAsked() {
     assertEquals(List.of(peer(JOINING)), pull(Optional.of(next)));
   }
 

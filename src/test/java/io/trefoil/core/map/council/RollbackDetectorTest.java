@@ -119,7 +119,7 @@ class RollbackDetectorTest {
 
   /// A member that was away returns, and remembers more than those that confirmed the node.
   @Test
-  void whoRemembersMoreThanTheMajorityDoesComesTooLate() {
+  void aProcessConfirmedByTheMajorityIsCurrentEvenIfThisMemberRemembersMore() {
     report(OAK, new StoreProgress(71, 1, 0, 40));
     var restored = new StoreProgress(72, 2, 30, 90);
 
@@ -133,7 +133,7 @@ class RollbackDetectorTest {
 
   /// Anybody can send a report under the name of a node.
   @Test
-  void aReportOfSomebodyWhoGetsNoAnswersIsNotRemembered() {
+  void aReportWithAWrongTicketIsNotRemembered() {
     report(OAK, new StoreProgress(71, 1, 0, 40));
     var forged = new StoreProgress(66, 1_000, 1_000, 1_000);
 

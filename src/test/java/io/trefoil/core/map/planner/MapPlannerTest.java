@@ -510,7 +510,7 @@ final class MapPlannerTest {
   /// Found by `simulate --seed 41000767 --scenario mayhem --nodes 3`: the others left, and nobody
   /// could decide a map any more.
   @Test
-  void whoCannotVoteIsNotLeftAloneOnTheCouncil() {
+  void anOutdatedMemberIsNotLeftAloneOnTheCouncil() {
     found(3);
     outdated.add(id(1));
     orders.put("node-2", Standing.LEAVING);

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What the council makes out of the map, of who is there, and of what nodes report.
+/// What the council makes out of the map, of which nodes are alive, and of what nodes report.
 final class ReplicationAuditTest {
 
   private static final int PARTITIONS = 4;

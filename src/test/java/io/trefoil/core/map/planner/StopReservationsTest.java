@@ -130,7 +130,7 @@ final class StopReservationsTest {
   }
 
   @Test
-  void nobodyIsLetGoOnWhomACopyDepends() {
+  void aMemberNeededForAQuorumOfCompleteCopiesMayNotStop() {
     begin();
     network.site(3).behind = List.of(2, 5);
     network.run(5_000);
@@ -164,7 +164,7 @@ final class StopReservationsTest {
   }
 
   @Test
-  void aSurveyTellsWhatEveryNodeKeepsAndWhoIsComplete() {
+  void aSurveyTellsWhatEveryNodeStoresAndWhichCopiesAreComplete() {
     begin();
     IntStream.rangeClosed(1, 3).forEach(n -> network.site(n).keys = n);
     network.site(3).behind = List.of(2);

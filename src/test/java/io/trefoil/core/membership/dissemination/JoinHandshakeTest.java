@@ -121,7 +121,7 @@ class JoinHandshakeTest {
   }
 
   @Test
-  void joinGoesToWhoeverIsAtTheAddress() {
+  void aJoinIsSentToAnAddressWithoutANodeId() {
     OneNode node = new OneNode();
 
     var told = node.told(new Notice.SeedsResolved(List.of(addressOf(2))));

@@ -78,7 +78,7 @@ class MemberTableTest {
   }
 
   @Test
-  void itTellsWhoBecameLiveOrGoneAndNobodyElse() {
+  void onlyMembersThatBecameLiveOrStoppedBeingLiveCountAsChanged() {
     fill(3);
     assertEquals(List.of(new NodeId(2), new NodeId(3)), table.takeChanged());
     table.put(alive(2, 1));

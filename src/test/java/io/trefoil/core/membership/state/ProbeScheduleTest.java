@@ -48,7 +48,7 @@ class ProbeScheduleTest {
   }
 
   @Test
-  void whoIsPassedOverIsFollowedByTheNext() {
+  void aSkippedTargetIsReplacedByThatOfTheNextPeriod() {
     ProbeSchedule schedule = rota(4, 10);
     assertEquals(
         target(schedule, SOME_TIME + PERIOD), schedule.target(SOME_TIME / PERIOD, 1).subject());
@@ -64,7 +64,7 @@ class ProbeScheduleTest {
     assertEquals(Set.of(new NodeId(2), new NodeId(4), new NodeId(7)), round(schedule, 3));
   }
 
-  /// However the members came and went, the plan is that of somebody who only sees who is left.
+  /// The schedule depends only on the current members, not on how they came and went.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void thePlanDoesNotDependOnWhatWasBefore(long seed) {
