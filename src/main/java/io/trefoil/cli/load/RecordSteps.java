@@ -35,9 +35,9 @@ public final class RecordSteps {
     }
   }
 
-  /// Judges a result.
-  private interface Judge {
-    Verdict judge(RecordLine.Entry entry, KeyResult result);
+  /// Decides what a result means for its line.
+  private interface ResultCheck {
+    Verdict verdictOf(RecordLine.Entry entry, KeyResult result);
   }
 
   /// Writes each record, and replaces any existing value.
@@ -74,7 +74,7 @@ public final class RecordSteps {
   }
 
   private static RecordStep step(
-      BatchClient client, Function<RecordLine.Entry, ObjectNode> operation, Judge judge) {
+      BatchClient client, Function<RecordLine.Entry, ObjectNode> operation, ResultCheck check) {
     AtomicLong requests = new AtomicLong();
     return entries -> {
       long started = System.nanoTime();
@@ -84,7 +84,7 @@ public final class RecordSteps {
       List<LineResult> lines = new ArrayList<>(entries.size());
       for (int i = 0; i < entries.size(); i++) {
         RecordLine.Entry entry = entries.get(i);
-        Verdict verdict = judge.judge(entry, results.get(i));
+        Verdict verdict = check.verdictOf(entry, results.get(i));
         int repetitions = results.get(i).repetitions();
         lines.add(
             new LineResult(

@@ -122,7 +122,7 @@ public final class JoinHandshake {
       return false;
     }
     contacts.remove(number);
-    if (contact.joinNumber.isEmpty() && !contact.isHearsay) {
+    if (contact.joinNumber.isEmpty() && !contact.isKnownToOthers) {
       reached(responder, from, turn);
       return true;
     }
@@ -219,6 +219,6 @@ public final class JoinHandshake {
   /// A ping of this class.
   ///
   /// @param joinNumber the number of the join request that it answers
-  /// @param isHearsay whether others told about the node, so that it belongs to this cluster
-  private record Contact(Peer peer, OptionalLong joinNumber, boolean isHearsay, long sinceNanos) {}
+  /// @param isKnownToOthers whether others told about the node, so that it belongs to this cluster
+  private record Contact(Peer peer, OptionalLong joinNumber, boolean isKnownToOthers, long sinceNanos) {}
 }

@@ -28,7 +28,7 @@ class ProbeScheduleTest {
     for (long period = -3; period < 2L * members; period++) {
       Set<NodeId> probed = new TreeSet<>();
       for (int self = 1; self <= members; self++) {
-        NodeId target = target(rota(self, members), SOME_TIME + period * PERIOD);
+        NodeId target = target(scheduleOf(self, members), SOME_TIME + period * PERIOD);
         assertNotEquals(new NodeId(self), target);
         probed.add(target);
       }
@@ -39,7 +39,7 @@ class ProbeScheduleTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 10, 31})
   void everybodyProbesEverybodyElseInTurn(int members) {
-    ProbeSchedule schedule = rota(1, members);
+    ProbeSchedule schedule = scheduleOf(1, members);
     List<NodeId> targets = new ArrayList<>();
     for (int period = 0; period < members - 1; period++) {
       targets.add(target(schedule, SOME_TIME + period * PERIOD));
@@ -49,7 +49,7 @@ class ProbeScheduleTest {
 
   @Test
   void aSkippedTargetIsReplacedByThatOfTheNextPeriod() {
-    ProbeSchedule schedule = rota(4, 10);
+    ProbeSchedule schedule = scheduleOf(4, 10);
     assertEquals(
         target(schedule, SOME_TIME + PERIOD), schedule.target(SOME_TIME / PERIOD, 1).subject());
   }
@@ -88,8 +88,8 @@ class ProbeScheduleTest {
 
   @Test
   void aloneThereIsNobodyToProbe() {
-    assertNull(rota(1, 1).target(SOME_TIME / PERIOD, 0));
-    assertNull(rota(1, 3).target(SOME_TIME / PERIOD, 2), "all others were passed over");
+    assertNull(scheduleOf(1, 1).target(SOME_TIME / PERIOD, 0));
+    assertNull(scheduleOf(1, 3).target(SOME_TIME / PERIOD, 2), "all others were passed over");
   }
 
   private static Set<NodeId> round(ProbeSchedule schedule, int periods) {
@@ -104,7 +104,7 @@ class ProbeScheduleTest {
     return schedule.target(wallMillis / PERIOD, 0).subject();
   }
 
-  private static ProbeSchedule rota(int self, int members) {
+  private static ProbeSchedule scheduleOf(int self, int members) {
     return new ProbeSchedule(table(self, members), new NodeId(self));
   }
 

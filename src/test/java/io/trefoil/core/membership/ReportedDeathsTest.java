@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Deaths reported by others. After a split each half reports the other half as dead. No running
 /// member is suspected or declared dead for that.
-class HearsayTest {
+class ReportedDeathsTest {
 
   private static final NodeId TWO = new NodeId(2);
   private static final Claim DEAD = accused(2, 0, MemberState.DEAD, 3);
