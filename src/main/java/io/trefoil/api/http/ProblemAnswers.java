@@ -5,7 +5,7 @@ import io.trefoil.api.access.BearerTokens;
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemException;
 import io.trefoil.api.problem.ProblemKind;
-import io.trefoil.api.problem.ProblemKind.Effect;
+import io.trefoil.api.problem.ProblemKind.OperationEffect;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeFacade;
 import io.vertx.core.eventbus.ReplyException;
@@ -114,8 +114,8 @@ public class ProblemAnswers {
   }
 
   /// What a request has changed if its answer is not known.
-  private static Effect effectOf(HttpServerRequest http) {
-    return RequestCheck.READ_METHODS.contains(http.method()) ? Effect.NONE : Effect.UNKNOWN;
+  private static OperationEffect effectOf(HttpServerRequest http) {
+    return RequestCheck.READ_METHODS.contains(http.method()) ? OperationEffect.NONE : OperationEffect.UNKNOWN;
   }
 
   private static void send(HttpServerResponse response, Problem problem, List<String> missing) {

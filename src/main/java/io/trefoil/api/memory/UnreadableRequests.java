@@ -20,7 +20,7 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.ReferenceCountUtil;
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemKind;
-import io.trefoil.api.problem.ProblemKind.Effect;
+import io.trefoil.api.problem.ProblemKind.OperationEffect;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +111,7 @@ public final class UnreadableRequests extends ChannelInboundHandlerAdapter {
     if (RequestsAhead.waiting(context.channel()) == 1) {
       Problem problem =
           Problem.of(ProblemKind.BAD_REQUEST, "A chunk of the body is malformed.")
-              .effect(needsBody ? Effect.NONE : Effect.UNKNOWN);
+              .effect(needsBody ? OperationEffect.NONE : OperationEffect.UNKNOWN);
       ByteBuf body = Unpooled.wrappedBuffer(problem.json(List.of()).toBuffer().getBytes());
       var answer =
           new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.BAD_REQUEST, body);

@@ -1,6 +1,6 @@
 package io.trefoil.api.problem;
 
-import io.trefoil.api.problem.ProblemKind.Effect;
+import io.trefoil.api.problem.ProblemKind.OperationEffect;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.vertx.core.json.JsonArray;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param current the version of the key's value, if a condition on it did not hold
 public record Problem(
     ProblemKind kind,
-    Effect effect,
+    OperationEffect effect,
     String detail,
     List<NodeId> missing,
     Optional<Version> current) {
@@ -48,7 +48,7 @@ public record Problem(
   }
 
   /// The same problem, with another effect than the usual one of its kind.
-  public Problem effect(Effect known) {
+  public Problem effect(OperationEffect known) {
     return new Problem(kind, known, detail, missing, current);
   }
 

@@ -3,41 +3,41 @@ package io.trefoil.api.problem;
 /// The kinds of problems: the names after `urn:trefoil:problem:`, each with its HTTP status and its
 /// usual effect.
 public enum ProblemKind {
-  NOT_FOUND(404, Effect.REFUSED, "The key has no value"),
-  ALREADY_EXISTS(409, Effect.REFUSED, "The key already has a value"),
-  PRECONDITION_FAILED(412, Effect.REFUSED, "The condition does not hold"),
-  BAD_KEY(400, Effect.NONE, "The key is not valid"),
-  BAD_REQUEST(400, Effect.NONE, "The request is not valid"),
-  UNAUTHENTICATED(401, Effect.NONE, "The request has no valid token"),
-  FORBIDDEN(403, Effect.NONE, "The token does not allow this"),
-  CROSS_SITE(403, Effect.NONE, "Pages of other sites may not change anything"),
-  REQUEST_TIMEOUT(408, Effect.NONE, "The request did not arrive in time"),
-  ANSWER_NOT_READ(408, Effect.NONE, "The client did not read the answer in time"),
-  REQUEST_LINE_TOO_LONG(414, Effect.NONE, "The request line is too long"),
-  HEADERS_TOO_LONG(431, Effect.NONE, "The headers are too long"),
-  VALUE_TOO_LARGE(413, Effect.NONE, "The value is too large"),
-  QUORUM_UNAVAILABLE(503, Effect.NONE, "Too few replicas answered"),
-  CONTENDED(503, Effect.NONE, "Other operations on the key prevented this one"),
-  OUTCOME_UNKNOWN(503, Effect.UNKNOWN, "The outcome is unknown"),
-  OVERLOADED(429, Effect.NONE, "This node has too many operations under way"),
-  DISK_FULL(507, Effect.NONE, "Too few replicas have space for the value"),
-  NOT_READY(503, Effect.NONE, "This node is not ready"),
-  NO_SUCH_MEMBER(404, Effect.REFUSED, "No member has this name"),
-  MEMBER_NEEDED(409, Effect.REFUSED, "The cluster needs this member"),
-  COUNCIL_NOT_LOST(409, Effect.REFUSED, "The council cannot be forced"),
-  NOT_SAFE_TO_STOP(503, Effect.NONE, "The member cannot be stopped now"),
-  STEWARD_SILENT(503, Effect.UNKNOWN, "The steward did not answer"),
-  NO_SUCH_PATH(404, Effect.NONE, "There is nothing at this path"),
-  METHOD_NOT_ALLOWED(405, Effect.NONE, "The path does not support this method"),
-  NOT_ACCEPTABLE(406, Effect.NONE, "The header Accept excludes the answer's media type"),
-  UNSUPPORTED_MEDIA_TYPE(415, Effect.NONE, "The form of the body is not supported"),
-  INTERNAL_ERROR(500, Effect.UNKNOWN, "Internal error");
+  NOT_FOUND(404, OperationEffect.REFUSED, "The key has no value"),
+  ALREADY_EXISTS(409, OperationEffect.REFUSED, "The key already has a value"),
+  PRECONDITION_FAILED(412, OperationEffect.REFUSED, "The condition does not hold"),
+  BAD_KEY(400, OperationEffect.NONE, "The key is not valid"),
+  BAD_REQUEST(400, OperationEffect.NONE, "The request is not valid"),
+  UNAUTHENTICATED(401, OperationEffect.NONE, "The request has no valid token"),
+  FORBIDDEN(403, OperationEffect.NONE, "The token does not allow this"),
+  CROSS_SITE(403, OperationEffect.NONE, "Pages of other sites may not change anything"),
+  REQUEST_TIMEOUT(408, OperationEffect.NONE, "The request did not arrive in time"),
+  ANSWER_NOT_READ(408, OperationEffect.NONE, "The client did not read the answer in time"),
+  REQUEST_LINE_TOO_LONG(414, OperationEffect.NONE, "The request line is too long"),
+  HEADERS_TOO_LONG(431, OperationEffect.NONE, "The headers are too long"),
+  VALUE_TOO_LARGE(413, OperationEffect.NONE, "The value is too large"),
+  QUORUM_UNAVAILABLE(503, OperationEffect.NONE, "Too few replicas answered"),
+  CONTENDED(503, OperationEffect.NONE, "Other operations on the key prevented this one"),
+  OUTCOME_UNKNOWN(503, OperationEffect.UNKNOWN, "The outcome is unknown"),
+  OVERLOADED(429, OperationEffect.NONE, "This node has too many operations under way"),
+  DISK_FULL(507, OperationEffect.NONE, "Too few replicas have space for the value"),
+  NOT_READY(503, OperationEffect.NONE, "This node is not ready"),
+  NO_SUCH_MEMBER(404, OperationEffect.REFUSED, "No member has this name"),
+  MEMBER_NEEDED(409, OperationEffect.REFUSED, "The cluster needs this member"),
+  COUNCIL_NOT_LOST(409, OperationEffect.REFUSED, "The council cannot be forced"),
+  NOT_SAFE_TO_STOP(503, OperationEffect.NONE, "The member cannot be stopped now"),
+  STEWARD_SILENT(503, OperationEffect.UNKNOWN, "The steward did not answer"),
+  NO_SUCH_PATH(404, OperationEffect.NONE, "There is nothing at this path"),
+  METHOD_NOT_ALLOWED(405, OperationEffect.NONE, "The path does not support this method"),
+  NOT_ACCEPTABLE(406, OperationEffect.NONE, "The header Accept excludes the answer's media type"),
+  UNSUPPORTED_MEDIA_TYPE(415, OperationEffect.NONE, "The form of the body is not supported"),
+  INTERNAL_ERROR(500, OperationEffect.UNKNOWN, "Internal error");
 
   private final int status;
-  private final Effect effect;
+  private final OperationEffect effect;
   private final String title;
 
-  ProblemKind(int status, Effect effect, String title) {
+  ProblemKind(int status, OperationEffect effect, String title) {
     this.status = status;
     this.effect = effect;
     this.title = title;
@@ -49,7 +49,7 @@ public enum ProblemKind {
   }
 
   /// Whether the operation was done, unless the problem says otherwise.
-  public Effect effect() {
+  public OperationEffect effect() {
     return effect;
   }
 
@@ -97,7 +97,7 @@ public enum ProblemKind {
   }
 
   /// Whether an operation that failed was done: the problem's `outcome`.
-  public enum Effect {
+  public enum OperationEffect {
     /// A condition did not hold, and nothing was changed.
     REFUSED,
     /// It was not done and will not be. It is safe to repeat.

@@ -18,14 +18,14 @@ public final class Lease {
 
   private final long lengthNanos;
   private final boolean needed;
-  private final TreeMap<NodeId, Grant> grants = new TreeMap<>();
+  private final TreeMap<NodeId, ReceivedGrant> grants = new TreeMap<>();
 
   /// @param nanos when this node asked for it
   /// @param lead the least that was seen since
-  private record Grant(long nanos, long lead) {
+  private record ReceivedGrant(long nanos, long lead) {
 
-    Grant seen(long laterLead) {
-      return laterLead < lead ? new Grant(nanos, laterLead) : this;
+    ReceivedGrant seen(long laterLead) {
+      return laterLead < lead ? new ReceivedGrant(nanos, laterLead) : this;
     }
 
     long age(Now now) {
@@ -42,7 +42,7 @@ public final class Lease {
   ///
   /// @param asked when this node sent the report that was answered
   public void granted(NodeId by, Now asked) {
-    Grant next = new Grant(asked.nanos(), asked.leadNanos());
+    ReceivedGrant next = new ReceivedGrant(asked.nanos(), asked.leadNanos());
     grants.merge(by, next, (one, other) -> one.nanos > other.nanos ? one : other);
   }
 
@@ -52,7 +52,7 @@ public final class Lease {
   public boolean isHeld(List<NodeId> council, Now now) {
     int granting = 0;
     for (NodeId member : council) {
-      Grant grant = grants.computeIfPresent(member, (_, known) -> known.seen(now.leadNanos()));
+      ReceivedGrant grant = grants.computeIfPresent(member, (_, known) -> known.seen(now.leadNanos()));
       if (grant != null && grant.age(now) < lengthNanos) {
         granting++;
       }

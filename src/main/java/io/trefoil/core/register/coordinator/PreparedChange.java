@@ -100,7 +100,7 @@ final class PreparedChange {
       case Decision.Finish(Proposal record) -> propose(operation, record, new Purpose.Own(), turn);
       case Decision.Repair(Proposal record) ->
           propose(operation, record, new Purpose.Repair(), turn);
-      case Decision.Write(Proposal record) -> {
+      case Decision.Apply(Proposal record) -> {
         operation.attempting(operation.tally.voters(), turn.now());
         propose(operation, record, new Purpose.Own(), turn);
       }

@@ -200,7 +200,7 @@ final class PromiseEvaluator {
   private Decision write(Optional<Value> value) {
     long expiresAtMillis = value.isPresent() ? operation.expiresAtMillis : 0;
     Record record = new Record(operation.version.orElseThrow(), value, expiresAtMillis, base());
-    return new Decision.Write(
+    return new Decision.Apply(
         operation.isRemembered() ? remembering(record, Optional.empty()) : proposal(record));
   }
 
@@ -296,7 +296,7 @@ final class PromiseEvaluator {
     record Repair(Proposal proposal) implements Decision {}
 
     /// The condition holds: accept this.
-    record Write(Proposal proposal) implements Decision {}
+    record Apply(Proposal proposal) implements Decision {}
 
     /// Accept this record again; once it is chosen, the outcome is known.
     record Confirm(Proposal proposal, Outcome outcome) implements Decision {}

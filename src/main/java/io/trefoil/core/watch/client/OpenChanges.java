@@ -66,11 +66,11 @@ final class OpenChanges {
   /// @param since the number of its first report of the key that is still undecided. A position
   ///   must not lie behind it: a watcher that goes on from there has not been told the key's last
   ///   change
-  private record Report(Feed feed, Place place, HeldKey held, long since) {
+  private record ReportedChange(Feed feed, Place place, HeldKey held, long since) {
 
     /// The report that follows in the same log.
-    Report next(long number, HeldKey later) {
-      return new Report(feed, new Place(place.run, number), later, since);
+    ReportedChange next(long number, HeldKey later) {
+      return new ReportedChange(feed, new Place(place.run, number), later, since);
     }
 
     void open() {
@@ -98,16 +98,16 @@ final class OpenChanges {
   }
 
   private static final class Open {
-    final Map<NodeId, Report> reports = new LinkedHashMap<>(4);
+    final Map<NodeId, ReportedChange> reports = new LinkedHashMap<>(4);
     State state = State.OLD;
     long dueNanos;
     int rewrites;
 
     void become(State next, long nanos) {
       if (next == State.IGNORED) {
-        reports.values().forEach(Report::settle);
+        reports.values().forEach(ReportedChange::settle);
       } else if (state == State.IGNORED) {
-        reports.values().forEach(Report::open);
+        reports.values().forEach(ReportedChange::open);
       }
       state = next;
       dueNanos = nanos;
@@ -154,11 +154,11 @@ final class OpenChanges {
     if (isNew && one.state != State.NEW) {
       become(held.key(), State.NEW, nowNanos + PATIENCE.toNanos());
     }
-    Report before = one.reports.get(feed.node);
+    ReportedChange before = one.reports.get(feed.node);
     if (before != null && before.feed == feed && before.place.run == feed.run()) {
       one.reports.put(feed.node, before.next(number, held));
     } else {
-      Report first = new Report(feed, new Place(feed.run(), number), held, number);
+      ReportedChange first = new ReportedChange(feed, new Place(feed.run(), number), held, number);
       one.reports.put(feed.node, first);
       if (one.state != State.IGNORED) {
         first.open();

@@ -108,8 +108,8 @@ class PromiseEvaluatorTest {
   @Test
   void theRecordOfAReturningVoterReplacesOnlyAnOlderOneFromBefore() {
     Record later = Record.of(version(1, 11), VALUE);
-    assertInstanceOf(Decision.Write.class, restore(holding(later), holding(STORED)));
-    assertInstanceOf(Decision.Write.class, restore(holding(later), Register.EMPTY));
+    assertInstanceOf(Decision.Apply.class, restore(holding(later), holding(STORED)));
+    assertInstanceOf(Decision.Apply.class, restore(holding(later), Register.EMPTY));
     assertInstanceOf(Decision.Conclude.class, restore(holding(STORED), holding(later)));
     assertInstanceOf(Decision.Conclude.class, restore(holding(STORED), holding(STORED)));
     Record deletedSince = Record.tombstone(version(2, 1));
@@ -135,7 +135,7 @@ class PromiseEvaluatorTest {
   }
 
   private static Proposal written(Decision decision) {
-    return assertInstanceOf(Decision.Write.class, decision).proposal();
+    return assertInstanceOf(Decision.Apply.class, decision).proposal();
   }
 
   private static OpenOperation put(long idempotency, ReplicaSet voters) {
