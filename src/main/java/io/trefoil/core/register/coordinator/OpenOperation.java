@@ -3,7 +3,6 @@ package io.trefoil.core.register.coordinator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
@@ -14,7 +13,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.OperationInfo;
-import io.trefoil.core.register.protocol.Quorum;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.ring.ReplicaSet;
@@ -116,7 +114,7 @@ final class OpenOperation {
 
   /// Whether a client of this node has no answer yet.
   boolean isClientWaiting() {
-    return client instanceof Client.Local && !(phase instanceof Phase.Lingering);
+    return client instanceof Client.Local && !phase.isClientAnswered();
   }
 
   /// Whether it only makes all voters hold the same.
@@ -174,24 +172,10 @@ final class OpenOperation {
   /// The outcome if no quorum answered in time. It is unknown if an accept of the version may have
   /// been sent, by this node or by the one that the operation was delegated to.
   Outcome unfinished() {
-    boolean mayHaveBeenSent = attempted || phase instanceof Phase.Delegating;
+    boolean mayHaveBeenSent = attempted || phase.isDelegated();
     return mayHaveBeenSent && !isRead()
-        ? new Outcome.Unknown(obstacle())
-        : new Outcome.NotDone(obstacle());
-  }
-
-  /// Why it did not end. Voters are missing only if they had time to answer: an operation may wait
-  /// for others on the same key, and ask only when its own time is nearly over.
-  private Outcome.Reason obstacle() {
-    boolean hadTime = round == 1 || repeats > 0;
-    return switch (phase) {
-      case Phase.Queued _, Phase.BackingOff _ -> new Outcome.Reason.Contended();
-      case Phase.Delegating(NodeId to, _, _) -> new Outcome.Reason.NoQuorum(List.of(to));
-      default ->
-          hadTime && !Quorum.isPossibleWithout(tally.voters(), tally.missing())
-              ? new Outcome.Reason.NoQuorum(tally.missing())
-              : new Outcome.Reason.Contended();
-    };
+        ? new Outcome.Unknown(phase.obstacle(this))
+        : new Outcome.NotDone(phase.obstacle(this));
   }
 
   RoundId roundId() {

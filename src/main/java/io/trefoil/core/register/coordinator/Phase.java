@@ -6,6 +6,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.coordinator.PromiseEvaluator.Proposal;
+import io.trefoil.core.register.protocol.Quorum;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
@@ -41,6 +42,26 @@ sealed interface Phase {
   /// The outcome at the deadline; empty if the client was answered before.
   default Optional<Outcome> expired(OpenOperation operation) {
     return Optional.of(operation.unfinished());
+  }
+
+  /// Why the operation did not end. Voters are missing only if they had time to answer: an
+  /// operation may wait for others on the same key, and ask only when its own time is nearly over.
+  default Outcome.Reason obstacle(OpenOperation operation) {
+    Tally tally = operation.tally;
+    boolean hadTime = operation.round == 1 || operation.repeats > 0;
+    return hadTime && !Quorum.isPossibleWithout(tally.voters(), tally.missing())
+        ? new Outcome.Reason.NoQuorum(tally.missing())
+        : new Outcome.Reason.Contended();
+  }
+
+  /// Whether another coordinator runs the operation.
+  default boolean isDelegated() {
+    return false;
+  }
+
+  /// Whether the client has its answer already.
+  default boolean isClientAnswered() {
+    return false;
   }
 
   /// A linearizable read: all voters are asked what they hold.
@@ -104,6 +125,11 @@ sealed interface Phase {
     public RegisterMessage question(OpenOperation operation, Now now) {
       throw new IllegalStateException("a queued operation asks nothing");
     }
+
+    @Override
+    public Outcome.Reason obstacle(OpenOperation operation) {
+      return new Outcome.Reason.Contended();
+    }
   }
 
   /// Paxos, first round trip.
@@ -139,6 +165,11 @@ sealed interface Phase {
     public RegisterMessage question(OpenOperation operation, Now now) {
       throw new IllegalStateException("an operation that backs off asks nothing");
     }
+
+    @Override
+    public Outcome.Reason obstacle(OpenOperation operation) {
+      return new Outcome.Reason.Contended();
+    }
   }
 
   /// Another coordinator runs the operation: the first live voter of the key.
@@ -159,6 +190,16 @@ sealed interface Phase {
     @Override
     public List<NodeId> unanswered(Tally tally) {
       return List.of(to);
+    }
+
+    @Override
+    public Outcome.Reason obstacle(OpenOperation operation) {
+      return new Outcome.Reason.NoQuorum(List.of(to));
+    }
+
+    @Override
+    public boolean isDelegated() {
+      return true;
     }
   }
 
@@ -190,6 +231,11 @@ sealed interface Phase {
     @Override
     public Optional<Outcome> expired(OpenOperation operation) {
       return Optional.empty();
+    }
+
+    @Override
+    public boolean isClientAnswered() {
+      return true;
     }
   }
 
