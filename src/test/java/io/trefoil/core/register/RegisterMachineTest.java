@@ -95,6 +95,18 @@ class RegisterMachineTest {
   }
 
   @Test
+  void valuesAreCountedAndTombstonesAreNot() {
+    write(0, put("a"));
+    write(0, put("b"));
+    assertEquals(1, network.machine(0).keys());
+
+    Version deleted = write(0, delete());
+    assertEquals(deleted, network.site(0).register(KEY).record().orElseThrow().version());
+    assertEquals(0, network.machine(0).keys());
+    assertEquals(0, network.machine(0).bytes());
+  }
+
+  @Test
   void aDeletedKeyIsAbsentAndCanBeCreatedAgain() {
     write(0, create("a"));
     write(1, delete());
