@@ -35,6 +35,12 @@ import java.util.stream.Collectors;
 /// threads.
 public final class ClusterRecords {
 
+  /// A store takes no shorter `ttl`.
+  static final long LEAST_TTL_MILLIS = 100;
+
+  /// From here on a `ttl` is written in seconds.
+  private static final long LONG_TTL_MILLIS = 10_000_000_000L;
+
   private static final String CLUSTER = "/v1/cluster";
 
   private final StoreClient client;
@@ -187,7 +193,15 @@ public final class ClusterRecords {
             .put("idempotencyKey", UUID.randomUUID().toString());
     return saved.expiresAtMillis() == 0
         ? operation
-        : operation.put("ttl", TimeLeft.until(saved.expiresAtMillis()));
+        : operation.put("ttl", ttlUntil(saved.expiresAtMillis()));
+  }
+
+  /// The time until a moment, as `ttl` of an operation.
+  ///
+  /// @param millis the moment, in milliseconds since 1970
+  private static String ttlUntil(long millis) {
+    long left = Math.max(LEAST_TTL_MILLIS, millis - System.currentTimeMillis());
+    return left < LONG_TTL_MILLIS ? left + "ms" : left / 1000 + "s";
   }
 
   private List<KeyResult> run(List<ObjectNode> operations) throws InterruptedException {

@@ -214,7 +214,7 @@ final class RestoreRun {
   }
 
   private static List<SavedRecord> next(RecordsReader reader) throws IOException {
-    long soon = System.currentTimeMillis() + TimeLeft.LEAST_MILLIS;
+    long soon = System.currentTimeMillis() + ClusterRecords.LEAST_TTL_MILLIS;
     List<SavedRecord> group = new ArrayList<>();
     long bytes = 0;
     while (group.size() < BatchClient.MOST_OPERATIONS && bytes < BatchClient.MOST_BYTES) {
