@@ -61,6 +61,9 @@ public enum Rule {
   /// A node whose disk is an earlier copy does not vote, and gets a new identity.
   REFUSE_OLD_DISKS,
 
+  /// A node drops the packets that another one sent before its restart.
+  REFUSE_REPLAYS,
+
   /// A node tells others the time of its own wall clock, not the time that it computed from theirs.
   TELL_OWN_CLOCK,
   /// A new member, a new run, and an announced absence are believed only after the member itself

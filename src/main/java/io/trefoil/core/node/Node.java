@@ -65,6 +65,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final long cluster;
   private final Peer self;
   private final HybridClock clock;
+  private final PacketFilter filter;
   private final Swim membership;
   private final MapMachine maps;
   private final MapDirectory directory;
@@ -102,6 +103,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.writes = recoveredState.writes();
     this.self = new Peer(recoveredState.id(), settings.address());
     this.clock = new HybridClock(recoveredState.id(), recoveredState.run(), rules);
+    var stores = recoveredState.persistedVotes().stores();
+    this.filter = new PacketFilter(cluster, self.id(), recoveredState.run(), stores, rules);
     this.membership =
         new Swim(
             self.id(),
@@ -290,11 +293,12 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   }
 
   private void heard(Peer from, Envelope envelope, NodeTurn turn) {
-    boolean meantForOther = !envelope.to().equals(NodeId.NONE) && !envelope.to().equals(self.id());
-    if (envelope.cluster() != cluster) {
-      turn.announce(new Event.PacketRejected("foreign-cluster"));
-    } else if (meantForOther && !(envelope.message() instanceof Message.OfMembership)) {
-      turn.announce(new Event.PacketRejected("wrong-target"));
+    Optional<String> rejection = filter.rejection(envelope, turn.now);
+    if (rejection.isPresent()) {
+      turn.announce(new Event.PacketRejected(rejection.get()));
+      if (rejection.get().equals(PacketFilter.REPLAYED)) {
+        turn.send(from, PacketFilter.CHALLENGE);
+      }
     } else {
       if (!from.id().equals(self.id())) {
         observe(from, envelope, turn);

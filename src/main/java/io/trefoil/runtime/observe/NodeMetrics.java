@@ -44,6 +44,7 @@ public final class NodeMetrics implements NodeListener {
       Set.of(
           "unknown",
           "wrong-target",
+          "replayed",
           "foreign-cluster",
           "foreign-map",
           "unsound-map",
