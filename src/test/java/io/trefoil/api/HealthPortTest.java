@@ -1,6 +1,7 @@
 package io.trefoil.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trefoil.WaitLimit;
 import io.vertx.core.Vertx;
@@ -31,5 +32,10 @@ class HealthPortTest {
     } finally {
       vertx.close().toCompletionStage().toCompletableFuture().join();
     }
+  }
+
+  @Test
+  void itSpeaksNoHttp2() {
+    assertFalse(HealthPort.options(Duration.ZERO).isHttp2ClearTextEnabled());
   }
 }

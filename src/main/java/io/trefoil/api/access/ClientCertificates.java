@@ -41,12 +41,17 @@ public class ClientCertificates implements HttpServerOptionsCustomizer {
     if (asked != ClientAuth.NONE && (trusted == null || trusted instanceof TrustAllOptions)) {
       throw refusal("it needs the certificates to trust; set quarkus.tls.trust-store.pem.certs");
     }
+    options.setClientAuth(asked);
+  }
+
+  /// Refuses a port that asks for no certificate. A node without TLS has only that one.
+  @Override
+  public void customizeHttpServer(HttpServerOptions options) {
     if (asked == ClientAuth.REQUIRED && isPlainHttpOpen) {
       throw refusal(
           "clients without one can use the port without TLS; set"
               + " quarkus.http.insecure-requests=disabled");
     }
-    options.setClientAuth(asked);
   }
 
   private ConfigurationException refusal(String reason) {

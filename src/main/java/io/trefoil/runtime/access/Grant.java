@@ -1,5 +1,6 @@
 package io.trefoil.runtime.access;
 
+import io.trefoil.core.model.OtherVersion;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -10,12 +11,20 @@ import java.util.Arrays;
 /// @param prefix empty for all keys
 public record Grant(Role role, String prefix) {
 
-  /// Refuses a prefix for operators: their orders are about the whole cluster.
+  /// Refuses a prefix for operators: their orders are about the whole cluster. Also refuses one
+  /// such as `t`, which would include each [OtherVersion] by accident, and so values of all keys.
   ///
   /// @throws IllegalArgumentException with a sentence that says so
   public Grant {
     if (role == Role.OPERATOR && !prefix.isEmpty()) {
       throw new IllegalArgumentException("the role operator has no prefix");
+    }
+    if (!prefix.isEmpty()
+        && !prefix.equals(OtherVersion.PREFIX)
+        && OtherVersion.PREFIX.startsWith(prefix)) {
+      throw new IllegalArgumentException(
+          "the prefix '%s' includes %s, where values of all keys can be; use a longer one"
+              .formatted(prefix, OtherVersion.PREFIX));
     }
   }
 

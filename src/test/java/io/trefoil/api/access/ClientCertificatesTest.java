@@ -29,7 +29,11 @@ class ClientCertificatesTest {
   @Test
   void noPortLetsClientsInWithoutTheCertificateThatIsRequired() {
     options.setTrustOptions(new PemTrustOptions());
-    assertRefused(new ClientCertificates(ClientAuth.REQUIRED, true), "insecure-requests=disabled");
+    var open = new ClientCertificates(ClientAuth.REQUIRED, true);
+    var refusal =
+        assertThrows(ConfigurationException.class, () -> open.customizeHttpServer(options));
+    assertTrue(refusal.getMessage().contains("insecure-requests=disabled"), refusal.getMessage());
+    new ClientCertificates(ClientAuth.REQUIRED, false).customizeHttpServer(options);
     new ClientCertificates(ClientAuth.REQUIRED, false).customizeHttpsServer(options);
     assertEquals(ClientAuth.REQUIRED, options.getClientAuth());
   }

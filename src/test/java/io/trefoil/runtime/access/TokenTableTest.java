@@ -39,6 +39,7 @@ class TokenTableTest {
         "shop reader abc,        it must have a name",
         "shop guest HASH,        'guest' is no role",
         "shop operator:a HASH,   the role operator has no prefix",
+        "shop reader:t HASH,     the prefix 't' includes trefoil/other-versions/",
         "shop reader: HASH more, it must have a name"
       })
   void aWrongLineIsNamed(String line, String error) {
