@@ -12,7 +12,6 @@ import io.trefoil.api.memory.ReadMemory;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.buffer.Buffer;
@@ -26,14 +25,11 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
-import org.jboss.logging.Logger;
 
 /// `GET /v1/kv` without a key lists keys, as docs/http.md describes. It is not a resource of the
 /// framework, because that could not end a stream with an explanation.
 @Singleton
 public class KeyListRoute {
-
-  private static final Logger LOG = Logger.getLogger(KeyListRoute.class);
 
   /// After the framework has authorized the request.
   private static final int PRIORITY = SecurityHandlerPriorities.AUTHORIZATION - 2;
@@ -91,27 +87,27 @@ public class KeyListRoute {
   }
 
   private void list(RoutingContext http) {
-    HttpServerResponse response = http.response();
     try {
       ListQuery query = ListQuery.of(http.request(), mostKeys);
       limit.count(http);
       KeyPages pages = new KeyPages(node, query);
       switch (query.form()) {
-        case PAGE -> answer(response, page(pages));
-        case COUNT -> answer(response, countOf(query, pages).map(JsonObject::toBuffer));
+        case PAGE -> answer(http, page(pages));
+        case COUNT -> answer(http, countOf(query, pages).map(JsonObject::toBuffer));
         case LINES -> stream(http, pages);
       }
     } catch (ProblemException refusal) {
-      answers.send(response, refusal.problem());
+      answers.send(http.response(), refusal.problem());
     }
   }
 
-  private void answer(HttpServerResponse response, Uni<Buffer> document) {
+  private void answer(RoutingContext http, Uni<Buffer> document) {
+    HttpServerResponse response = http.response();
     document
         .subscribe()
         .with(
             json -> response.putHeader(HttpHeaders.CONTENT_TYPE, JSON).end(json),
-            failure -> answers.send(response, problemOf(failure)));
+            failure -> answers.send(response, ProblemAnswers.problemOf(failure, http.request())));
   }
 
   /// A page ends early if it is many bytes, or takes longer than the client wants to wait.
@@ -155,7 +151,7 @@ public class KeyListRoute {
   private void stream(RoutingContext http, KeyPages pages) {
     Optional<Problem> revoked = tokens.revoked(http);
     if (revoked.isPresent()) {
-      breakOff(http.response(), new ProblemException(revoked.get()));
+      breakOff(http, new ProblemException(revoked.get()));
       return;
     }
     memory
@@ -166,7 +162,7 @@ public class KeyListRoute {
               write(http, pages, part, () -> stream(http, pages));
               unreadAnswers.written(http.request());
             },
-            failure -> breakOff(http.response(), failure));
+            failure -> breakOff(http, failure));
   }
 
   /// Writes a part.
@@ -192,8 +188,9 @@ public class KeyListRoute {
     }
   }
 
-  private void breakOff(HttpServerResponse response, Throwable failure) {
-    Problem problem = problemOf(failure);
+  private void breakOff(RoutingContext http, Throwable failure) {
+    HttpServerResponse response = http.response();
+    Problem problem = ProblemAnswers.problemOf(failure, http.request());
     if (response.headWritten()) {
       answers
           .document(problem)
@@ -206,15 +203,5 @@ public class KeyListRoute {
 
   private static Buffer line(JsonObject json) {
     return json.toBuffer().appendByte((byte) '\n');
-  }
-
-  private static Problem problemOf(Throwable failure) {
-    if (failure instanceof ProblemException refusal) {
-      return refusal.problem();
-    }
-    LOG.error("A listing failed", failure);
-    return Problem.of(
-        ProblemKind.INTERNAL_ERROR,
-        "This node could not list the keys because of an internal error; see its log.");
   }
 }
