@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Scenario 26 with packaged processes a network split that lasts longer than the lease and the
+/// Scenario 26 with packaged processes: a network split that lasts longer than the lease and the
 /// eviction delay. Each test continues where the last one ended. They are skipped on machines
 /// without network namespaces.
 ///
@@ -175,6 +175,17 @@ class NetworkSplitIT {
                     && SMALL.stream()
                         .allMatch(lost -> standing(LARGE.getFirst(), lost).equals("gone")));
     healsWithoutLoss();
+  }
+
+  /// The nodes are open and have no tokens. This test reaches them from another network namespace.
+  @Test
+  @Order(4)
+  void anOrderFromAnotherMachineIsRefused() {
+    var console = new TestConsole();
+    String node = cluster.endpoints(List.of(1));
+    assertNotEquals(0, console.run("decommission", "node-5", "-e", node));
+    assertTrue(console.err().contains("does not have the role operator"), console.err());
+    assertEquals("active", standing(1, 5));
   }
 
   /// Checks repeatedly that no node considers one of these nodes dead.

@@ -119,8 +119,7 @@ class RestartsIT {
 
   @Test
   @Order(3)
-  void aCouncilWithoutAMajorityIsForcedByNamingTheLostAndTheRequestIsLogged()
-      throws IOException {
+  void aCouncilWithoutAMajorityIsForcedByNamingTheLostAndTheRequestIsLogged() throws IOException {
     String[] force = {
       "council", "force", "--give-up=node-2,node-3", "--yes", "--json", "-e", cluster.endpoints(1)
     };

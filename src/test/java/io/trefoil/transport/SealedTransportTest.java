@@ -27,6 +27,7 @@ import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.transport.message.TransportStats.Direction;
 import io.trefoil.transport.message.TransportStats.SocketKind;
 import io.trefoil.transport.stream.FrameReader;
+import io.trefoil.wire.RandomMessages;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.vertx.core.Vertx;
@@ -47,6 +48,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SealedTransportTest {
 
@@ -199,6 +202,25 @@ class SealedTransportTest {
           join(wire.send(Buffer.buffer(real), to.port(), to.host()));
           return b.messages().contains(nack(1));
         });
+  }
+
+  /// All kinds of messages, under a member's id: claims, maps, promises, accepts, orders.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noMessageOfAStrangerReachesANode(boolean hasOtherKey) {
+    TestPeer node = open(2, K);
+    TestPeer stranger = open(1, hasOtherKey ? L : "none");
+    var messages = new RandomMessages(1);
+    for (int i = 0; i < 100; i++) {
+      Message forged = messages.next();
+      int before = node.rejected.size();
+      eventually(
+          () -> {
+            stranger.send(node.peer(), List.of(forged));
+            return node.rejected.size() > before || !node.received.isEmpty();
+          });
+    }
+    assertEquals(List.of(), node.received);
   }
 
   @Test

@@ -115,7 +115,9 @@ public class ProblemAnswers {
 
   /// What a request has changed if its answer is not known.
   private static OperationEffect effectOf(HttpServerRequest http) {
-    return RequestCheck.READ_METHODS.contains(http.method()) ? OperationEffect.NONE : OperationEffect.UNKNOWN;
+    return RequestCheck.READ_METHODS.contains(http.method())
+        ? OperationEffect.NONE
+        : OperationEffect.UNKNOWN;
   }
 
   private static void send(HttpServerResponse response, Problem problem, List<String> missing) {

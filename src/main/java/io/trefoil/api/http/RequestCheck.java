@@ -76,8 +76,8 @@ public final class RequestCheck {
   /// only under a name that no site can have, or under that of an allowed site.
   ///
   /// A page can hide that it is in a browser, but not which host and port it asks. So a node that
-  /// serves only its own machine refuses a request for its port under another name. What a proxy
-  /// of this machine passes on has the proxy's port.
+  /// serves only its own machine refuses a request for its port under another name. What a proxy of
+  /// this machine passes on has the proxy's port.
   ///
   /// @param isLocal whether the node serves only its own machine
   /// @param isAllowed whether an origin is one of the allowed sites

@@ -102,6 +102,7 @@ class TokensTest extends ApiTest {
     "shop,     GET,    /v1/kv?prefix=orders/2026,               200",
     "shop,     GET,    /v1/kv?prefix=ord,                       403",
     "shop,     GET,    /v1/kv,                                  403",
+    "shop,     GET,    /v1/kv?key=orders/1&prefix=,             400",
     "shop,     GET,    /v1/kv?count=true,                       403",
     "shop,     GET,    /v1/watch?prefix=&wait=1s,               403",
     "shop,     GET,    /v1/watch?key=customers/1&wait=1s,       403",

@@ -55,7 +55,7 @@ class GeneratedRequestsTest extends ApiTest {
     node.show(ExampleViews.RING);
     int done = 0;
     for (int i = 0; i < REQUESTS; i++) {
-      Operation operation = operations.get(random.nextInt(operations.size()));
+      Operation operation = operations.get(i % operations.size());
       String target = operation.path();
       String query = "";
       RequestSpecification request = request().redirects().follow(false);

@@ -228,8 +228,8 @@ class MovingVotersTest {
             .filter(Promised.class::isInstance)
             .map(message -> ((Promised) message).history().spanMillis())
             .toList();
-    assertEquals(2, spans.size());
-    assertTrue(spans.stream().allMatch(span -> span >= 0), spans::toString);
+    assertEquals(
+        List.of(Long.MAX_VALUE, 50L), spans, "made before it left, and after it came back");
   }
 
   private static RegisterNetwork written(Set<Rule> rules) {

@@ -10,10 +10,12 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.storage.DiskSpace;
 import io.trefoil.transport.message.TransportStats;
 import io.trefoil.transport.message.TransportStats.Direction;
@@ -100,6 +102,19 @@ class NodeMetricsTest {
     assertEquals(1, count("trefoil.suspicions"));
     assertEquals(5, registry.get("trefoil.storage.commit.writes").summary().totalAmount());
     assertEquals(1, registry.get("trefoil.storage.commit").timer().count());
+  }
+
+  @Test
+  void anOldDiskAndAKeptVersionAreCountedAndPublished() {
+    var disk = new Event.DiskOutdated(new NodeId(1));
+    var version = new Event.OtherVersionKept(new Key("apple"), Version.NONE);
+    metrics().announced(disk);
+    new ForcedRecoveryReporter(registry, Optional::empty).announced(version);
+
+    assertEquals(1, count("trefoil.disks.outdated"));
+    assertEquals(1, count("trefoil.other.versions"));
+    assertEquals("disk-outdated", ClusterEvent.of(disk).orElseThrow().kind());
+    assertEquals("other-version", ClusterEvent.of(version).orElseThrow().kind());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.runtime.CapturedLog;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,5 +48,20 @@ class ExposureTest {
   @Test
   void tokensOpenThePortForClients() {
     SettingsReaderTest.read("0.0.0.0", Map.of("trefoil.security.tokens", "tokens"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "open,   none,       1, anyone who reaches this node",
+    "closed, none,       2, Only this machine reaches",
+    "closed, 'KEY,none', 1, while 'none' is among its keys"
+  })
+  void theLogSaysWhatIsNotProtected(String mode, String keys, int lines, String text) {
+    try (var log = new CapturedLog(Exposure.class)) {
+      SettingsReaderTest.read(
+          "127.0.0.1",
+          Map.of("trefoil.security", mode, "trefoil.peer.keys", keys.replace("KEY", KEY)));
+      assertEquals(lines, log.lines.stream().filter(line -> line.contains(text)).count());
+    }
   }
 }

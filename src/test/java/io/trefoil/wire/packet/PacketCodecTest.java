@@ -231,7 +231,7 @@ class PacketCodecTest {
   void randomBytesNeverDoMoreThanBeRejected() {
     var random = new Random(42);
     byte[] good = PacketCodec.encode(UNSEALED, HEADER, List.of());
-    for (int i = 0; i < 20_000; i++) {
+    for (int i = 0; i < Integer.getInteger("trefoil.packets", 20_000); i++) {
       var bytes = new byte[random.nextInt(200)];
       random.nextBytes(bytes);
       System.arraycopy(good, 0, bytes, 0, Math.min(random.nextInt(good.length), bytes.length));

@@ -52,7 +52,8 @@ public final class Lease {
   public boolean isHeld(List<NodeId> council, Now now) {
     int granting = 0;
     for (NodeId member : council) {
-      ReceivedGrant grant = grants.computeIfPresent(member, (_, known) -> known.seen(now.leadNanos()));
+      ReceivedGrant grant =
+          grants.computeIfPresent(member, (_, known) -> known.seen(now.leadNanos()));
       if (grant != null && grant.age(now) < lengthNanos) {
         granting++;
       }

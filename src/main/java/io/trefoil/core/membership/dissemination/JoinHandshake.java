@@ -220,5 +220,6 @@ public final class JoinHandshake {
   ///
   /// @param joinNumber the number of the join request that it answers
   /// @param isKnownToOthers whether others told about the node, so that it belongs to this cluster
-  private record Contact(Peer peer, OptionalLong joinNumber, boolean isKnownToOthers, long sinceNanos) {}
+  private record Contact(
+      Peer peer, OptionalLong joinNumber, boolean isKnownToOthers, long sinceNanos) {}
 }

@@ -17,7 +17,6 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 

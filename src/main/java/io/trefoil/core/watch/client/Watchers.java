@@ -88,8 +88,8 @@ final class Watchers {
     return taken;
   }
 
-  /// Notes a change for all watchers of the key. They are told by [#tell], and only of the
-  /// last change of each key.
+  /// Notes a change for all watchers of the key. They are told by [#tell], and only of the last
+  /// change of each key.
   void add(KeyChange change) {
     Key key = change.key();
     note(new WatchedKeys.One(key), change);

@@ -95,6 +95,19 @@ class PromiseEvaluatorTest {
         decide(put, holding(own), holding(STORED)));
   }
 
+  /// C may hold the first attempt. A later read would finish it, after the client was told "no".
+  @Test
+  void aRefusalAfterAnAttemptIsAcceptedAboveThatAttempt() {
+    Register both = holding(STORED);
+    var refused = new Outcome.Refused(Optional.of(STORED));
+    OpenOperation first = put(new Condition.Absent(), NO_KEY, STEADY);
+    assertEquals(new Decision.Conclude(refused), decide(first, both, both));
+    OpenOperation again = put(new Condition.Absent(), NO_KEY, STEADY);
+    again.attempting(STEADY, NOW);
+    assertEquals(
+        new Decision.Confirm(new Proposal(STORED, List.of()), refused), decide(again, both, both));
+  }
+
   @Test
   void whileAVoterIsAbsentARecordNamesTheLastVersionFromBefore() {
     Optional<Version> before = Optional.of(STORED.version());
@@ -139,7 +152,11 @@ class PromiseEvaluatorTest {
   }
 
   private static OpenOperation put(long idempotency, ReplicaSet voters) {
-    var put = new Operation.Put(new Key("k"), VALUE, new Condition.Always());
+    return put(new Condition.Always(), idempotency, voters);
+  }
+
+  private static OpenOperation put(Condition condition, long idempotency, ReplicaSet voters) {
+    var put = new Operation.Put(new Key("k"), VALUE, condition);
     var request = new Request(put, Request.Ack.QUORUM, idempotency, 1_000);
     var operation =
         new OpenOperation(1, new OpenOperation.Client.Local(1), request, 0, NOW, NOW.wallMillis());
