@@ -354,6 +354,7 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Duser.timezone=UTC</argument>
                 <argument>src/build/ReproducibleJar.java</argument>
                 <argument>${project.build.directory}/quarkus-app/quarkus/generated-bytecode.jar</argument>
               </arguments>
