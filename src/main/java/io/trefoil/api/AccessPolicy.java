@@ -59,7 +59,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
       return CheckResult.permit();
     }
     Uni<?> authenticated =
-        tokens.isNeeded() ? authenticate(http, identity) : Uni.createFrom().voidItem();
+        tokens.mayBeIn(http.request()) ? authenticate(http, identity) : Uni.createFrom().voidItem();
     return authenticated.invoke(_ -> check(http)).map(_ -> CheckResult.PERMIT);
   }
 

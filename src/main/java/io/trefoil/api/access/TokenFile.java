@@ -112,6 +112,12 @@ public final class TokenFile {
     return file.isPresent() || hasProvider;
   }
 
+  /// Whether a request can have a token that counts here. Settings of an identity provider can name
+  /// another header for it.
+  public boolean mayBeIn(HttpServerRequest request) {
+    return hasProvider || file.isPresent() && request.headers().contains(HttpHeaders.AUTHORIZATION);
+  }
+
   /// Whether the node serves only its own machine: it cannot authenticate other clients.
   public boolean isLocal() {
     return !isNeeded() && !isOpen;
