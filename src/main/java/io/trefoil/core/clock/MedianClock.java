@@ -72,6 +72,8 @@ final class MedianClock {
         dueNanos = Math.min(dueNanos, now.nanos());
       }
       forget(now);
+    } else {
+      clock.hearEarlier(peerRun, reading, now);
     }
   }
 

@@ -34,6 +34,12 @@ final class PeerClock {
   private long heardNanos;
   private boolean known;
 
+  /// The run of the last packet, if it was an earlier one; else 0.
+  private long earlierRun;
+
+  /// The monotonic clock of that run minus this node's.
+  private long earlierLead;
+
   /// Only what this node sent since then is compared: before, its machine was suspended.
   private long sinceNanos = Long.MIN_VALUE;
 
@@ -66,6 +72,7 @@ final class PeerClock {
   ///
   /// @param ownRun this node's run
   void hear(ClockReading reading, long ownRun, Now now) {
+    earlierRun = 0;
     boolean isOvertaken = reading.nanos() <= last.nanos() && !isSilent(now);
     if (isOvertaken || !isPossible(reading)) {
       return;
@@ -78,6 +85,12 @@ final class PeerClock {
         && reading.echoNanos() > now.nanos() - MAX_ROUND_TRIP_NANOS) {
       limit(reading.nanos() - now.nanos(), reading.nanos() - reading.echoNanos(), now.nanos());
     }
+  }
+
+  /// The clock of an earlier run does not count, but is echoed: that may be the real process.
+  void hearEarlier(long peerRun, ClockReading reading, Now now) {
+    earlierRun = peerRun;
+    earlierLead = reading.nanos() - now.nanos();
   }
 
   private static boolean isPossible(ClockReading reading) {
@@ -126,6 +139,9 @@ final class PeerClock {
   ///
   /// @param wallMillis the wall clock to tell
   ClockReading answer(long wallMillis, Now now) {
+    if (earlierRun != 0) {
+      return new ClockReading(wallMillis, now.nanos(), earlierRun, now.nanos() + earlierLead);
+    }
     long echo = last.nanos() + now.nanos() - heardNanos;
     return new ClockReading(wallMillis, now.nanos(), run, echo);
   }

@@ -308,7 +308,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   }
 
   private void observe(Peer from, Envelope envelope, NodeTurn turn) {
-    clock.compare(from.id(), envelope.run(), envelope.clocks(), turn.now);
+    if (filter.isForThisNode(envelope)) {
+      clock.compare(from.id(), envelope.run(), envelope.clocks(), turn.now);
+    }
     clock.follow(envelope.at(), turn.now);
     clock.takeSkewNews().ifPresent(skew -> turn.announce(new Event.ClockSkewed(skew)));
     maps.heardOfEpoch(from, envelope.epoch(), turn.now, mapAdapter.to(turn));

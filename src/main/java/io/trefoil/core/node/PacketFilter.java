@@ -32,6 +32,9 @@ final class PacketFilter {
   /// How many senders are remembered. For a further one, the one unheard for longest is forgotten.
   static final int MOST = 16_384;
 
+  /// How long an earlier run counts as real after it has shown that.
+  private static final long PROOF_NANOS = 10_000_000_000L;
+
   private final long cluster;
   private final NodeId self;
   private final long run;
@@ -39,9 +42,14 @@ final class PacketFilter {
   private final LinkedHashMap<NodeId, Runs> senders = new LinkedHashMap<>(16, 0.75f, true);
 
   /// @param latest the highest run of a sender
-  /// @param sinceNanos when it was first heard
-  /// @param lowest the lowest run that has sent something since
-  private record Runs(long latest, long sinceNanos, long lowest) {}
+  /// @param earlier a lower run that has shown itself since; at first the same
+  /// @param shownNanos the last time that it showed; at first, when the highest run was first heard
+  private record Runs(long latest, long earlier, long shownNanos) {
+
+    long lowest(Now now) {
+      return shownNanos > now.nanos() - PROOF_NANOS ? earlier : latest;
+    }
+  }
 
   /// @param run this node's run
   /// @param stores what this node's disk says about the runs of others
@@ -59,11 +67,16 @@ final class PacketFilter {
       return Optional.of("foreign-cluster");
     }
     boolean isOfMembership = packet.message() instanceof Message.OfMembership;
-    if (!packet.to().equals(NodeId.NONE) && !packet.to().equals(self)) {
+    if (!isForThisNode(packet)) {
       return isOfMembership ? Optional.empty() : Optional.of("wrong-target");
     }
     learn(packet, now);
-    return isOfMembership || !isReplayed(packet) ? Optional.empty() : Optional.of(REPLAYED);
+    return isOfMembership || !isReplayed(packet, now) ? Optional.empty() : Optional.of(REPLAYED);
+  }
+
+  /// If a packet is for another node, the time that it echoes is that node's.
+  boolean isForThisNode(Envelope packet) {
+    return packet.to().equals(NodeId.NONE) || packet.to().equals(self);
   }
 
   /// Only a sender that has heard this process tells something about the present.
@@ -74,18 +87,19 @@ final class PacketFilter {
     Runs known = senders.get(packet.from());
     if (known == null || packet.run() > known.latest) {
       remember(packet.from(), packet.run(), now.nanos());
-    } else if (packet.run() < known.lowest && packet.clocks().echoNanos() > known.sinceNanos) {
-      senders.put(packet.from(), new Runs(known.latest, known.sinceNanos, packet.run()));
+    } else if (packet.run() < known.latest && packet.clocks().echoNanos() > known.shownNanos) {
+      long shown = Math.min(packet.clocks().echoNanos(), now.nanos());
+      senders.put(packet.from(), new Runs(known.latest, packet.run(), shown));
     }
   }
 
-  private boolean isReplayed(Envelope packet) {
+  private boolean isReplayed(Envelope packet, Now now) {
     Runs known = senders.get(packet.from());
-    return refusesReplays && known != null && packet.run() < known.lowest;
+    return refusesReplays && known != null && packet.run() < known.lowest(now);
   }
 
   private void remember(NodeId sender, long latest, long nanos) {
-    senders.put(sender, new Runs(latest, nanos, latest));
+    senders.put(sender, new Runs(latest, latest, nanos));
     if (senders.size() > MOST) {
       senders.pollFirstEntry();
     }

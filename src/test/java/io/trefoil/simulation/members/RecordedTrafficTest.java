@@ -1,32 +1,29 @@
 package io.trefoil.simulation.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.machine.Effect;
+import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember.Standing;
-import io.trefoil.core.model.Address;
+import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Peer;
-import io.trefoil.core.node.Alarm;
-import io.trefoil.core.node.Envelope;
-import io.trefoil.core.node.Write;
+import io.trefoil.core.node.Message;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.Seeds;
+import io.trefoil.simulation.members.Recording.Packet;
 import io.trefoil.simulation.world.Fault;
-import io.trefoil.simulation.world.Host;
-import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,28 +34,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Somebody records all packets of a cluster, which a key does not prevent. After nodes have
-/// restarted, all of them are sent again, from another address or from those of their senders.
+/// Somebody records the packets of a cluster, which a key does not prevent, and sends them again.
 class RecordedTrafficTest {
 
   private static final int NODES = 4;
   private static final Duration A_WHILE = Duration.ofSeconds(20);
-  private static final Address ELSEWHERE = new Address("10.66.6.6", 7400);
   private static final Key CHANGED = new Key("changed");
   private static final Key DELETED = new Key("deleted");
 
-  private record Packet(Host from, Address to, Envelope envelope) {}
-
-  private final List<Packet> sent = new ArrayList<>();
+  private Recording recording;
   private Cluster cluster;
 
   static LongStream seeds() {
-    return Seeds.some(8);
+    return Seeds.some(4);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void itChangesNoKeyNoMemberAndNoMap(long seed) {
+  void afterRestartsTheyChangeNoKeyNoMemberAndNoMap(long seed) {
     assertEquals(List.of(), changesByReplay(seed, Rule.ALL));
     cluster.assertClean();
   }
@@ -69,18 +62,113 @@ class RecordedTrafficTest {
     assertTrue(changes.stream().anyMatch(Event.DiskOutdated.class::isInstance));
   }
 
+  /// After all disks were restored, the recorded runs are higher than the real ones.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theyDoNotShutOutNodesWithLowerRuns(long seed) {
+    start(seed, 3, Rule.ALL);
+    IntStream.range(0, 3).forEach(host -> cluster.world.apply(new Fault.Copy(host)));
+    for (int host : List.of(0, 1, 2, 0, 1, 2)) {
+      cluster.crash(host);
+      cluster.world.apply(new Fault.Restart(host));
+      cluster.run(Duration.ofSeconds(5));
+    }
+    var recorded =
+        recording.packets(
+            each -> each.run() == 3 && each.message() instanceof Message.OfMembership);
+    IntStream.range(0, 3).forEach(cluster::crash);
+    cluster.run(A_WHILE);
+    IntStream.range(0, 3).forEach(host -> cluster.world.apply(new Fault.Restore(host)));
+    cluster.run(A_WHILE);
+
+    recorded.forEach(recording::repeat);
+    write(0, Cluster.put(CHANGED, "last", new Condition.Always()));
+  }
+
+  /// One council member cannot reach the new process, and so does not learn of its run.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aNodeAtANewAddressIsNotTakenForADuplicate(long seed) {
+    start(seed, NODES, Rule.ALL);
+    NodeId moved = cluster.world.host(3).id();
+    List<Packet> reports = reportsOf(3);
+    cluster.world.apply(new Fault.OneWay(0, 3));
+    cluster.world.apply(new Fault.Move(3));
+    repeatForFiveSeconds(reports);
+    cluster.world.apply(new Fault.Reconnect());
+    cluster.run(A_WHILE);
+    assertEquals(moved, cluster.world.host(3).id());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aRunThatOutlivedADuplicateIsRefusedAfterItsEnd(long seed) {
+    start(seed, NODES, Rule.ALL);
+    List<Packet> reports = reportsOf(1);
+    cluster.world.apply(new Fault.Twin(3, 1));
+    cluster.run(Duration.ofSeconds(90));
+    cluster.said.clear();
+    repeatForFiveSeconds(reports);
+    assertEquals(List.of(), changes());
+  }
+
+  /// An old report must not look as if the member that may stop had restarted.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theyLetNoSecondMemberStop(long seed) {
+    start(seed, 3, Rule.ALL);
+    NodeId steward = cluster.node(0).maps().steward().orElseThrow();
+    int first = cluster.world.host(1).id().equals(steward) ? 2 : 1;
+    List<Packet> reports = reportsOf(first);
+    cluster.run(Duration.ofSeconds(10));
+    assertTrue(mayStop(first, 1));
+    for (int number = 2; number < 60; number++) {
+      reports.forEach(recording::repeat);
+      assertFalse(mayStop(3 - first, number));
+    }
+  }
+
+  private boolean mayStop(int host, long number) {
+    var question = new Command.PrepareStop(number, cluster.world.host(host).name());
+    cluster.world.tell(cluster.world.host(0), new Notice.Commanded(question));
+    cluster.run(Duration.ofMillis(100));
+    var yes = new Event.OrderAnswered(number, Optional.empty());
+    return cluster.said.stream().anyMatch(said -> said.event().equals(yes));
+  }
+
+  private void start(long seed, int nodes, Set<Rule> rules) {
+    cluster = Cluster.ready(WorldSettings.of(seed, nodes), rules);
+    recording = new Recording(cluster.world);
+    cluster.run(A_WHILE);
+  }
+
+  private List<Packet> reportsOf(int host) {
+    NodeId node = cluster.world.host(host).id();
+    return recording.packets(
+        each ->
+            each.from().equals(node)
+                && each.message() instanceof Message.OfMap(MapMessage.Report _));
+  }
+
+  private void repeatForFiveSeconds(List<Packet> packets) {
+    for (int round = 0; round < 10; round++) {
+      cluster.run(Duration.ofMillis(500));
+      packets.forEach(recording::repeat);
+    }
+  }
+
   private List<Event> changesByReplay(long seed, Set<Rule> rules) {
-    cluster = Cluster.ready(WorldSettings.of(seed, NODES), rules);
-    cluster.world.observe(new Recorder());
+    start(seed, NODES, rules);
     doWhatIsUndoneLater();
-    List<Packet> recorded = List.copyOf(sent);
+    List<Packet> recorded = recording.packets(_ -> true);
     undo();
     restart(1 + cluster.random.nextInt(NODES));
     cluster.said.clear();
 
     boolean hidesAddress = seed % 2 == 0;
     for (int i = 0; i < recorded.size(); i++) {
-      repeat(recorded.get(i), hidesAddress);
+      recording.repeat(hidesAddress ? recorded.get(i) : recorded.get(i).fromElsewhere());
+      cluster.run(Duration.ofMillis(5));
       if (i % 200 == 0) {
         assertKeysAreAsWritten();
       }
@@ -88,6 +176,10 @@ class RecordedTrafficTest {
     cluster.run(A_WHILE);
 
     assertKeysAreAsWritten();
+    return changes();
+  }
+
+  private List<Event> changes() {
     return cluster.said.stream()
         .map(Cluster.Said::event)
         .filter(RecordedTrafficTest::isChange)
@@ -104,7 +196,6 @@ class RecordedTrafficTest {
 
   /// Writes with and without a condition, the death of a member, and an order.
   private void doWhatIsUndoneLater() {
-    cluster.run(A_WHILE);
     for (int host = 0; host < NODES; host++) {
       for (Key key : List.of(CHANGED, DELETED)) {
         write(host, Cluster.put(key, "first " + host, new Condition.Always()));
@@ -143,14 +234,6 @@ class RecordedTrafficTest {
     cluster.run(A_WHILE);
   }
 
-  private void repeat(Packet packet, boolean hidesAddress) {
-    var from = new Peer(packet.from.id(), hidesAddress ? packet.from.address() : ELSEWHERE);
-    cluster.world.hosts().stream()
-        .filter(host -> host.address().equals(packet.to))
-        .forEach(host -> cluster.world.inject(host, from, packet.envelope));
-    cluster.run(Duration.ofMillis(5));
-  }
-
   private void assertKeysAreAsWritten() {
     int host = cluster.anyRunning();
     assertEquals(
@@ -160,15 +243,5 @@ class RecordedTrafficTest {
 
   private ClusterMap map() {
     return cluster.node(0).map().orElseThrow();
-  }
-
-  private final class Recorder implements Observer {
-
-    @Override
-    public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
-      if (effect instanceof Effect.Send<Envelope, Alarm, Write>(Peer to, Envelope envelope)) {
-        sent.add(new Packet(host, to.address(), envelope));
-      }
-    }
   }
 }

@@ -83,6 +83,9 @@ public final class RollbackDetector {
     final long sinceNanos;
     boolean isOutdated;
 
+    /// The highest number of a report. Only a higher one shows that the process still runs.
+    long number;
+
     /// Another process with this identity: its start, and when it first reported.
     long rival;
 
@@ -113,7 +116,10 @@ public final class RollbackDetector {
     if (node == null || !rules.contains(Rule.REFUSE_OLD_DISKS)) {
       remember(new Known(store, 0, turn.nanos()), isAnswered, turn);
     } else if (node.last.progress().start() == told.start()) {
-      reportedAgain(node, store, isAnswered, turn);
+      if (isAnswered && report.number() > node.number) {
+        node.number = report.number();
+        reportedAgain(node, store, turn);
+      }
     } else {
       var verdict =
           isConfirmed && hasLeaseEnded
@@ -153,10 +159,7 @@ public final class RollbackDetector {
             });
   }
 
-  private void reportedAgain(Known node, Remembered store, boolean isAnswered, MapTurn turn) {
-    if (!isAnswered) {
-      return;
-    }
+  private void reportedAgain(Known node, Remembered store, MapTurn turn) {
     node.isOutdated = false;
     node.hasOutlivedRival =
         node.rival != 0 && turn.nanos() - node.rivalNanos > PACKET_LIFE.toNanos();

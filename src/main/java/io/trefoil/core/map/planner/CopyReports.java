@@ -43,7 +43,7 @@ public final class CopyReports {
     var before = heard.get(from);
     if (before == null
         || report.number() > before.report.number()
-        || nanos - before.nanos > PACKET_LIFE.toNanos()) {
+        || !isSameProcess(report, before.report) && nanos - before.nanos > PACKET_LIFE.toNanos()) {
       var copyReport = report.copyReport();
       boolean same = before != null && before.report.copyReport().hasSameStates(copyReport);
       changes += same ? 0 : 1;
@@ -204,6 +204,10 @@ public final class CopyReports {
         .filter(known -> of.test(known.getKey()))
         .forEach(known -> surplus.or(known.getValue().surplus));
     return surplus;
+  }
+
+  private static boolean isSameProcess(Report one, Report other) {
+    return one.store().start() != 0 && one.store().start() == other.store().start();
   }
 
   private static BitSet bits(List<Integer> partitions) {

@@ -36,6 +36,7 @@ class RollbackDetectorTest {
   private final Ticket ticket = new Ticket(new SplittableRandom(1));
   private RollbackDetector memory = remembering(List.of());
   private long seconds;
+  private long reports;
 
   @Test
   void aRestartedNodeIsCurrentIfItsStoreHasAllThatItTold() {
@@ -184,8 +185,8 @@ class RollbackDetectorTest {
     return new MapTurn(new Now(seconds * 1_000_000_000, 0), effects::add);
   }
 
-  private static Report reportOf(StoreProgress told, List<Long> tickets) {
-    return new Report(1, CopyReport.nothing(1), told, tickets);
+  private Report reportOf(StoreProgress told, List<Long> tickets) {
+    return new Report(++reports, CopyReport.nothing(1), told, tickets);
   }
 
   private List<Remembered> written() {
