@@ -4,8 +4,10 @@
     ./mvnw package -DskipTests && bench/security.py
 
 The same three processes serve all cases in turn, so that all are equally warm: they have a port with TLS and one
-without, allow clients without a token, and read their keys again while they run. Needs Python 3.9, Linux, and the
-programs wrk and openssl on the PATH. Everything listens on 127.0.0.1 only.
+without, allow clients without a token, and read their keys again while they run. The cases take turns every second, so
+that the noise of the machine meets all of them. Clients keep their connections.
+
+Needs Python 3.9, Linux, and the programs wrk and openssl on the PATH. Everything listens on 127.0.0.1 only.
 """
 
 import argparse
@@ -24,6 +26,7 @@ from compare import TREFOIL, Trefoil, cpu_seconds
 HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
 READ_AGAIN_SECONDS = 2.5
+READS = {"PUT": 0, "GET": 100}
 
 # For wrk. Its arguments: the percentage of reads, and the pause of a connection between two requests in milliseconds.
 REQUESTS = """
@@ -85,7 +88,7 @@ class Secured(Trefoil):
         """Starts one client for each URL."""
         token = ["-H", f"Authorization: Bearer {self.token}"] if has_token else []
         return [subprocess.Popen(
-            ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--timeout", "10", "-s", f"{self.folder}/requests.lua",
+            ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--timeout", "60", "-s", f"{self.folder}/requests.lua",
              *token, url, "--", str(reads), str(pause)], stdout=subprocess.PIPE, text=True) for url in urls]
 
 
@@ -99,54 +102,82 @@ def results(clients):
     return sum(done), sum(failed), max(p50) / 1000, max(p99) / 1000
 
 
-def cpu_micros(cluster, case, reads, seconds):
-    """CPU time of all nodes for one operation, at full load."""
-    cluster.seal(case == "sealed")
-    before = cpu_seconds(cluster)
-    done, failed, _, _ = results(cluster.load(HTTPS if case == "tls" else HTTP, 16, reads, seconds, case == "tls"))
-    if failed:
-        print(f"{failed:.0f} requests failed in the case '{case}'")
-    return 1e6 * (cpu_seconds(cluster) - before) / done
+def send(clients, sign):
+    for client in clients:
+        client.send_signal(sign)
+
+
+def cpu_micros(cluster, turns):
+    """CPU time of all nodes for one operation at full load, by case and method. Each has one second in each turn."""
+    order = [(case, method) for case in ("tls", "plain", "sealed") for method in READS]
+    clients, cpu = {}, dict.fromkeys(order, 0)
+    try:
+        for _ in range(turns):
+            for each in order:
+                case, method = each
+                cluster.seal(case == "sealed")
+                before = cpu_seconds(cluster)
+                if each not in clients:
+                    is_tls = case == "tls"
+                    clients[each] = cluster.load(HTTPS if is_tls else HTTP, 16, READS[method], 86_400, is_tls)
+                send(clients[each], signal.SIGCONT)
+                time.sleep(1)
+                send(clients[each], signal.SIGSTOP)
+                cpu[each] += cpu_seconds(cluster) - before
+            order.reverse()
+    finally:
+        for stopped in clients.values():
+            send(stopped, signal.SIGINT)
+            send(stopped, signal.SIGCONT)
+    micros = {}
+    for each in order:
+        done, failed, _, _ = results(clients[each])
+        if failed:
+            print(f"{failed:.0f} requests failed in the case {each}")
+        micros[each] = 1e6 * cpu[each] / done
+    return micros
 
 
 def print_costs(cluster, options):
-    for is_sealed in (False, True):
+    for is_sealed in (True, False):
         cluster.seal(is_sealed)
         seconds = options.warm_up // 2
-        results(cluster.load(HTTP, 2, 50, seconds, pause=5) + cluster.load(HTTPS, 2, 50, seconds, True, pause=5))
-    rounds = {"PUT": [], "GET": []}
-    cases = ["tls", "plain", "sealed"]
-    for _ in range(options.rounds):
-        cases.reverse()
-        for method, reads in (("PUT", 0), ("GET", 100)):
-            cpu = {case: cpu_micros(cluster, case, reads, options.seconds) for case in cases}
-            rounds[method].append((cpu["plain"], cpu["tls"] / cpu["plain"] - 1, cpu["sealed"] / cpu["plain"] - 1))
+        results(cluster.load(HTTP, 2, 50, seconds, pause=2) + cluster.load(HTTPS, 2, 50, seconds, True, pause=2))
+    cpu_micros(cluster, options.turns)
     print("| | CPU for each, plain | with token and TLS | with sealing |\n| --- | --- | --- | --- |")
-    for method, measured in rounds.items():
-        plain, *others = zip(*measured)
-        cells = [f"{statistics.median(more):+.0%} ({min(more):+.0%} to {max(more):+.0%})" for more in others]
-        print(f"| {method} | {statistics.median(plain):.0f} µs | " + " | ".join(cells) + " |", flush=True)
+    for _ in range(options.rounds):
+        cpu = cpu_micros(cluster, options.turns)
+        for method in READS:
+            plain = cpu["plain", method]
+            print(f"| {method} | {plain:.0f} µs | {cpu['tls', method] / plain - 1:+.0%} "
+                  f"| {cpu['sealed', method] / plain - 1:+.0%} |", flush=True)
 
 
 def print_flood(cluster, label, seconds):
-    """One client with a token, alone and beside one without a token that has 1,000 connections."""
+    """One client with a token, alone and beside one without a token that has 1,000 connections. Medians of five."""
     def single():
         return results(cluster.load(HTTP[:1], 1, 50, seconds, has_token=True))
 
-    _, _, alone_p50, alone_p99 = single()
-    flood = cluster.load(HTTP[:1], 1000, 50, seconds + 4)
-    time.sleep(3)
-    _, failed, p50, p99 = single()
-    print(f"| {label} | {results(flood)[0] / (seconds + 4):,.0f}/s | {alone_p50:.1f}, {alone_p99:.1f} "
-          f"| {p50:.1f}, {p99:.1f} | {failed:.0f} |", flush=True)
+    rounds = []
+    for _ in range(5):
+        _, _, *alone = single()
+        flood = cluster.load(HTTP[:1], 1000, 50, seconds + 2)
+        time.sleep(2)
+        _, failed, *beside = single()
+        rounds.append((failed, results(flood)[0] / (seconds + 2), *alone, *beside))
+        time.sleep(1)
+    failed, *others = zip(*rounds)
+    cells = "{:,.0f}/s | {:.1f}, {:.1f} | {:.1f}, {:.1f}".format(*map(statistics.median, others))
+    print(f"| {label} | {cells} | {sum(failed):.0f} |", flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
-    parser.add_argument("--rounds", type=int, default=6, help="how often each cost is measured")
-    parser.add_argument("--seconds", type=int, default=8, help="the length of each measurement")
-    parser.add_argument("--warm-up", type=int, default=180, help="seconds of load after a start, for Java's compilers")
-    parser.add_argument("--limit", type=int, default=1000, help="the operations per second that a flood gets")
+    parser.add_argument("--rounds", type=int, default=2, help="how often each cost is measured")
+    parser.add_argument("--turns", type=int, default=16, help="the seconds of each case in one round")
+    parser.add_argument("--seconds", type=int, default=5, help="the length of each flood")
+    parser.add_argument("--warm-up", type=int, default=150, help="seconds of load after a start, for Java's compilers")
+    parser.add_argument("--limit", type=int, default=500, help="the operations per second that a flood gets")
     options = parser.parse_args()
     for program in ("wrk", "openssl"):
         if not shutil.which(program):
@@ -160,13 +191,13 @@ def main():
             print_costs(cluster, options)
             print("\n| limit for each client | the flood gets | the other alone: p50, p99 ms | beside the flood "
                   "| its failed requests |\n| --- | --- | --- | --- | --- |")
-            print_flood(cluster, "none", 2 * options.seconds)
+            print_flood(cluster, "none", options.seconds)
             cluster.stop()
             cluster.settings = [f"trefoil.limits.operations-per-second={options.limit}"]
             cluster.start()
             results(cluster.load(HTTP[:1], 1000, 50, options.warm_up)
                     + cluster.load(HTTP[:1], 1, 50, options.warm_up, has_token=True))
-            print_flood(cluster, f"{options.limit:,}/s", 2 * options.seconds)
+            print_flood(cluster, f"{options.limit:,}/s", options.seconds)
         finally:
             cluster.stop(signal.SIGKILL)
 
