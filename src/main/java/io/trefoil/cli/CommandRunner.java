@@ -59,6 +59,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class CommandRunner {
 
   private static final String SERVE = "serve";
+  private static final String COMPLETION = "completion";
   private static final Set<String> OPTIONS_OF_ALL = Set.of("-h", "--help", "-V", "--version");
 
   private CommandRunner() {}
@@ -69,8 +70,7 @@ public final class CommandRunner {
   /// @return the exit code of the process
   public static int run(Console console, String... arguments) {
     String[] command = withCommand(arguments);
-    CommandLine line = command[0].equals(SERVE) ? ofNode(console) : of(console);
-    int code = line.execute(command);
+    int code = of(command[0], console).execute(command);
     if (code == ExitCode.OK.code() && console.hasLostOutput()) {
       console.message("standard output could not be written completely");
       return ExitCode.OUTPUT.code();
@@ -78,59 +78,80 @@ public final class CommandRunner {
     return code;
   }
 
-  /// The command of a node alone. Reading the options of all commands would delay its start.
-  private static CommandLine ofNode(Console console) {
-    CommandLine line = new CommandLine(new TrefoilCommand());
-    return configured(line.addSubcommand(new ServeCommand(console)), console);
+  /// A command and its subcommands, as objects with picocli's annotations.
+  private record CommandGroup(Object command, Object... subcommands) {
+
+    boolean isNamed(String name) {
+      return command.getClass().getAnnotation(CommandLine.Command.class).name().equals(name);
+    }
+
+    CommandLine line() {
+      var line = new CommandLine(command);
+      Stream.of(subcommands).forEach(line::addSubcommand);
+      return line;
+    }
+  }
+
+  /// Only the command of this name, if there is one: reading the options of all commands takes
+  /// longer than a request. A node does not even load the classes of the others.
+  private static CommandLine of(String name, Console console) {
+    List<CommandGroup> known =
+        name.equals(SERVE) ? List.of(new CommandGroup(new ServeCommand(console))) : all(console);
+    List<CommandGroup> named = known.stream().filter(each -> each.isNamed(name)).toList();
+    return of(named.isEmpty() || name.equals(COMPLETION) ? known : named, console);
   }
 
   /// All commands with their options.
   public static CommandLine of(Console console) {
-    CommandLine line =
-        new CommandLine(new TrefoilCommand())
-            .addSubcommand(new ServeCommand(console))
-            .addSubcommand(new LocalCommand(console))
-            .addSubcommand(new PutCommand(console))
-            .addSubcommand(new GetCommand(console))
-            .addSubcommand(new DeleteCommand(console))
-            .addSubcommand(new ListCommand(console))
-            .addSubcommand(new CountCommand(console))
-            .addSubcommand(new BatchCommand(console))
-            .addSubcommand(new WatchCommand(console))
-            .addSubcommand(new LockCommand(console))
-            .addSubcommand(new LoadCommand(console))
-            .addSubcommand(new BackupCommand(console))
-            .addSubcommand(new RestoreCommand(console))
-            .addSubcommand(new ClusterCommand(console))
-            .addSubcommand(new AwaitStableCommand(console))
-            .addSubcommand(new RingCommand(console))
-            .addSubcommand(new ExplainCommand(console))
-            .addSubcommand(new PreviewCommand(console))
-            .addSubcommand(new DecommissionCommand(console))
-            .addSubcommand(new RecommissionCommand(console))
-            .addSubcommand(new PrepareStopCommand(console))
-            .addSubcommand(
-                new CommandLine(new CouncilCommand())
-                    .addSubcommand(new CouncilForceCommand(console)))
-            .addSubcommand(
-                new CommandLine(new RecoveryCommand())
-                    .addSubcommand(new RecoveryListCommand(console))
-                    .addSubcommand(new RecoveryExportCommand(console))
-                    .addSubcommand(new RecoveryDiscardCommand(console)))
-            .addSubcommand(new SimulateCommand(console))
-            .addSubcommand(
-                new CommandLine(new LabCommand(console))
-                    .addSubcommand(new LabSpeedCommand(console))
-                    .addSubcommand(new LabStoreCommand(console))
-                    .addSubcommand(new LabTracesCommand(console)))
-            .addSubcommand(
-                new CommandLine(new BenchCommand(console))
-                    .addSubcommand(new BenchStoreCommand(console)))
-            .addSubcommand(new CheckDiskCommand(console))
-            .addSubcommand(new TokenCommand(console))
-            .addSubcommand(new CompletionCommand(console))
-            .addSubcommand(new AotTrainingCommand(console));
+    return of(all(console), console);
+  }
+
+  private static CommandLine of(List<CommandGroup> commands, Console console) {
+    var line = new CommandLine(new TrefoilCommand());
+    commands.forEach(each -> line.addSubcommand(each.line()));
     return configured(line, console);
+  }
+
+  private static List<CommandGroup> all(Console console) {
+    return List.of(
+        new CommandGroup(new ServeCommand(console)),
+        new CommandGroup(new LocalCommand(console)),
+        new CommandGroup(new PutCommand(console)),
+        new CommandGroup(new GetCommand(console)),
+        new CommandGroup(new DeleteCommand(console)),
+        new CommandGroup(new ListCommand(console)),
+        new CommandGroup(new CountCommand(console)),
+        new CommandGroup(new BatchCommand(console)),
+        new CommandGroup(new WatchCommand(console)),
+        new CommandGroup(new LockCommand(console)),
+        new CommandGroup(new LoadCommand(console)),
+        new CommandGroup(new BackupCommand(console)),
+        new CommandGroup(new RestoreCommand(console)),
+        new CommandGroup(new ClusterCommand(console)),
+        new CommandGroup(new AwaitStableCommand(console)),
+        new CommandGroup(new RingCommand(console)),
+        new CommandGroup(new ExplainCommand(console)),
+        new CommandGroup(new PreviewCommand(console)),
+        new CommandGroup(new DecommissionCommand(console)),
+        new CommandGroup(new RecommissionCommand(console)),
+        new CommandGroup(new PrepareStopCommand(console)),
+        new CommandGroup(new CouncilCommand(), new CouncilForceCommand(console)),
+        new CommandGroup(
+            new RecoveryCommand(),
+            new RecoveryListCommand(console),
+            new RecoveryExportCommand(console),
+            new RecoveryDiscardCommand(console)),
+        new CommandGroup(new SimulateCommand(console)),
+        new CommandGroup(
+            new LabCommand(console),
+            new LabSpeedCommand(console),
+            new LabStoreCommand(console),
+            new LabTracesCommand(console)),
+        new CommandGroup(new BenchCommand(console), new BenchStoreCommand(console)),
+        new CommandGroup(new CheckDiskCommand(console)),
+        new CommandGroup(new TokenCommand(console)),
+        new CommandGroup(new CompletionCommand(console)),
+        new CommandGroup(new AotTrainingCommand(console)));
   }
 
   private static CommandLine configured(CommandLine line, Console console) {
