@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// Slows down a client that asks for keys faster than `trefoil.limits.operations-per-second`
 /// allows. Its requests wait before their bodies are read, so they hold none of the memory that all
@@ -23,8 +24,7 @@ public class RateLimit {
   /// After the framework has authorized the request, and before keys are listed.
   private static final int PRIORITY = SecurityHandlerPriorities.AUTHORIZATION - 1;
 
-  /// A request that would wait longer is refused. The refusal comes after this time, too, or the
-  /// client would ask again at once.
+  /// A request that would wait longer is refused.
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   /// The name under which a request's context holds for how many milliseconds it has waited.
@@ -50,10 +50,17 @@ public class RateLimit {
     long askedNanos = System.nanoTime();
     Optional<Duration> wait = rates.reserve(ClientLimit.clientOf(http), PATIENCE, askedNanos);
     if (wait.isEmpty()) {
-      after(PATIENCE, http, () -> refuse(http));
+      after(refusalDelay(), http, () -> refuse(http));
     } else {
       after(wait.get(), http, () -> http.put(WAITED, millisSince(askedNanos)).next());
     }
+  }
+
+  /// A refusal waits, too, or the client would ask again at once. The time is random, or all of its
+  /// connections would come back together every second, and hold up other clients.
+  private static Duration refusalDelay() {
+    long millis = PATIENCE.toMillis();
+    return Duration.ofMillis(millis / 2 + ThreadLocalRandom.current().nextLong(millis));
   }
 
   private static long millisSince(long nanos) {
