@@ -7,6 +7,7 @@ import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Access;
 import io.trefoil.api.access.AccessLog;
+import io.trefoil.api.access.BearerTokens;
 import io.trefoil.api.access.TokenFile;
 import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.api.cluster.PreviewResource;
@@ -43,11 +44,13 @@ public class AccessPolicy implements HttpSecurityPolicy {
   private static final String PREFIX = "prefix";
 
   private final TokenFile tokens;
+  private final BearerTokens bearerTokens;
   private final AccessLog log;
 
   /// A policy for the clients with these tokens.
   @Inject
-  AccessPolicy(TokenFile tokens, AccessLog log) {
+  AccessPolicy(TokenFile tokens, BearerTokens bearerTokens, AccessLog log) {
+    this.bearerTokens = bearerTokens;
     this.tokens = tokens;
     this.log = log;
   }
@@ -58,13 +61,14 @@ public class AccessPolicy implements HttpSecurityPolicy {
     if (http.normalizedPath().startsWith(OPEN)) {
       return CheckResult.permit();
     }
+    boolean needsProvider = !bearerTokens.authenticate(http) && tokens.hasProvider();
     Uni<?> authenticated =
-        tokens.mayBeIn(http.request()) ? authenticate(http, identity) : Uni.createFrom().voidItem();
-    return authenticated.invoke(_ -> check(http)).map(_ -> CheckResult.PERMIT);
+        needsProvider ? askProvider(http, identity) : Uni.createFrom().voidItem();
+    return authenticated.map(_ -> check(http));
   }
 
   /// Quarkus would answer a wrong token by itself, without an explanation.
-  private Uni<SecurityIdentity> authenticate(RoutingContext http, Uni<SecurityIdentity> identity) {
+  private Uni<SecurityIdentity> askProvider(RoutingContext http, Uni<SecurityIdentity> identity) {
     http.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);
     return identity
         .onFailure()
@@ -80,7 +84,8 @@ public class AccessPolicy implements HttpSecurityPolicy {
         : Problem.of(ProblemKind.NOT_READY, "The identity provider does not answer this node.");
   }
 
-  private void check(RoutingContext http) {
+  /// Throws the problem of a request that is not allowed.
+  private CheckResult check(RoutingContext http) {
     HttpServerRequest request = http.request();
     ClientRights client = tokens.rightsOf(http);
     Need need = needOf(request);
@@ -92,6 +97,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
         log.ordered(request, client);
       }
     }
+    return CheckResult.PERMIT;
   }
 
   private static Need needOf(HttpServerRequest request) {

@@ -43,7 +43,7 @@ public class HealthPort {
     settings.healthPort().ifPresent(port -> listen(vertx, options.setPort(port)));
   }
 
-  /// HTTP/1 only, as in [PlainHttp]: the limits for slow and large headers are those of HTTP/1.
+  /// HTTP/1 only, as in [ServerOptions]: the limits for slow and large headers are those of HTTP/1.
   ///
   /// @param idle connections without use are closed after this time, as on the port for clients
   static HttpServerOptions options(Duration idle) {

@@ -2,15 +2,23 @@ package io.trefoil.api;
 
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import jakarta.inject.Singleton;
 
-/// Has the port without TLS speak HTTP/1 only. A client could otherwise change to HTTP/2 on a
-/// connection that a proxy has opened, and so reach what the proxy does not let pass.
+/// The options of the HTTP servers for which Quarkus has no settings.
 @Singleton
-public class PlainHttp implements HttpServerOptionsCustomizer {
+public class ServerOptions implements HttpServerOptionsCustomizer {
 
+  /// The port without TLS speaks HTTP/1 only. A client could otherwise change to HTTP/2 on a
+  /// connection that a proxy has opened, and so reach what the proxy does not let pass.
   @Override
   public void customizeHttpServer(HttpServerOptions options) {
     options.setHttp2ClearTextEnabled(false);
+  }
+
+  /// Without a pool, TLS makes new buffers for each request and each answer.
+  @Override
+  public void customizeHttpsServer(HttpServerOptions options) {
+    options.setSslEngineOptions(new JdkSSLEngineOptions().setPooledHeapBuffers(true));
   }
 }

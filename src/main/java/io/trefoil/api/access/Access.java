@@ -21,10 +21,9 @@ public final class Access {
     http.put(RIGHTS, rights);
   }
 
-  /// Gives a client the rights that its roles stand for, if an identity provider knows it. Those of
-  /// [BearerTokens] have none.
+  /// Gives a client the rights that its roles stand for, if an identity provider knows it.
   public static void grantRolesOf(SecurityIdentity client, RoutingContext http) {
-    if (!client.isAnonymous() && of(http).isEmpty()) {
+    if (!client.isAnonymous()) {
       String name = Objects.requireNonNullElse(client.getPrincipal().getName(), "");
       grant(http, ClientRights.ofRoles(name.isEmpty() ? UNNAMED : name, client.getRoles()));
       http.put(END, client.getAttribute("quarkus.identity.expire-time"));

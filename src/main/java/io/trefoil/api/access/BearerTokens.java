@@ -1,12 +1,5 @@
 package io.trefoil.api.access;
 
-import io.quarkus.security.identity.IdentityProviderManager;
-import io.quarkus.security.identity.SecurityIdentity;
-import io.quarkus.security.runtime.QuarkusPrincipal;
-import io.quarkus.security.runtime.QuarkusSecurityIdentity;
-import io.quarkus.vertx.http.runtime.security.ChallengeData;
-import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
-import io.smallrye.mutiny.Uni;
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.access.ClientRights;
@@ -19,7 +12,7 @@ import java.util.Optional;
 
 /// Authenticates requests by the header `Authorization: Bearer TOKEN`.
 @Singleton
-public class BearerTokens implements HttpAuthenticationMechanism {
+public class BearerTokens {
 
   /// The scheme in the headers Authorization and WWW-Authenticate.
   public static final String SCHEME = "Bearer";
@@ -28,18 +21,19 @@ public class BearerTokens implements HttpAuthenticationMechanism {
 
   private final TokenFile tokens;
 
-  /// A mechanism for the tokens of a file.
+  /// For the tokens of a file.
   @Inject
   BearerTokens(TokenFile tokens) {
     this.tokens = tokens;
   }
 
-  /// Leaves requests without a known token to other mechanisms, and in the end anonymous.
-  @Override
-  public Uni<SecurityIdentity> authenticate(
-      RoutingContext http, IdentityProviderManager identities) {
-    return Uni.createFrom()
-        .item(rightsOf(http.request()).map(rights -> identity(rights, http)).orElse(null));
+  /// Gives a request the rights of its token, if that is in the file.
+  ///
+  /// @return whether it is
+  public boolean authenticate(RoutingContext http) {
+    Optional<ClientRights> rights = rightsOf(http.request());
+    rights.ifPresent(known -> Access.grant(http, known));
+    return rights.isPresent();
   }
 
   private Optional<ClientRights> rightsOf(HttpServerRequest request) {
@@ -68,23 +62,5 @@ public class BearerTokens implements HttpAuthenticationMechanism {
             ? rightsOf(http.request())
             : tokens.withoutToken();
     return now.isPresent() && Access.of(http).filter(now.get()::equals).isPresent();
-  }
-
-  private static SecurityIdentity identity(ClientRights rights, RoutingContext http) {
-    Access.grant(http, rights);
-    return QuarkusSecurityIdentity.builder()
-        .setPrincipal(new QuarkusPrincipal(rights.name()))
-        .build();
-  }
-
-  /// Before the identity provider's, which would refuse what it does not know.
-  @Override
-  public int getPriority() {
-    return 2 * DEFAULT_PRIORITY;
-  }
-
-  @Override
-  public Uni<ChallengeData> getChallenge(RoutingContext http) {
-    return Uni.createFrom().item(new ChallengeData(401, "WWW-Authenticate", SCHEME));
   }
 }

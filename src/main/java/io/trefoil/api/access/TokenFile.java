@@ -112,10 +112,9 @@ public final class TokenFile {
     return file.isPresent() || hasProvider;
   }
 
-  /// Whether a request can have a token that counts here. Settings of an identity provider can name
-  /// another header for it.
-  public boolean mayBeIn(HttpServerRequest request) {
-    return hasProvider || file.isPresent() && request.headers().contains(HttpHeaders.AUTHORIZATION);
+  /// Whether the node has an identity provider.
+  public boolean hasProvider() {
+    return hasProvider;
   }
 
   /// Whether the node serves only its own machine: it cannot authenticate other clients.

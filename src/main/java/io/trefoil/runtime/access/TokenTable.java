@@ -2,13 +2,13 @@ package io.trefoil.runtime.access;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// The tokens of a file. Each line has a name, roles separated by commas, and the SHA-256 hash of
 /// the token in hexadecimal digits: `shop writer:orders/,reader 9f86d0…`. Lines that begin with `#`
@@ -25,6 +25,10 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
   private static final String NO_TOKEN = "-";
 
   private static final String HASH = "[0-9a-f]{64}";
+
+  /// Finding the algorithm takes longer than hashing a token.
+  private static final ThreadLocal<MessageDigest> SHA_256 =
+      ThreadLocal.withInitial(DigestUtils::getSha256Digest);
 
   /// Reads a file's lines.
   ///
@@ -74,11 +78,6 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
 
   /// The hash of a token, as in the file.
   public static String hash(String token) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(digest.digest(token.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(SHA_256.get().digest(token.getBytes(StandardCharsets.UTF_8)));
   }
 }
