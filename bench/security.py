@@ -11,6 +11,8 @@ Needs Python 3.9, Linux, and the programs wrk and openssl on the PATH. Everythin
 """
 
 import argparse
+import contextlib
+import itertools
 import os
 import pathlib
 import secrets
@@ -27,6 +29,8 @@ HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
 READ_AGAIN_SECONDS = 2.5
 READS = {"PUT": 0, "GET": 100}
+# Milliseconds between two requests of each of the 48 connections.
+PAUSES = {"paced": 15, "full": 0}
 
 # For wrk. Its arguments: the percentage of reads, and the pause of a connection between two requests in milliseconds.
 REQUESTS = """
@@ -107,35 +111,48 @@ def send(clients, sign):
         client.send_signal(sign)
 
 
-def cpu_micros(cluster, turns):
-    """CPU time of all nodes for one operation at full load, by case and method. Each has one second in each turn."""
-    order = [(case, method) for case in ("tls", "plain", "sealed") for method in READS]
-    clients, cpu = {}, dict.fromkeys(order, 0)
+def requests_of(clients):
+    """How many requests they have sent so far. wrk makes one system call to write each."""
+    return sum(int(pathlib.Path(f"/proc/{each.pid}/io").read_text().split("syscw:")[1].split()[0]) for each in clients)
+
+
+@contextlib.contextmanager
+def paused_clients(cluster, pause):
+    """Clients by case and method. They have their connections, and wait for SIGCONT."""
+    clients = {}
     try:
-        for _ in range(turns):
-            for each in order:
-                case, method = each
-                cluster.seal(case == "sealed")
-                before = cpu_seconds(cluster)
-                if each not in clients:
-                    is_tls = case == "tls"
-                    clients[each] = cluster.load(HTTPS if is_tls else HTTP, 16, READS[method], 86_400, is_tls)
-                send(clients[each], signal.SIGCONT)
-                time.sleep(1)
-                send(clients[each], signal.SIGSTOP)
-                cpu[each] += cpu_seconds(cluster) - before
-            order.reverse()
+        for case, method in itertools.product(("tls", "plain", "sealed"), READS):
+            is_tls = case == "tls"
+            clients[case, method] = cluster.load(HTTPS if is_tls else HTTP, 16, READS[method], 86_400, is_tls, pause)
+            time.sleep(2)
+            send(clients[case, method], signal.SIGSTOP)
+        yield clients
     finally:
-        for stopped in clients.values():
-            send(stopped, signal.SIGINT)
-            send(stopped, signal.SIGCONT)
-    micros = {}
-    for each in order:
-        done, failed, _, _ = results(clients[each])
-        if failed:
-            print(f"{failed:.0f} requests failed in the case {each}")
-        micros[each] = 1e6 * cpu[each] / done
-    return micros
+        for name, paused in clients.items():
+            send(paused, signal.SIGCONT)
+            # wrk ends only if the signal reaches its main thread.
+            while any(each.poll() is None for each in paused):
+                send(paused, signal.SIGINT)
+                time.sleep(0.2)
+            if failed := results(paused)[1]:
+                print(f"{failed:.0f} requests failed in the case {name}")
+
+
+def cpu_micros(cluster, clients, turns):
+    """CPU time of all nodes for one operation, by case and method. Each has one second in each turn."""
+    order = list(clients)
+    cpu = dict.fromkeys(order, 0)
+    earlier = {each: requests_of(clients[each]) for each in order}
+    for _ in range(turns):
+        for each in order:
+            cluster.seal(each[0] == "sealed")
+            before = cpu_seconds(cluster)
+            send(clients[each], signal.SIGCONT)
+            time.sleep(1)
+            send(clients[each], signal.SIGSTOP)
+            cpu[each] += cpu_seconds(cluster) - before
+        order.reverse()
+    return {each: 1e6 * cpu[each] / (requests_of(clients[each]) - earlier[each]) for each in order}
 
 
 def print_costs(cluster, options):
@@ -143,28 +160,29 @@ def print_costs(cluster, options):
         cluster.seal(is_sealed)
         seconds = options.warm_up // 2
         results(cluster.load(HTTP, 2, 50, seconds, pause=2) + cluster.load(HTTPS, 2, 50, seconds, True, pause=2))
-    cpu_micros(cluster, options.turns)
-    print("| | CPU for each, plain | with token and TLS | with sealing |\n| --- | --- | --- | --- |")
-    for _ in range(options.rounds):
-        cpu = cpu_micros(cluster, options.turns)
+    print("| | load | CPU for each, plain | with token and TLS | with sealing |\n| --- | --- | --- | --- | --- |")
+    for load, pause in PAUSES.items():
+        with paused_clients(cluster, pause) as clients:
+            cpu_micros(cluster, clients, options.turns // 3)
+            cpu = cpu_micros(cluster, clients, options.turns)
         for method in READS:
             plain = cpu["plain", method]
-            print(f"| {method} | {plain:.0f} µs | {cpu['tls', method] / plain - 1:+.0%} "
+            print(f"| {method} | {load} | {plain:.0f} µs | {cpu['tls', method] / plain - 1:+.0%} "
                   f"| {cpu['sealed', method] / plain - 1:+.0%} |", flush=True)
 
 
 def print_flood(cluster, label, seconds):
     """One client with a token, alone and beside one without a token that has 1,000 connections. Medians of five."""
     def single():
-        return results(cluster.load(HTTP[:1], 1, 50, seconds, has_token=True))
+        return results(cluster.load(HTTP[:1], 1, 50, seconds, has_token=True, pause=3))
 
     rounds = []
     for _ in range(5):
         _, _, *alone = single()
-        flood = cluster.load(HTTP[:1], 1000, 50, seconds + 2)
-        time.sleep(2)
+        flood = cluster.load(HTTP[:1], 1000, 50, seconds + 4)
+        time.sleep(3)
         _, failed, *beside = single()
-        rounds.append((failed, results(flood)[0] / (seconds + 2), *alone, *beside))
+        rounds.append((failed, results(flood)[0] / (seconds + 4), *alone, *beside))
         time.sleep(1)
     failed, *others = zip(*rounds)
     cells = "{:,.0f}/s | {:.1f}, {:.1f} | {:.1f}, {:.1f}".format(*map(statistics.median, others))
@@ -173,10 +191,9 @@ def print_flood(cluster, label, seconds):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
-    parser.add_argument("--rounds", type=int, default=2, help="how often each cost is measured")
-    parser.add_argument("--turns", type=int, default=16, help="the seconds of each case in one round")
+    parser.add_argument("--turns", type=int, default=18, help="for how many seconds each cost is measured")
     parser.add_argument("--seconds", type=int, default=5, help="the length of each flood")
-    parser.add_argument("--warm-up", type=int, default=150, help="seconds of load after a start, for Java's compilers")
+    parser.add_argument("--warm-up", type=int, default=120, help="seconds of load after a start, for Java's compilers")
     parser.add_argument("--limit", type=int, default=500, help="the operations per second that a flood gets")
     options = parser.parse_args()
     for program in ("wrk", "openssl"):
