@@ -29,9 +29,15 @@ public final class PacketOpener {
   /// The packets that a derived key decrypts.
   private record SenderRun(SealCipher cipher, int keyId, long sender, long run) {}
 
+  /// A derived key with a cipher of its own: AES prepares a key anew whenever it gets another one.
+  private record SenderKey(SecretKey secret, Cipher cipher) {}
+
   private final Supplier<ClusterKeys> keys;
+
+  /// For the first packet of a sender.
   private final Map<SealCipher, Cipher> ciphers = new EnumMap<>(SealCipher.class);
-  private final LinkedHashMap<SenderRun, SecretKey> senderKeys =
+
+  private final LinkedHashMap<SenderRun, SenderKey> senderKeys =
       new LinkedHashMap<>(16, 0.75f, true);
 
   /// An opener that accepts any of the present keys.
@@ -89,21 +95,25 @@ public final class PacketOpener {
     unless(key.isPresent(), "unknown-key");
     var origin =
         new SenderRun(sealCipher, sealHeader.keyId(), sealHeader.sender(), sealHeader.run());
-    SecretKey secret = senderKeys.get(origin);
-    if (secret == null) {
-      secret = key.get().derive(sealCipher, sealHeader.sender(), sealHeader.run());
+    SenderKey known = senderKeys.get(origin);
+    SenderKey used =
+        known != null
+            ? known
+            : new SenderKey(
+                key.get().derive(sealCipher, origin.sender, origin.run), ciphers.get(sealCipher));
+    byte[] body = decrypted(packet, origin, sealHeader.counter(), used);
+    if (known == null) {
+      keep(origin, used.secret);
     }
-    byte[] body = decrypted(packet, origin, sealHeader.counter(), secret);
-    keep(origin, secret);
     return new Opened(body, 0, Optional.of(sealHeader));
   }
 
-  private byte[] decrypted(byte[] packet, SenderRun origin, long counter, SecretKey secret)
+  private byte[] decrypted(byte[] packet, SenderRun origin, long counter, SenderKey key)
       throws UndecodableException {
     var body = new byte[packet.length - SealHeader.HEAD_BYTES - SealHeader.TAG_BYTES];
-    Cipher cipher = ciphers.get(origin.cipher);
+    Cipher cipher = key.cipher;
     try {
-      cipher.init(Cipher.DECRYPT_MODE, secret, origin.cipher.nonce(counter));
+      cipher.init(Cipher.DECRYPT_MODE, key.secret, origin.cipher.nonce(counter));
       cipher.updateAAD(packet, 0, SealHeader.HEAD_BYTES);
       cipher.doFinal(packet, SealHeader.HEAD_BYTES, packet.length - SealHeader.HEAD_BYTES, body, 0);
       return body;
@@ -115,7 +125,7 @@ public final class PacketOpener {
   }
 
   private void keep(SenderRun origin, SecretKey secret) {
-    senderKeys.put(origin, secret);
+    senderKeys.put(origin, new SenderKey(secret, origin.cipher.create()));
     if (senderKeys.size() > MAX_SENDER_KEYS) {
       senderKeys.pollFirstEntry();
     }
