@@ -113,6 +113,8 @@ def send(clients, sign):
 
 def requests_of(clients):
     """How many requests they have sent so far. wrk makes one system call to write each."""
+    if ended := [each.returncode for each in clients if each.poll() is not None]:
+        raise SystemExit(f"wrk has ended with {ended}")
     return sum(int(pathlib.Path(f"/proc/{each.pid}/io").read_text().split("syscw:")[1].split()[0]) for each in clients)
 
 
@@ -127,7 +129,6 @@ def paused_clients(cluster, pause):
             time.sleep(2)
             send(clients[case, method], signal.SIGSTOP)
         yield clients
-    finally:
         for name, paused in clients.items():
             send(paused, signal.SIGCONT)
             # wrk ends only if the signal reaches its main thread.
@@ -136,6 +137,9 @@ def paused_clients(cluster, pause):
                 time.sleep(0.2)
             if failed := results(paused)[1]:
                 print(f"{failed:.0f} requests failed in the case {name}")
+    finally:
+        for paused in clients.values():
+            send(paused, signal.SIGKILL)
 
 
 def cpu_micros(cluster, clients, turns):
