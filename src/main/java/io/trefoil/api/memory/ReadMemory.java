@@ -8,6 +8,8 @@ import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -40,7 +42,17 @@ public final class ReadMemory {
   private long free;
   private boolean isAdmitting;
 
-  private record Waiting(Share share, UniEmitter<? super Share> turn) {}
+  private record Waiting(Share share, UniEmitter<? super Share> turn, Context context) {
+
+    /// Goes on in the context of its own request, if it has one. That holds its trace.
+    void begin() {
+      if (context == null || context == Vertx.currentContext()) {
+        turn.complete(share);
+      } else {
+        context.runOnContext(_ -> turn.complete(share));
+      }
+    }
+  }
 
   /// A sixteenth of the heap.
   @Inject
@@ -92,7 +104,7 @@ public final class ReadMemory {
   private Uni<Share> take() {
     var share = new Share();
     return Uni.createFrom()
-        .<Share>emitter(turn -> enter(new Waiting(share, turn)))
+        .<Share>emitter(turn -> enter(new Waiting(share, turn, Vertx.currentContext())))
         .ifNoItem()
         .after(patience)
         .failWith(ReadMemory::refusal)
@@ -126,7 +138,7 @@ public final class ReadMemory {
       isAdmitting = true;
     }
     for (Waiting next = next(); next != null; next = next()) {
-      next.turn.complete(next.share);
+      next.begin();
     }
   }
 

@@ -12,12 +12,16 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReadMemoryTest {
@@ -151,5 +155,22 @@ class ReadMemoryTest {
     ask();
     assertEquals(3, served.size());
     assertEquals(2, refused.size());
+  }
+
+  @Test
+  void aRequestThatHasWaitedGoesOnInItsOwnContext() {
+    IntStream.range(0, 5).forEach(_ -> ask());
+    Vertx vertx = Vertx.vertx();
+    try {
+      Context own = vertx.getOrCreateContext();
+      var asked = new CompletableFuture<CompletableFuture<Context>>();
+      Uni<Context> request = memory.use(_ -> Uni.createFrom().item(Vertx.currentContext()));
+      own.runOnContext(_ -> asked.complete(request.subscribeAsCompletionStage()));
+      CompletableFuture<Context> answer = asked.join();
+      work.getFirst().complete("done");
+      assertEquals(own, answer.join());
+    } finally {
+      vertx.close();
+    }
   }
 }
