@@ -23,14 +23,14 @@ import subprocess
 import tempfile
 import time
 
-from compare import TREFOIL, Trefoil, cpu_seconds
+from compare import TREFOIL, Trefoil, TICKS, cpu_seconds
 
 HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
 READ_AGAIN_SECONDS = 2.5
 READS = {"PUT": 0, "GET": 100}
 # Milliseconds between two requests of each of the 48 connections.
-PAUSES = {"paced": 15, "full": 0}
+PAUSES = {"full": 0, "paced": 15}
 
 # For wrk. Its arguments: the percentage of reads, and the pause of a connection between two requests in milliseconds.
 REQUESTS = """
@@ -54,7 +54,7 @@ end
 class Secured(Trefoil):
     """Three processes of 'trefoil serve' with tokens, a certificate and a key."""
 
-    environment = {**os.environ, "JAVA_OPTS": "-Xmx256m -XX:+UseSerialGC"}
+    environment = {**os.environ, "JAVA_OPTS": "-Xmx256m -XX:+UseSerialGC -XX:-UseDynamicNumberOfCompilerThreads"}
 
     def __init__(self, folder):
         super().__init__(folder)
@@ -142,6 +142,17 @@ def paused_clients(cluster, pause):
             send(paused, signal.SIGKILL)
 
 
+def work_seconds(cluster):
+    """CPU time of all nodes without that of Java's compilers, which work for one case during another."""
+    ticks = 0
+    for pid, _ in cluster.nodes():
+        for thread in pathlib.Path(f"/proc/{pid}/task").iterdir():
+            with contextlib.suppress(OSError):
+                name, fields = (thread / "stat").read_text().rsplit(")", 1)
+                ticks += sum(map(int, fields.split()[11:13])) if "CompilerThre" in name else 0
+    return cpu_seconds(cluster) - ticks / TICKS
+
+
 def cpu_micros(cluster, clients, turns):
     """CPU time of all nodes for one operation, by case and method. Each has one second in each turn."""
     order = list(clients)
@@ -150,11 +161,11 @@ def cpu_micros(cluster, clients, turns):
     for _ in range(turns):
         for each in order:
             cluster.seal(each[0] == "sealed")
-            before = cpu_seconds(cluster)
+            before = work_seconds(cluster)
             send(clients[each], signal.SIGCONT)
             time.sleep(1)
             send(clients[each], signal.SIGSTOP)
-            cpu[each] += cpu_seconds(cluster) - before
+            cpu[each] += work_seconds(cluster) - before
         order.reverse()
     return {each: 1e6 * cpu[each] / (requests_of(clients[each]) - earlier[each]) for each in order}
 
