@@ -493,7 +493,7 @@
                 <configuration>
                   <!-- The node shares a large heap with the builds of Quarkus. The serial collector would stop it for
                        seconds, and after such a pause a node refuses requests (docs/decisions/0027). -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:+UseG1GC</argLine>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</argLine>
                   <includes>
                     <include>io/trefoil/*Test.java</include>
                     <include>io/trefoil/api/**/*Test.java</include>
@@ -538,6 +538,8 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
+                  <!-- Time is virtual here, so pauses do not matter. -->
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC</argLine>
                   <includes>
                     <include>io/trefoil/core/**/*Test.java</include>
                     <include>io/trefoil/simulation/**/*Test.java</include>
@@ -559,6 +561,9 @@
     <!-- ./mvnw -Pmutations test-compile pitest:mutationCoverage -Dmutate='io.trefoil.core.register.replica.*' -->
     <profile>
       <id>mutations</id>
+      <properties>
+        <mutate>io.trefoil.core.*</mutate>
+      </properties>
       <build>
         <plugins>
           <plugin>

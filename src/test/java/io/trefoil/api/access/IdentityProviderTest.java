@@ -15,6 +15,7 @@ import io.smallrye.jwt.build.Jwt;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.api.description.ExampleViews;
 import io.trefoil.runtime.FakeFacade;
 import java.io.IOException;
 import java.net.URI;
@@ -77,6 +78,13 @@ class IdentityProviderTest extends ApiTest {
 
   private static String token(PrivateKey signer, Duration life, String... roles) {
     return Jwt.upn("shop").groups(Set.of(roles)).expiresAt(Instant.now().plus(life)).sign(signer);
+  }
+
+  @Test
+  void theTokensOfAFileCountBesideThem() {
+    node.show(ExampleViews.CLUSTER);
+    assertStatus(200, "GET", "/v1/cluster", "guest");
+    assertStatus(403, "PUT", "/v1/kv/k", "guest");
   }
 
   @Test
@@ -147,6 +155,7 @@ class IdentityProviderTest extends ApiTest {
     @Override
     public Map<String, String> getConfigOverrides() {
       Map<String, String> settings = new HashMap<>(new FakeNode().getConfigOverrides());
+      settings.put("trefoil.security.tokens", "src/test/resources/guest.tokens");
       settings.put("quarkus.oidc.tenant-enabled", "true");
       settings.put(
           "quarkus.oidc.public-key", Base64.getEncoder().encodeToString(publicKey().getEncoded()));

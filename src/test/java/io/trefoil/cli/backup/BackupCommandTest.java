@@ -45,9 +45,10 @@ class BackupCommandTest {
   private Path saved;
 
   @BeforeEach
-  void ready() {
+  void ready() throws IOException {
     saved = folder.resolve("saved");
     assertEquals(0, run("await-stable"), captured.err());
+    emptyStore();
   }
 
   @Test
@@ -182,7 +183,6 @@ class BackupCommandTest {
 
   @Test
   void aDeletedKeyComesBackAndOneWithAnotherValueFailsTheVerification() throws IOException {
-    emptyStore();
     assertEquals(0, run("put", "first", "1"));
     assertEquals(0, run("put", "second", "2"));
     assertEquals(0, run("backup", saved.toString()), captured.err());
@@ -304,7 +304,7 @@ class BackupCommandTest {
     assertEquals(0, run("load", records.toString()), captured.err());
   }
 
-  /// Other tests leave keys. A restore keeps their values, so they may differ from the backup.
+  /// Other tests leave keys. Each backup and each restore would copy them.
   private void emptyStore() throws IOException {
     assertEquals(0, run("list", "--json"), captured.err());
     List<String> deletes = new ArrayList<>();
