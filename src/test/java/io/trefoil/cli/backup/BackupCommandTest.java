@@ -306,6 +306,7 @@ class BackupCommandTest {
 
   /// Other tests leave keys. Each backup and each restore would copy them.
   private void emptyStore() throws IOException {
+    assertEquals(0, run("put", "a batch may not be empty", ""), captured.err());
     assertEquals(0, run("list", "--json"), captured.err());
     List<String> deletes = new ArrayList<>();
     for (String line : captured.out().lines().toList()) {
