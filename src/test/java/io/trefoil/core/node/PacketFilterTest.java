@@ -1,5 +1,6 @@
 package io.trefoil.core.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +24,7 @@ class PacketFilterTest {
   private static final long RUN = 3;
   private static final NodeId SELF = new NodeId(-1);
   private static final NodeId PEER = new NodeId(-2);
+  private static final Message PULL = new Message.OfMap(new MapMessage.Pull(1, 1));
 
   private PacketFilter filter = new PacketFilter(CLUSTER, SELF, RUN, List.of(), Rule.ALL);
 
@@ -60,10 +62,23 @@ class PacketFilterTest {
     assertTrue(takes(PEER, 4, 0, 0));
   }
 
+  @Test
+  void onlyMembershipGetsPacketsForOtherNodesOfItsCluster() {
+    assertEquals("", reason(CLUSTER, NodeId.NONE, PULL));
+    assertEquals("wrong-target", reason(CLUSTER, PEER, PULL));
+    assertEquals("", reason(CLUSTER, PEER, PacketFilter.CHALLENGE));
+    assertEquals("foreign-cluster", reason(CLUSTER + 1, SELF, PacketFilter.CHALLENGE));
+  }
+
+  private String reason(long cluster, NodeId to, Message message) {
+    var packet =
+        new Envelope(cluster, PEER, 1, to, 1, HybridTimestamp.ZERO, ClockReading.NONE, message);
+    return filter.rejection(packet, new Now(100, 100)).orElse("");
+  }
+
   private boolean takes(NodeId from, long run, long echoRun, long echoNanos) {
     var clocks = new ClockReading(0, 0, echoRun, echoNanos);
-    var message = new Message.OfMap(new MapMessage.Pull(1, 1));
-    var packet = new Envelope(CLUSTER, from, run, SELF, 1, HybridTimestamp.ZERO, clocks, message);
+    var packet = new Envelope(CLUSTER, from, run, SELF, 1, HybridTimestamp.ZERO, clocks, PULL);
     return filter.rejection(packet, new Now(100, 100)).isEmpty();
   }
 }

@@ -27,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// The rules (!) about voters that change and tombstones that go, each with and without. Nodes 0, 1
@@ -230,6 +231,24 @@ class MovingVotersTest {
             .toList();
     assertEquals(
         List.of(Long.MAX_VALUE, 50L), spans, "made before it left, and after it came back");
+  }
+
+  @Test
+  void aVoterReportsOnlyWhatIsOnItsDisk() {
+    assertEquals("a", reportedWhileWriting(Rule.ALL));
+    assertEquals("b", reportedWhileWriting(without(Rule.PERSIST_BEFORE_ANSWER)));
+  }
+
+  private static String reportedWhileWriting(Set<Rule> rules) {
+    RegisterNetwork network = written(rules);
+    IntStream.range(0, 3).forEach(voter -> network.site(voter).diskHangs = true);
+    network.ask(3, put("b"));
+    network.run(10);
+    long get = network.ask(4, new Operation.Get(KEY, Consistency.LINEARIZABLE));
+    network.run(10);
+    var found = assertInstanceOf(Outcome.Found.class, network.outcomes.get(get));
+    return new String(
+        found.record().orElseThrow().value().orElseThrow().bytes(), StandardCharsets.UTF_8);
   }
 
   private static RegisterNetwork written(Set<Rule> rules) {

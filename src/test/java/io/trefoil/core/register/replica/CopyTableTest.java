@@ -134,6 +134,13 @@ class CopyTableTest {
     assertTrue(copies.held().get(0));
   }
 
+  @Test
+  void aDroppedCopyIsNotHeld() {
+    adopt(FIRST);
+    copies.drop(0);
+    assertFalse(copies.held().get(0));
+  }
+
   private RegisterWrite.Copied adopt(ReplicaSet next) {
     voters = next;
     return copies.adopt(at(NOW));
