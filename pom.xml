@@ -146,7 +146,12 @@
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-smallrye-openapi</artifactId>
+      <artifactId>quarkus-swagger-ui</artifactId>
+    </dependency>
+    <!-- The API's description is written as YAML, and also served as JSON. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -164,6 +169,17 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
+      <exclusions>
+        <!-- It would put every method of every protobuf message into the executable (docs/decisions/0041). -->
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-grpc-common</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-grpc-common-deployment</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The command line: trefoil serve, local, get, put, bench, ... -->
     <dependency>

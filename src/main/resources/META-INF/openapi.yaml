@@ -1,6 +1,4 @@
-# The document at /q/openapi. Keys are read from the raw request target, which no annotation can
-# describe. So the whole interface is written here, and io.trefoil.api.OpenApiTest compares it with the
-# code.
+# The HTTP API of Trefoil, as served at /q/openapi. It is written by hand; OpenApiTest compares it with the code.
 openapi: 3.1.0
 info:
   title: Trefoil

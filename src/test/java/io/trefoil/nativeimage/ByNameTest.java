@@ -21,6 +21,8 @@ class ByNameTest {
 
   private static final Set<String> KNOWN =
       Set.of(
+          // In a static initializer, so the builder reads it.
+          "api.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).

@@ -1,12 +1,16 @@
 package io.trefoil.processes;
 
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.Main;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.RunningCluster;
+import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -79,6 +83,18 @@ class PackagedIT {
       serve.add("-Dquarkus.http.port=" + taken.getLocalPort());
       assertEquals(1, run(serve.toArray(String[]::new)));
       assertTrue(err().endsWith("(quarkus.http.port)\n"), err());
+    }
+  }
+
+  /// An executable has only the resources that its builder has seen.
+  @Test
+  void theApiIsDescribed() throws IOException {
+    try (SingleNode node = new SingleNode(folder, "-Dtrefoil.storage.engine=memory")) {
+      node.awaitReady();
+      String root = "http://" + node.endpoint();
+      RestAssured.get(root + "/q/openapi").then().body(containsString("title: Trefoil"));
+      RestAssured.get(root + "/q/openapi.json").then().body("info.title", equalTo("Trefoil"));
+      RestAssured.get(root + "/q/swagger-ui/").then().body(containsString("'/q/openapi'"));
     }
   }
 

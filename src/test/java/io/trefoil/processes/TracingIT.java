@@ -3,15 +3,15 @@ package io.trefoil.processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.SingleNode;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,9 +22,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The spans that a packaged node sends to an OpenTelemetry collector.
 @Timeout(900)
@@ -33,28 +34,29 @@ class TracingIT {
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
   private static final String CALLER = "00f067aa0ba902b7";
 
+  /// Before each message of gRPC: whether it is compressed, and its length.
+  private static final int GRPC_HEADER_BYTES = 5;
+
   @TempDir private Path folder;
 
   private final Queue<Span> spans = new ConcurrentLinkedQueue<>();
 
-  @Test
-  void aRequestIsOneTraceFromItsCallerToTheVoters() throws Exception {
-    HttpServer collector =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 16);
-    collector.createContext("/v1/traces", this::collect);
-    collector.start();
+  @ParameterizedTest
+  @ValueSource(strings = {"grpc", "http/protobuf"})
+  void aRequestIsOneTraceFromItsCallerToTheVoters(String protocol) throws Exception {
+    Vertx vertx = Vertx.vertx();
     try (SingleNode node =
         new SingleNode(
             folder,
             "-Dtrefoil.storage.engine=memory",
-            "-Dtrefoil.tracing.endpoint=http://localhost:" + collector.getAddress().getPort(),
-            "-Dquarkus.otel.exporter.otlp.protocol=http/protobuf",
+            "-Dtrefoil.tracing.endpoint=http://127.0.0.1:" + startCollector(vertx),
+            "-Dquarkus.otel.exporter.otlp.protocol=" + protocol,
             "-Dquarkus.otel.bsp.schedule.delay=100ms")) {
       node.awaitReady();
       put("http://" + node.endpoint());
       Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> ofCaller().size() == 3);
     } finally {
-      collector.stop(0);
+      vertx.close();
     }
 
     Span server = child(CALLER);
@@ -79,13 +81,39 @@ class TracingIT {
     }
   }
 
-  private void collect(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      var request = ExportTraceServiceRequest.parseFrom(exchange.getRequestBody().readAllBytes());
-      request.getResourceSpansList().stream()
+  /// Returns its port.
+  private int startCollector(Vertx vertx) {
+    return vertx
+        .createHttpServer()
+        .requestHandler(request -> request.body().onSuccess(body -> collect(request, body)))
+        .listen(0, "127.0.0.1")
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join()
+        .actualPort();
+  }
+
+  private void collect(HttpServerRequest request, Buffer body) {
+    if (request.path().equals("/v1/traces")) {
+      keep(body.getBytes());
+      request.response().end();
+    } else {
+      keep(body.getBytes(GRPC_HEADER_BYTES, body.length()));
+      request
+          .response()
+          .putHeader("Content-Type", "application/grpc")
+          .putTrailer("grpc-status", "0")
+          .end(Buffer.buffer(new byte[GRPC_HEADER_BYTES]));
+    }
+  }
+
+  private void keep(byte[] message) {
+    try {
+      ExportTraceServiceRequest.parseFrom(message).getResourceSpansList().stream()
           .flatMap(resource -> resource.getScopeSpansList().stream())
           .forEach(scope -> spans.addAll(scope.getSpansList()));
-      exchange.sendResponseHeaders(200, -1);
+    } catch (InvalidProtocolBufferException e) {
+      throw new AssertionError(e);
     }
   }
 

@@ -104,6 +104,31 @@ class OpenApiTest extends ApiTest {
   }
 
   @Test
+  void theDescriptionIsYamlUnlessJsonIsAskedFor() {
+    for (String path : List.of("/q/openapi", "/q/openapi.yaml", "/q/openapi.yml")) {
+      request().get(path).then().statusCode(200).contentType("application/yaml");
+    }
+    for (String path : List.of("/q/openapi?format=JSON", "/q/openapi.json")) {
+      request().get(path).then().statusCode(200).contentType("application/json");
+    }
+    request().accept("application/json").get("/q/openapi").then().contentType("application/json");
+  }
+
+  @Test
+  void theDescriptionCanOnlyBeRead() {
+    String methods = "GET, HEAD, OPTIONS";
+    request().head("/q/openapi").then().statusCode(200);
+    request().options("/q/openapi").then().statusCode(200).header("Allow", methods);
+    request().body("x").put("/q/openapi").then().statusCode(405).header("Allow", methods);
+  }
+
+  /// Quarkus once added a scheme for OpenID Connect, without the address that it must have.
+  @Test
+  void aTokenIsTheOnlyWayToAuthenticate() {
+    assertEquals(Set.of("token"), description().getMap("components.securitySchemes").keySet());
+  }
+
+  @Test
   void theSwaggerPageIsThere() {
     request().get("/q/swagger-ui/").then().statusCode(200).contentType("text/html");
   }
