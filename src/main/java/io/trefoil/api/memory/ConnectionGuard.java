@@ -44,6 +44,6 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
       options = optionsForHeads();
     }
     addresses.count(channel);
-    channel.pipeline().addFirst(new HeadTimer(HeadTimer.MOST_TIME, options));
+    channel.pipeline().addFirst(new HeadTimer(options, System::nanoTime));
   }
 }

@@ -4,13 +4,20 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.concurrent.Future;
 import io.vertx.core.http.HttpServerOptions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
-/// Closes an HTTP/1 connection whose client takes too long for the head of a request. A client that
-/// sends a byte now and then could otherwise keep its connection for ever.
+/// Closes a connection whose client takes too long for the head of a request. A client that sends a
+/// byte now and then could otherwise keep its connection for ever.
+///
+/// In HTTP/2 the bytes do not show where a head begins. So such a connection is closed when no
+/// request has begun or waited for its answer between two looks.
 final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   /// How long a head may take, from its first byte.
@@ -19,8 +26,8 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   /// The handler of Vert.x that reads heads.
   static final String DECODER = "httpDecoder";
 
-  private final Duration mostTime;
   private final HttpServerOptions options;
+  private final LongSupplier clock;
 
   /// Whether what arrives belongs to a request whose head is complete.
   private boolean isBody;
@@ -38,10 +45,14 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   /// The next look at the head; null if none is planned. One look serves many requests.
   private Future<?> look;
 
+  /// HTTP/2: the newest request at the last look; -1 if one waited for its answer then.
+  private int lastStream;
+
   /// @param options how long the parts of a head may be
-  HeadTimer(Duration mostTime, HttpServerOptions options) {
+  /// @param clock monotonic time in nanoseconds
+  HeadTimer(HttpServerOptions options, LongSupplier clock) {
     this.options = options;
-    this.mostTime = mostTime;
+    this.clock = clock;
   }
 
   /// A connection has received the head of a request.
@@ -67,9 +78,9 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     hasRead = true;
     if (!isBody && !isHead) {
       isHead = true;
-      sinceNanos = System.nanoTime();
+      sinceNanos = clock.getAsLong();
       if (look == null) {
-        lookAfter(mostTime.toNanos(), context);
+        lookAfter(MOST_TIME.toNanos(), context);
       }
     }
     context.fireChannelRead(message);
@@ -79,18 +90,41 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     look = context.executor().schedule(() -> look(context), nanos, TimeUnit.NANOSECONDS);
   }
 
-  /// Peers and HTTP/2 have connections without heads, and limits of their own. While an answer is
-  /// on its way, the client has time.
+  /// Peers have connections without heads, and limits of their own. While an answer is on its way,
+  /// the client has time.
   private void look(ChannelHandlerContext context) {
     look = null;
     ChannelPipeline pipeline = context.pipeline();
-    long left = mostTime.toNanos() - (System.nanoTime() - sinceNanos);
-    if (isHead && left > 0) {
+    Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
+    long left = MOST_TIME.toNanos() - (clock.getAsLong() - sinceNanos);
+    if (http2 != null) {
+      lookAt(http2.connection(), context);
+    } else if (isHead && left > 0) {
       lookAfter(left, context);
     } else if (isHead && RequestsAhead.isAnswering(context.channel())) {
-      lookAfter(mostTime.toNanos(), context);
+      lookAfter(MOST_TIME.toNanos(), context);
     } else if (isHead && pipeline.get(DECODER) != null) {
       context.close();
+    }
+  }
+
+  /// The whole channel is closed, so that the client gets GOAWAY.
+  private void lookAt(Http2Connection connection, ChannelHandlerContext context) {
+    int before = lastStream;
+    lastStream = isAnswering(connection) ? -1 : connection.remote().lastStreamCreated();
+    if (lastStream >= 0 && lastStream == before) {
+      context.channel().close();
+    } else {
+      lookAfter(MOST_TIME.toNanos(), context);
+    }
+  }
+
+  /// A request that is answered does not count, even if its client never ends it.
+  private static boolean isAnswering(Http2Connection connection) {
+    try {
+      return connection.forEachActiveStream(stream -> !stream.state().localSideOpen()) != null;
+    } catch (Http2Exception e) {
+      throw new AssertionError("only the visitor could throw it", e);
     }
   }
 

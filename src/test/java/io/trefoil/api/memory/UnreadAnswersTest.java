@@ -14,17 +14,14 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -171,52 +168,6 @@ class UnreadAnswersTest {
       modest.setSoTimeout(100);
       assertThrows(SocketTimeoutException.class, () -> modest.getInputStream().read());
     }
-  }
-
-  /// The connection works as long as each head comes soon.
-  @Test
-  void aHeadThatTricklesEndsTheConnection() throws Exception {
-    HttpServer server =
-        await(
-            vertx
-                .createHttpServer()
-                .connectionHandler(
-                    connection ->
-                        ((ConnectionBase) connection)
-                            .channel()
-                            .pipeline()
-                            .addFirst(
-                                new HeadTimer(Duration.ofMillis(300), new HttpServerOptions())))
-                .requestHandler(
-                    request -> {
-                      answers.received(request);
-                      request.response().end("ok");
-                    })
-                .listen(0, "127.0.0.1"));
-    try (Socket client = connect(server)) {
-      for (int i = 0; i < 5; i++) {
-        client.getOutputStream().write(REQUEST);
-        assertEquals('H', client.getInputStream().read());
-        TimeUnit.MILLISECONDS.sleep(100);
-        client.getInputStream().skipNBytes(client.getInputStream().available());
-      }
-      assertTrue(isClosedWhileTrickling(client));
-    }
-  }
-
-  private static boolean isClosedWhileTrickling(Socket client) throws Exception {
-    client.setSoTimeout(50);
-    for (int i = 0; i < 200; i++) {
-      try {
-        client.getOutputStream().write('G');
-        return client.getInputStream().read() == -1;
-      } catch (SocketTimeoutException _) {
-        // The connection is still open.
-      } catch (SocketException _) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static boolean isClosedAfter(Socket client, int requests) throws IOException {

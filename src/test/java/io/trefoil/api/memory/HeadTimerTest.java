@@ -1,0 +1,142 @@
+package io.trefoil.api.memory;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.vertx.core.http.HttpServerOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/// Clients that are slow, on a connection in virtual time.
+class HeadTimerTest {
+
+  private static final int LIMIT = (int) HeadTimer.MOST_TIME.toSeconds();
+
+  private final EmbeddedChannel channel = new EmbeddedChannel();
+  private long nanos;
+
+  @BeforeEach
+  void connect() {
+    channel.freezeTime();
+    var timer = new HeadTimer(new HttpServerOptions(), () -> nanos);
+    channel.pipeline().addFirst(timer);
+  }
+
+  private void receive(byte... bytes) {
+    channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+  }
+
+  /// Whether the connection is open after the client has sent these bytes every second.
+  private boolean staysOpen(int seconds, byte... bytes) {
+    for (int second = 0; second < seconds && channel.isOpen(); second++) {
+      receive(bytes);
+      nanos += TimeUnit.SECONDS.toNanos(1);
+      channel.advanceTimeBy(1, TimeUnit.SECONDS);
+      channel.runPendingTasks();
+    }
+    return channel.isOpen();
+  }
+
+  @Test
+  void theConnectionOfAPeerStaysOpen() {
+    assertTrue(staysOpen(3 * LIMIT, (byte) 1));
+  }
+
+  @Nested
+  class Http1 {
+
+    @BeforeEach
+    void addDecoder() {
+      channel.pipeline().addLast(HeadTimer.DECODER, new ChannelInboundHandlerAdapter());
+    }
+
+    @Test
+    void eachHeadHasItsOwnTime() {
+      for (int request = 0; request < 3; request++) {
+        assertTrue(staysOpen(LIMIT - 1, (byte) 'G'));
+        HeadTimer.headRead(channel);
+        HeadTimer.requestRead(channel);
+      }
+      assertFalse(staysOpen(LIMIT, (byte) 'G'));
+    }
+
+    @Test
+    void aBodyIsNoHead() {
+      receive((byte) 'P');
+      HeadTimer.headRead(channel);
+      assertTrue(staysOpen(3 * LIMIT, (byte) 'x'));
+    }
+  }
+
+  /// Frames are written as their length, type, flags, stream and content (RFC 9113, 4.1).
+  @Nested
+  class Http2 {
+
+    private static final byte[] PING = frame("000008 06 00 00000000 0000000000000000");
+
+    private final Http2ConnectionHandler server =
+        new Http2ConnectionHandlerBuilder()
+            .frameListener(new Http2FrameAdapter())
+            .gracefulShutdownTimeoutMillis(0)
+            .build();
+
+    private static byte[] frame(String hex) {
+      return HexFormat.of().parseHex(hex.replace(" ", ""));
+    }
+
+    @BeforeEach
+    void begin() {
+      channel.pipeline().addLast(server);
+      receive("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      receive(frame("000000 04 00 00000000"));
+    }
+
+    /// `POST /`, with a body that never ends.
+    private void ask(int stream) {
+      receive(frame("000003 01 04 %08x 838784".formatted(stream)));
+    }
+
+    private void answer(int stream) {
+      var context = channel.pipeline().context(server);
+      var headers = new DefaultHttp2Headers().status("401");
+      server.encoder().writeHeaders(context, stream, headers, 0, true, context.newPromise());
+      channel.flush();
+    }
+
+    @Test
+    void aHeadThatNeverEndsClosesTheConnection() {
+      receive(frame("001000 01 04 00000001"));
+      assertTrue(staysOpen(LIMIT - 1, (byte) 0x82));
+      assertFalse(staysOpen(2, (byte) 0x82));
+    }
+
+    @Test
+    void requestsKeepItOpenAndPingsDoNot() {
+      for (int stream = 1; stream < 10; stream += 2) {
+        ask(stream);
+        answer(stream);
+        assertTrue(staysOpen(LIMIT - 1, PING));
+      }
+      assertFalse(staysOpen(LIMIT + 2, PING));
+    }
+
+    @Test
+    void aClientHasTimeDuringAnAnswerAndAfterIt() {
+      ask(1);
+      assertTrue(staysOpen(3 * LIMIT - 1, PING));
+      answer(1);
+      assertTrue(staysOpen(LIMIT - 1, PING));
+    }
+  }
+}
