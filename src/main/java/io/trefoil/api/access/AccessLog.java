@@ -2,6 +2,7 @@ package io.trefoil.api.access;
 
 import io.trefoil.api.problem.Problem;
 import io.trefoil.api.problem.ProblemException;
+import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.observe.LogLimit;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,7 +12,8 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /// Logs who gives orders, and who is refused: the client, its address, and what it asked. There is
-/// a line for every order. Of what can be very frequent there is one now and then.
+/// a line for every order, and for every attempt of a client with a token to act as an operator. Of
+/// what can be very frequent there is one now and then.
 @Singleton
 public class AccessLog {
 
@@ -26,6 +28,9 @@ public class AccessLog {
 
   /// A stranger could send many requests.
   private final LogLimit refusals = new LogLimit(INTERVAL);
+
+  /// Clients with a token have their own limit, so that a stranger cannot hide their refusals.
+  private final LogLimit refusalsOfTokens = new LogLimit(INTERVAL);
 
   /// A backup reads each partition.
   private final LogLimit reads = new LogLimit(INTERVAL);
@@ -58,18 +63,31 @@ public class AccessLog {
   ///
   /// @return what the caller throws
   public ProblemException refused(HttpServerRequest request, Problem reason) {
-    refusals
+    LogLimit limit = reason.kind() == ProblemKind.FORBIDDEN ? refusalsOfTokens : refusals;
+    limit
         .next()
         .ifPresent(
             leftOut ->
                 LOG.warnf(
-                    "Refused: %s %s by %s: %s (%d more since the last such line)",
-                    request.method(),
-                    printable(request.path()),
-                    request.remoteAddress(),
-                    printable(reason.detail()),
-                    leftOut));
+                    "%s (%d more since the last such line)", refusal(request, reason), leftOut));
     return new ProblemException(reason);
+  }
+
+  /// A client with a token is refused what only operators may do.
+  ///
+  /// @return what the caller throws
+  ProblemException refusedAsOperator(HttpServerRequest request, Problem reason) {
+    LOG.warn(refusal(request, reason));
+    return new ProblemException(reason);
+  }
+
+  private static String refusal(HttpServerRequest request, Problem reason) {
+    return "Refused: %s %s by %s: %s"
+        .formatted(
+            request.method(),
+            printable(request.path()),
+            request.remoteAddress(),
+            printable(reason.detail()));
   }
 
   /// A text by a client, for the log: short, and on one line.

@@ -7,6 +7,7 @@ import io.trefoil.api.problem.ProblemException;
 import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.access.TokenTable;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.LiveSetting;
@@ -86,15 +87,15 @@ public final class TokenFile {
     if (rights.allow(need)) {
       return;
     }
-    Problem reason =
-        rights.name().isEmpty()
-            ? Problem.of(
-                ProblemKind.UNAUTHENTICATED,
-                "Without a token, a client does not have the role %s here.".formatted(need))
-            : Problem.of(
-                ProblemKind.FORBIDDEN,
-                "The token '%s' does not have the role %s.".formatted(rights.name(), need));
-    throw log.refused(http.request(), reason);
+    if (rights.name().isEmpty()) {
+      String text = "Without a token, a client does not have the role %s here.".formatted(need);
+      throw log.refused(http.request(), Problem.of(ProblemKind.UNAUTHENTICATED, text));
+    }
+    String text = "The token '%s' does not have the role %s.".formatted(rights.name(), need);
+    Problem reason = Problem.of(ProblemKind.FORBIDDEN, text);
+    throw need.role() == Role.OPERATOR
+        ? log.refusedAsOperator(http.request(), reason)
+        : log.refused(http.request(), reason);
   }
 
   /// Whether a client of this machine sent the request itself. A proxy adds one of the headers. A

@@ -203,6 +203,19 @@ class TokensTest extends ApiTest {
 
   /// There is one such line a second at most.
   @Test
+  void otherRefusalsHideNoRefusedOrder() {
+    try (var log = new LoggedAccess()) {
+      for (String member : new String[] {"node-a", "node-b", "node-c"}) {
+        String order = "/v1/cluster/members/" + member + ":decommission";
+        request().get("/v1/kv/k").then().statusCode(401);
+        as("shop").delete("/v1/kv/k").then().statusCode(403);
+        as("shop").post(order).then().statusCode(403);
+        assertTrue(log.has("Refused: POST " + order + " by .*: The token 'shop' .*"));
+      }
+    }
+  }
+
+  @Test
   void refusalsAreLoggedAlsoThoseInABatch() {
     String batch = "{\"operations\": [{\"method\": \"PUT\", \"key\": \"k\", \"value\": \"x\"}]}";
     try (var log = new LoggedAccess()) {
