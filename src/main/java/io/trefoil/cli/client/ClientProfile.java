@@ -5,20 +5,24 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.io.Reader;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// What the options of a command line default to: environment variables, else one of the contexts
 /// in the file `~/.config/trefoil/config`. Each of its lines is `CONTEXT.OPTION = VALUE`, and one
-/// line can be `context = CONTEXT`, which chooses the context to use.
+/// line can be `context = CONTEXT`, which chooses the context to use. A `#` after a space begins a
+/// comment.
 final class ClientProfile {
 
   /// The options that a context can have. All except the first name a file.
@@ -26,6 +30,8 @@ final class ClientProfile {
       Set.of("endpoint", "token-file", "header-file", "ca", "cert");
 
   private static final String CHOICE = "context";
+
+  private static final Pattern COMMENT = Pattern.compile("\\s+(#.*)?$");
 
   private final Map<String, String> environment;
   private final Path file;
@@ -37,9 +43,10 @@ final class ClientProfile {
   private final boolean isChosen;
 
   /// @param chosen the context that was asked for; empty for the one that the file names
+  /// @param nodes the addresses that an option names; empty if there is no such option
   /// @throws CommandFailedException if the file is wrong or does not have the context, or if the
   ///   chosen one has no name
-  ClientProfile(Map<String, String> environment, Optional<String> chosen) {
+  ClientProfile(Map<String, String> environment, Optional<String> chosen, List<URI> nodes) {
     this.environment = environment;
     this.isChosen = chosen.isPresent();
     this.file = folder(environment).resolve("trefoil").resolve("config");
@@ -51,10 +58,24 @@ final class ClientProfile {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       read();
     }
-    this.context =
-        chosen.or(() -> given("TREFOIL_CONTEXT")).orElseGet(() -> lines.getProperty(CHOICE, ""));
-    if (!context.isEmpty() && !contexts().contains(context)) {
-      throw wrong("has no context '" + context + "'; it has " + contexts());
+    Optional<String> asked = chosen.or(() -> given("TREFOIL_CONTEXT"));
+    String name = asked.orElseGet(() -> lines.getProperty(CHOICE, ""));
+    if (!name.isEmpty() && !contexts().contains(name)) {
+      throw wrong("has no context '" + name + "'; it has " + contexts());
+    }
+    this.context = asked.isPresent() || isFor(name, nodes) ? name : "";
+  }
+
+  /// Whether a context has the addresses that an option or a variable names. Otherwise its token
+  /// would be sent to another cluster.
+  private boolean isFor(String name, List<URI> nodes) {
+    String own = lines.getProperty(name + ".endpoint");
+    try {
+      List<URI> named =
+          nodes.isEmpty() ? variable("endpoint").map(Endpoint::parseAll).orElse(nodes) : nodes;
+      return own == null || named.isEmpty() || Endpoint.parseAll(own).containsAll(named);
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
   }
 
@@ -72,6 +93,7 @@ final class ClientProfile {
           "cannot be read: "
               + (error instanceof IOException io ? FileErrors.sentence(io) : error.getMessage()));
     }
+    lines.replaceAll((_, value) -> COMMENT.matcher((String) value).replaceFirst(""));
     for (String key : lines.stringPropertyNames()) {
       String option = key.substring(key.lastIndexOf('.') + 1);
       if (!key.equals(CHOICE) && (option.equals(key) || !OPTIONS.contains(option))) {

@@ -5,8 +5,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the address of a node's HTTP API, and begins requests to it.
 public final class Endpoint {
@@ -23,6 +25,13 @@ public final class Endpoint {
   private static final Pattern API = Pattern.compile("/v1(/kv)?/*$");
 
   private Endpoint() {}
+
+  /// Reads addresses with commas between them.
+  ///
+  /// @throws IllegalArgumentException as [#parse]
+  static List<URI> parseAll(String text) {
+    return Stream.of(text.split(",")).map(Endpoint::parse).toList();
+  }
 
   /// Reads `http://host:port`, `https://host`, or `host:port` for http; each may end in the path
   /// under which a proxy serves the node.

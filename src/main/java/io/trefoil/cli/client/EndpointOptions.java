@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -120,9 +120,7 @@ public final class EndpointOptions {
 
   private List<URI> defaultEndpoints() {
     try {
-      return Stream.of(profile().endpoint().orElse(DEFAULT).split(","))
-          .map(Endpoint::parse)
-          .toList();
+      return Endpoint.parseAll(profile().endpoint().orElse(DEFAULT));
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
@@ -139,7 +137,8 @@ public final class EndpointOptions {
       } catch (IllegalArgumentException e) {
         throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
       }
-      profile = new ClientProfile(System.getenv(), Optional.ofNullable(context));
+      List<URI> nodes = Objects.requireNonNullElse(given, List.of());
+      profile = new ClientProfile(System.getenv(), Optional.ofNullable(context), nodes);
     }
     return profile;
   }

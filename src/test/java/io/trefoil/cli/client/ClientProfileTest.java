@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,23 +20,19 @@ class ClientProfileTest {
   @TempDir private Path home;
   private Path folder;
 
+  /// The example of the manual.
   @BeforeEach
   void write() throws IOException {
     folder = Files.createDirectories(home.resolve(".config").resolve("trefoil"));
-    Files.writeString(
-        folder.resolve("config"),
-        """
-        context = shop
-        shop.endpoint = https://store.example:8443
-        shop.token-file = shop.token
-        test.endpoint = http://localhost:8080
-        """);
+    String example = Files.readString(Path.of("docs/cli.md")).split("```properties\n")[1];
+    Files.writeString(folder.resolve("config"), example.substring(0, example.indexOf("```")));
   }
 
-  private ClientProfile profile(Map<String, String> variables, Optional<String> chosen) {
+  private ClientProfile profile(
+      Map<String, String> variables, Optional<String> chosen, String... nodes) {
     var environment = new HashMap<>(variables);
     environment.put("HOME", home.toString());
-    return new ClientProfile(environment, chosen);
+    return new ClientProfile(environment, chosen, Stream.of(nodes).map(Endpoint::parse).toList());
   }
 
   @Test
@@ -56,6 +53,19 @@ class ClientProfileTest {
     var chosen = profile(variables, Optional.of("test"));
     assertEquals(Optional.of("http://localhost:8080"), chosen.endpoint());
     assertEquals(Optional.empty(), chosen.file("token-file"));
+  }
+
+  @Test
+  void theTokenOfAContextIsNotSentToOtherAddresses() {
+    String own = "https://store.example:8443";
+    String other = "http://a:1";
+    var token = Optional.of(folder.resolve("shop.token"));
+    assertEquals(token, profile(Map.of(), Optional.empty(), own).file("token-file"));
+    assertEquals(token, profile(Map.of(), Optional.of("shop"), other).file("token-file"));
+    var byOption = profile(Map.of(), Optional.empty(), own, other);
+    assertEquals(Optional.empty(), byOption.file("token-file"));
+    var byVariable = profile(Map.of("TREFOIL_ENDPOINT", other), Optional.empty());
+    assertEquals(Optional.empty(), byVariable.file("token-file"));
   }
 
   @Test
