@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 
@@ -138,6 +140,23 @@ class DamagedFilesTest {
       }
     }
     assertTrue(found > REGIONS / 2, "found: " + found);
+  }
+
+  /// The files that say which others belong to the store, and how far they go.
+  @ParameterizedTest
+  @ValueSource(strings = {"format", "synced", "store/CURRENT", "store/MANIFEST"})
+  void anotherFileThatWasChangedAnywhereIsRefusedOrDoesNoHarm(String name) throws IOException {
+    Path file = name.endsWith("MANIFEST") ? largest("MANIFEST") : Path.of(name);
+    int regions = (int) Math.min(REGIONS, size(original.resolve(file)));
+    for (int region = 0; region < regions; region++) {
+      Path copy = fresh("other" + region);
+      flip(copy.resolve(file), region, regions);
+      try (RocksStore store = open(copy)) {
+        assertEquals(0, damagedOrRight(store), "region " + region);
+      } catch (UnusableDirectoryException refused) {
+        assertTrue(refused.getMessage().contains(copy.toString()), refused.getMessage());
+      }
+    }
   }
 
   private static void commit(RocksStore store, int from, int to) throws IOException {

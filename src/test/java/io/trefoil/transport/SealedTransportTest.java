@@ -45,6 +45,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,7 @@ class SealedTransportTest {
   private static final String K = "11".repeat(32);
   private static final String L = "22".repeat(32);
   private static final int COUNTER_AT = 24;
+  private static final int PACKETS = Integer.getInteger("trefoil.packets", 5_000);
 
   /// No two of these share a packet.
   private static final int BATCH_BYTES = 64 << 10;
@@ -180,27 +182,51 @@ class SealedTransportTest {
   void changedPacketsReachNoNode() {
     TestPeer a = open(1, K);
     TestPeer b = open(2, K);
+    Runnable sendReal = sendChanged(a, b, () -> b.rejected.size() >= PACKETS || hasMessage(b));
+    assertEquals(List.of(), b.received);
+    awaitServing(b, sendReal);
+  }
+
+  /// Without a key, many of them are messages like any other.
+  @Test
+  void changedPacketsWithoutAKeyDoNotEndTheTransport() {
+    TestPeer a = open(1, "none");
+    TestPeer b = open(2, "none");
+    Runnable sendReal = sendChanged(a, b, () -> b.rejected.size() + b.received.size() >= PACKETS);
+    b.received.clear();
+    awaitServing(b, sendReal);
+  }
+
+  private static boolean hasMessage(TestPeer peer) {
+    return !peer.received.isEmpty();
+  }
+
+  /// Records a packet, and sends changed copies of it.
+  ///
+  /// @return what sends the packet itself
+  private Runnable sendChanged(TestPeer from, TestPeer to, BooleanSupplier isEnough) {
     List<byte[]> recorded = new CopyOnWriteArrayList<>();
     DatagramSocket wire = listen(recorded::add);
-    a.send(new Peer(b.id, at(wire).address()), List.of(nack(1), accept(100)));
+    from.send(new Peer(to.id, at(wire).address()), List.of(nack(1), accept(100)));
     eventually(() -> !recorded.isEmpty());
     byte[] real = recorded.getFirst();
-    Address to = b.transport.address();
+    Address target = to.transport.address();
     var random = new Random(1);
-    int packets = Integer.getInteger("trefoil.packets", 5_000);
-    while (b.rejected.size() < packets && b.received.isEmpty()) {
+    while (!isEnough.getAsBoolean()) {
       byte[] changed =
           Arrays.copyOf(
               real, random.nextInt(8) == 0 ? 1 + random.nextInt(real.length) : real.length);
       changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(8));
-      join(wire.send(Buffer.buffer(changed), to.port(), to.host()));
+      join(wire.send(Buffer.buffer(changed), target.port(), target.host()));
     }
-    assertEquals(List.of(), b.received);
+    return () -> join(wire.send(Buffer.buffer(real), target.port(), target.host()));
+  }
 
+  private static void awaitServing(TestPeer peer, Runnable sendReal) {
     eventually(
         () -> {
-          join(wire.send(Buffer.buffer(real), to.port(), to.host()));
-          return b.messages().contains(nack(1));
+          sendReal.run();
+          return peer.messages().contains(nack(1));
         });
   }
 

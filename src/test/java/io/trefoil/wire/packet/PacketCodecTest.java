@@ -245,7 +245,7 @@ class PacketCodecTest {
   void flippedBitsNeverDoMoreThanBeRejected(long seed) {
     var messages = new RandomMessages(seed);
     var random = new Random(seed);
-    for (int i = 0; i < 10 * KINDS; i++) {
+    for (int i = 0; i < Math.max(10 * KINDS, Integer.getInteger("trefoil.packets", 0) / 80); i++) {
       byte[] good =
           PacketCodec.encode(UNSEALED, HEADER, List.of(EncodedMessage.of(messages.next())));
       for (int j = 0; j < 20; j++) {
