@@ -543,6 +543,8 @@
                     <exclude>io/trefoil/cli/backup/BackupCommandTest.java</exclude>
                     <exclude>io/trefoil/cli/lock/LockCommandTest.java</exclude>
                     <exclude>io/trefoil/helm/MonitoringTest.java</exclude>
+                    <exclude>io/trefoil/cli/simulate/DocumentedRunsTest.java</exclude>
+                    <exclude>io/trefoil/cli/simulate/SimulateCommandTest.java</exclude>
                     <exclude>io/trefoil/core/**</exclude>
                     <exclude>io/trefoil/simulation/**</exclude>
                   </excludes>
@@ -557,6 +559,8 @@
                   <!-- Time is virtual here, so pauses do not matter. -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC</argLine>
                   <includes>
+                    <include>io/trefoil/cli/simulate/DocumentedRunsTest.java</include>
+                    <include>io/trefoil/cli/simulate/SimulateCommandTest.java</include>
                     <include>io/trefoil/core/**/*Test.java</include>
                     <include>io/trefoil/simulation/**/*Test.java</include>
                   </includes>

@@ -10,9 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,11 +75,6 @@ class PackageRulesTest {
       Pattern.compile(
           "(core\\.(?:membership|map|register|stabilization|listing|watch))\\.(?!protocol$).+");
 
-  private static final JavaClasses TREFOIL =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.trefoil");
-
   static List<String> table() {
     return TABLE;
   }
@@ -106,19 +98,19 @@ class PackageRulesTest {
                 .and(DescribedPredicate.not(resideInAnyPackage(allowed.toArray(String[]::new)))))
         .because("its row says: " + row)
         .allowEmptyShould(true)
-        .check(TREFOIL);
+        .check(MainClasses.ALL);
   }
 
   @Test
   void everyPackageHasARow() {
     String[] rows =
         TABLE.stream().map(row -> within(row.split(":")[0].strip())).toArray(String[]::new);
-    classes().should().resideInAnyPackage(rows).check(TREFOIL);
+    classes().should().resideInAnyPackage(rows).check(MainClasses.ALL);
   }
 
   @Test
   void noPackagesFormACycle() {
-    slices().matching("io.trefoil.(**)").should().beFreeOfCycles().check(TREFOIL);
+    slices().matching("io.trefoil.(**)").should().beFreeOfCycles().check(MainClasses.ALL);
   }
 
   /// A machine's main class and its protocol are for everybody, its other packages only for itself.
@@ -133,7 +125,7 @@ class PackageRulesTest {
         .dependOnClassesThat(
             resideInAPackage(door + "..")
                 .and(DescribedPredicate.not(resideInAnyPackage(door, door + ".protocol"))))
-        .check(TREFOIL);
+        .check(MainClasses.ALL);
   }
 
   /// The compiler copies constants of other classes, so that their use leaves no trace in the class
@@ -205,7 +197,7 @@ class PackageRulesTest {
   }
 
   private static Stream<JavaClass> topLevel() {
-    return TREFOIL.stream()
+    return MainClasses.ALL.stream()
         .filter(JavaClass::isTopLevelClass)
         .filter(type -> !type.getPackageName().startsWith("io.trefoil.wire.proto"))
         .filter(type -> !type.getSimpleName().equals("package-info"));
@@ -228,13 +220,13 @@ class PackageRulesTest {
                     "java.util..")
                 .or(resideInAPackage("org.apache.commons.codec.digest")))
         .allowEmptyShould(true)
-        .check(TREFOIL);
+        .check(MainClasses.ALL);
   }
 
   @Test
   void onlyOneClassOfTheRingHashes() {
     List<String> hashing =
-        TREFOIL.stream()
+        MainClasses.ALL.stream()
             .filter(type -> type.getPackageName().startsWith("io.trefoil.core"))
             .filter(PackageRulesTest::usesCommonsCodec)
             .map(JavaClass::getName)
@@ -248,7 +240,7 @@ class PackageRulesTest {
   @CsvSource({"core", "simulation"})
   void thePureHalfUsesNothingBanned(String pure) {
     for (ArchRule ban : Bans.in(within(pure))) {
-      ban.check(TREFOIL);
+      ban.check(MainClasses.ALL);
     }
   }
 

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.trefoil.api.HttpSwitches;
+import io.trefoil.house.MainClasses;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,11 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Nothing is found out when an executable is built that is another when it runs.
 class AtBuildTimeTest {
 
-  private static final JavaClasses TREFOIL =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.trefoil");
-
   private final List<String> later;
 
   AtBuildTimeTest() throws IOException {
@@ -37,14 +31,14 @@ class AtBuildTimeTest {
 
   @Test
   void noStaticInitializerLooksAtTheMomentOrTheMachine() {
-    assertEquals(Set.of(), new AtBuildTime(later).sins(TREFOIL));
+    assertEquals(Set.of(), new AtBuildTime(later).sins(MainClasses.ALL));
   }
 
   @Test
   void protobufAndRocksDbAreInitializedWhenTheExecutableStarts() {
     assertTrue(later.contains("com.google.protobuf"));
     assertTrue(later.contains("org.rocksdb"));
-    TREFOIL.stream()
+    MainClasses.ALL.stream()
         .filter(type -> type.isAssignableTo(Message.class))
         .forEach(type -> assertTrue(isLater(type.getName()), type.getName()));
   }

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.trefoil.house.MainClasses;
 import java.nio.charset.Charset;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -43,13 +44,12 @@ class ByNameTest {
           "storage.rocks.RocksLibrary.find -> ClassLoader.getResource",
           "storage.rocks.RocksLibraryFeature.compressed -> ClassLoader.getResourceAsStream");
 
+  private static final JavaClasses SINNER = new ClassFileImporter().importClasses(Sinner.class);
+
   @Test
   void everyPlaceIsKnown() {
     JavaClasses trefoil =
-        new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/simulation/junit/"))
-            .importPackages("io.trefoil");
+        MainClasses.ALL.that(JavaClass.Predicates.resideOutsideOfPackage("..simulation.junit"));
     assertEquals(KNOWN, ByName.places(trefoil));
   }
 
@@ -67,7 +67,7 @@ class ByNameTest {
         "ObjectMapper.valueToTree"
       })
   void aPlaceIsFound(String target) {
-    Set<String> found = ByName.places(new ClassFileImporter().importClasses(Sinner.class));
+    Set<String> found = ByName.places(SINNER);
     assertTrue(found.stream().anyMatch(place -> place.endsWith("-> " + target)), found.toString());
   }
 

@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.trefoil.house.MainClasses;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.util.List;
@@ -40,9 +39,7 @@ class CommandReflectionTest {
       List.of(CommandLine.ITypeConverter.class, CommandLine.IVersionProvider.class);
 
   private static final JavaClasses CLI =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.trefoil.cli");
+      MainClasses.ALL.that(JavaClass.Predicates.resideInAPackage("io.trefoil.cli.."));
 
   private final Map<String, JsonNode> registered;
 
