@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /// The standard streams of a command. Results go to `out`. Errors, progress and other messages go
@@ -31,9 +32,13 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
     return new Console(in, standardOutput(), utf8(System.err), errIsTerminal());
   }
 
-  /// Without a standard input, the first file that Java opens gets its number: one of Java's own.
+  /// Without a standard input, the first file that is opened gets its number. In Java that is one
+  /// of Java's own. An executable has opened none yet.
   private static boolean isInputClosed() {
     try {
+      if (Files.notExists(STANDARD_INPUT, LinkOption.NOFOLLOW_LINKS)) {
+        return Files.exists(STANDARD_INPUT.getParent());
+      }
       return Files.readSymbolicLink(STANDARD_INPUT)
           .startsWith(Path.of(System.getProperty("java.home")).toRealPath());
     } catch (IOException | RuntimeException _) {
