@@ -24,6 +24,8 @@ class ByNameTest {
       Set.of(
           // In a static initializer, so the builder reads it.
           "api.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
+          // Quarkus registers these files (PackagedIT).
+          "api.SwaggerPage.read -> Class.getResourceAsStream",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The packaged program as a process: its exit codes, and the files that it leaves.
 @Timeout(900)
 class PackagedIT {
+
+  private static final Pattern PART_OF_PAGE = Pattern.compile("(?:href|src)=\"([a-z.-]+)\"");
 
   @TempDir private Path folder;
 
@@ -86,7 +90,7 @@ class PackagedIT {
     }
   }
 
-  /// An executable has only the resources that its builder has seen.
+  /// The packaged program finds these files in another way than tests do.
   @Test
   void theApiIsDescribed() throws IOException {
     try (SingleNode node = new SingleNode(folder, "-Dtrefoil.storage.engine=memory")) {
@@ -94,7 +98,14 @@ class PackagedIT {
       String root = "http://" + node.endpoint();
       RestAssured.get(root + "/q/openapi").then().body(containsString("title: Trefoil"));
       RestAssured.get(root + "/q/openapi.json").then().body("info.title", equalTo("Trefoil"));
-      RestAssured.get(root + "/q/swagger-ui/").then().body(containsString("'/q/openapi'"));
+      String page = RestAssured.get(root + "/q/swagger-ui").asString();
+      assertTrue(page.contains("'/q/openapi'"), page);
+      List<MatchResult> parts = PART_OF_PAGE.matcher(page).results().toList();
+      assertTrue(parts.size() > 3, page);
+      for (MatchResult part : parts) {
+        RestAssured.get(root + "/q/swagger-ui/" + part.group(1)).then().statusCode(200);
+      }
+      RestAssured.get(root + "/q/swagger-ui/none.js").then().statusCode(404);
     }
   }
 
