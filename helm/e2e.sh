@@ -9,7 +9,8 @@ usage() {
 Usage: helm/e2e.sh --image REPOSITORY:TAG [options]
 
 Needs kubectl and helm 3.14 or newer on the PATH, a current context whose cluster can pull the image,
-five pods' worth of room (each 500m CPU, 1 GiB) and a default storage class.
+five pods' worth of room (each 500m CPU, 1 GiB) and a default storage class. With fewer than three
+processors, lower resources.requests.cpu in a file for --values.
 
   --image REPOSITORY:TAG  the image of Trefoil
   --namespace NAME        made for the run and deleted after it; default trefoil-e2e
