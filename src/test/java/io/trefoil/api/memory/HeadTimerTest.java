@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
@@ -14,6 +15,7 @@ import io.vertx.core.http.HttpServerOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,10 @@ class HeadTimerTest {
 
   private void receive(byte... bytes) {
     channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+  }
+
+  private void receive(String text) {
+    receive(text.getBytes(StandardCharsets.US_ASCII));
   }
 
   /// Whether the connection is open after the client has sent these bytes every second.
@@ -61,13 +67,20 @@ class HeadTimerTest {
       channel.pipeline().addLast(HeadTimer.DECODER, new ChannelInboundHandlerAdapter());
     }
 
+    /// The timer learns of heads from the handlers that a node's connection has.
     @Test
     void eachHeadHasItsOwnTime() {
+      channel.pipeline().addLast(UnreadableRequests.SERVER, new ChannelInboundHandlerAdapter());
+      receive("GET / HTTP/1.1\r\nContent-Length: 1\r\n\r\n");
+      RequestsAhead.count(channel, new AtomicLong(), Long.MAX_VALUE);
+      receive("x");
       for (int request = 0; request < 3; request++) {
-        assertTrue(staysOpen(LIMIT - 1, (byte) 'G'));
-        HeadTimer.headRead(channel);
-        HeadTimer.requestRead(channel);
+        channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
+        receive("GET / HTTP/1.1\r\nHost: ");
+        assertTrue(staysOpen(LIMIT - 1, (byte) 'a'));
+        receive("\r\n\r\n");
       }
+      channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
       assertFalse(staysOpen(LIMIT, (byte) 'G'));
     }
 
@@ -98,7 +111,7 @@ class HeadTimerTest {
     @BeforeEach
     void begin() {
       channel.pipeline().addLast(server);
-      receive("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      receive("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
       receive(frame("000000 04 00 00000000"));
     }
 
