@@ -3,9 +3,9 @@ package io.trefoil.transport;
 /// Limits the rate of datagrams to one peer: a token bucket that starts full, loses one token for
 /// each datagram, and is refilled at a steady rate.
 ///
-/// A receiver's socket buffers about fifty full datagrams. An unpaced burst on a fast network would
-/// lose half of its datagrams there, and each loss costs a retransmission 20 ms later. Without a
-/// token a message goes over a stream, which is slightly slower and loses nothing.
+/// A receiver's socket may buffer only a hundred full datagrams. An unpaced burst on a fast network
+/// would lose half of its datagrams there, and each loss costs a retransmission 20 ms later.
+/// Without a token a message goes over a stream, which is slightly slower and loses nothing.
 final class Pacer {
 
   /// The size of the bucket. With a larger one, more datagrams are lost when several peers answer

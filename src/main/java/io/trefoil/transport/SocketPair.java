@@ -1,16 +1,21 @@
 package io.trefoil.transport;
 
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.socket.DatagramChannelConfig;
 import io.trefoil.core.model.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
+import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
@@ -29,6 +34,15 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
   /// is tried.
   private static final int ATTEMPTS = 16;
 
+  /// How many datagrams one turn of the event loop reads. Vert.x would read one. A turn can also
+  /// take a megabyte from each stream, so datagrams would then wait until they are dropped. What
+  /// arrives together is also answered together, in fewer packets.
+  private static final int DATAGRAMS_PER_TURN = 64;
+
+  /// The receive buffer that is asked for. The system may give less: Linux gives twice
+  /// `net.core.rmem_max` at most.
+  private static final int RECEIVE_BYTES = 1 << 20;
+
   /// Binds both sockets. To be called on the event loop that will serve them.
   ///
   /// @param streams takes each stream that a peer opens
@@ -41,6 +55,7 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
     DatagramSocket datagrams = vertx.createDatagramSocket(datagramOptions(listen));
     return datagrams
         .listen(listen.port(), listen.host())
+        .map(SocketPair::readingMany)
         .compose(bound -> bindServer(vertx, listen, streams, bound))
         .recover(
             failure -> {
@@ -52,12 +67,29 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
   }
 
   /// A node that listens on all interfaces is reached by IPv4 and IPv6, as its TCP port is.
-  ///
-  /// The receive buffer keeps the system's size. Vert.x would use a size that is set here also for
-  /// the buffer of each single datagram.
   private static DatagramSocketOptions datagramOptions(Address listen) {
     boolean isForBoth = listen.host().equals(ALL_INTERFACES) && hasIpv6();
     return new DatagramSocketOptions().setIpV6(isForBoth || listen.host().indexOf(':') >= 0);
+  }
+
+  /// Vert.x has no option for the datagrams per turn, and would use the size of the receive buffer
+  /// also for the buffer of each single datagram. So both are set on Netty's channel.
+  private static DatagramSocket readingMany(DatagramSocket bound) {
+    var loop = (SingleThreadEventLoop) ContextInternal.current().nettyEventLoop();
+    int port = bound.localAddress().port();
+    loop.registeredChannelsIterator()
+        .forEachRemaining(
+            channel -> {
+              if (channel.config() instanceof DatagramChannelConfig config
+                  && channel.localAddress() instanceof InetSocketAddress local
+                  && local.getPort() == port) {
+                config.setReceiveBufferSize(Math.max(RECEIVE_BYTES, config.getReceiveBufferSize()));
+                config
+                    .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                    .maxMessagesPerRead(DATAGRAMS_PER_TURN);
+              }
+            });
+    return bound;
   }
 
   private static boolean hasIpv6() {

@@ -4,7 +4,6 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.transport.message.AddressCache;
-import io.trefoil.transport.message.MemoryBudget;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketListener;
 import io.trefoil.transport.message.PacketReceiver;
@@ -16,6 +15,7 @@ import io.trefoil.transport.message.TransportStats.Direction;
 import io.trefoil.transport.message.TransportStats.SocketKind;
 import io.trefoil.transport.stream.IncomingStreams;
 import io.trefoil.transport.stream.OutgoingStream;
+import io.trefoil.transport.stream.SendBudgets;
 import io.trefoil.transport.stream.StreamHello;
 import io.trefoil.wire.packet.DecodedPacket;
 import io.vertx.core.Context;
@@ -57,7 +57,7 @@ public final class Transport {
   private final AddressCache addresses;
   private final NetClient client;
   private final Map<Address, PeerChannel> channels = new HashMap<>();
-  private final MemoryBudget queues;
+  private final SendBudgets queues;
   private final IncomingStreams incoming;
   private List<PeerChannel> toFlush = new ArrayList<>();
   private List<Envelope> toSelf = new ArrayList<>();
@@ -78,7 +78,7 @@ public final class Transport {
     this.incoming =
         new IncomingStreams(
             packetReceiver, transportCounters, settings.memoryBytes(), settings.streams());
-    this.queues = new MemoryBudget(settings.memoryBytes());
+    this.queues = SendBudgets.of(settings.memoryBytes());
     this.addresses = new AddressCache(context);
     this.client =
         vertx.createNetClient(

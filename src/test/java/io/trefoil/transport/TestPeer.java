@@ -39,6 +39,9 @@ final class TestPeer implements PacketListener {
   final NodeId id;
   private final long cluster;
 
+  /// Runs on the event loop after each message.
+  volatile Runnable onMessage = () -> {};
+
   private TestPeer(Context context, Transport transport, NodeId id, long cluster) {
     this.context = context;
     this.transport = transport;
@@ -108,6 +111,7 @@ final class TestPeer implements PacketListener {
   @Override
   public void messageReceived(Peer from, Envelope envelope) {
     received.add(new Heard(from, envelope));
+    onMessage.run();
   }
 
   @Override

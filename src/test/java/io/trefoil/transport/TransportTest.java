@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
@@ -47,14 +48,18 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,6 +204,46 @@ class TransportTest {
 
     assertTrue(a.traffic(Direction.OUT, SocketKind.DATAGRAM).packets() <= Pacer.BURST);
     assertTrue(a.traffic(Direction.OUT, SocketKind.STREAM).packets() > 1);
+  }
+
+  @Test
+  void whatKeepsALeaseDoesNotWaitBehindValues() {
+    List<Integer> partitions = IntStream.range(0, 4_096).map(i -> 3 * i).boxed().toList();
+    Message large =
+        new Message.OfMap(
+            new MapMessage.ReportAnswer(1, true, ReplicationHealth.NONE, partitions, a.id, 1));
+    List<Message> messages =
+        new ArrayList<>(Collections.nCopies(20, accept(WireLimits.VALUE_BYTES)));
+    messages.add(large);
+
+    a.send(b.peer(), messages);
+    eventually(() -> !b.received.isEmpty());
+
+    assertTrue(a.dropped("queue-full") > 0);
+    assertEquals(large, b.messages().getFirst());
+    assertEquals(0, a.traffic(Direction.OUT, SocketKind.DATAGRAM).packets());
+  }
+
+  /// Vert.x alone reads one. A turn is long if it also reads large values.
+  @Test
+  void oneTurnReadsAllDatagramsThatWait() {
+    int count = 40;
+    var atEndOfTurn = new CompletableFuture<Integer>();
+    b.onMessage = () -> b.context.runOnContext(_ -> atEndOfTurn.complete(b.received.size()));
+    b.context.runOnContext(
+        _ -> {
+          var to = new InetSocketAddress("127.0.0.1", b.transport.address().port());
+          try (DatagramChannel socket = DatagramChannel.open()) {
+            for (Message message : nacks(count)) {
+              socket.send(ByteBuffer.wrap(PacketCodec.encode(a.envelope(b.id, message))), to);
+            }
+          } catch (IOException e) {
+            atEndOfTurn.completeExceptionally(e);
+          }
+        });
+    eventually(atEndOfTurn::isDone);
+
+    assertTrue(atEndOfTurn.join() > count / 2, "read: " + atEndOfTurn.join());
   }
 
   @Test

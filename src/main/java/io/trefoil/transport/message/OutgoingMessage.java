@@ -37,9 +37,17 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
     return bytes + bytes() <= ROOM;
   }
 
-  /// Whether it must not wait behind other messages. That holds for membership: its messages are
-  /// few, and a late one looks like a failure.
+  /// Whether it must not wait behind data. That holds for what keeps a node a member: a late
+  /// message of membership looks like a failure, and a late one of the map costs a lease. They are
+  /// few.
   public boolean isUrgent() {
-    return envelope.message() instanceof Message.OfMembership;
+    return switch (envelope.message()) {
+      case Message.OfMembership _, Message.OfMap _ -> true;
+      case Message.OfRegister _,
+          Message.OfStabilization _,
+          Message.OfListing _,
+          Message.OfWatch _ ->
+          false;
+    };
   }
 }

@@ -2,7 +2,6 @@ package io.trefoil.transport.stream;
 
 import io.trefoil.core.model.Address;
 import io.trefoil.transport.message.AddressCache;
-import io.trefoil.transport.message.MemoryBudget;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketBatch;
 import io.trefoil.transport.message.TransportCounters;
@@ -14,24 +13,21 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
-import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The stream to one destination: connected when there is something to send, kept while it is in
-/// use, and connected again after a failure. Its queue is limited in bytes, and so are those of all
-/// streams together. Messages are dropped and counted when a limit or an unreachable destination
-/// leaves them no room; their senders repeat them.
+/// use, and connected again after a failure. Urgent messages overtake those that wait. Messages are
+/// dropped and counted when a limit or an unreachable destination leaves them no room; their
+/// senders repeat them.
 public final class OutgoingStream {
 
-  /// The size of the queue.
-  static final int QUEUE_BYTES = 16 << 20;
-
-  /// How much is written to the socket at a time; the rest stays in the queue.
+  /// How much is written to the socket at a time; the rest stays in the queues.
   static final int SOCKET_BYTES = 1 << 20;
 
-  /// Messages share a packet up to this size.
-  private static final int BATCH_BYTES = 64 << 10;
+  /// After so many bytes the rest waits for the next turn of the event loop. Encrypting them can
+  /// take 10 ms, and the node does nothing else meanwhile.
+  private static final int TURN_BYTES = 512 << 10;
 
   /// How long to wait after a failed attempt to connect.
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -44,34 +40,35 @@ public final class OutgoingStream {
   private final AddressCache addresses;
   private final Address destination;
   private final StreamHello hello;
-  private final MemoryBudget budget;
   private final TransportCounters transportCounters;
-  private final ArrayDeque<OutgoingMessage> queue = new ArrayDeque<>();
-  private long queuedBytes;
+  private final SendQueue urgent;
+  private final SendQueue data;
   private Optional<NetSocket> socket = Optional.empty();
   private boolean connecting;
   private long pausedUntil = System.nanoTime();
   private long stallTimer = -1;
+  private boolean isNextTurnAwaited;
   private boolean closed;
 
   /// A stream that is not connected yet.
   ///
   /// @param hello the first packet, and the encryption of the others
-  /// @param budget for the queues of all streams
+  /// @param budgets for the queues of all streams
   public OutgoingStream(
       Vertx vertx,
       NetClient client,
       AddressCache addresses,
       Address destination,
       StreamHello hello,
-      MemoryBudget budget,
+      SendBudgets budgets,
       TransportCounters transportCounters) {
     this.vertx = vertx;
     this.client = client;
     this.addresses = addresses;
     this.destination = destination;
     this.hello = hello;
-    this.budget = budget;
+    this.urgent = new SendQueue(budgets.urgent());
+    this.data = new SendQueue(budgets.data());
     this.transportCounters = transportCounters;
   }
 
@@ -79,18 +76,14 @@ public final class OutgoingStream {
   public void send(OutgoingMessage message) {
     if (closed || System.nanoTime() - pausedUntil < 0) {
       transportCounters.dropped("unreachable", 1);
-    } else if (queuedBytes > 0 && queuedBytes + message.bytes() > QUEUE_BYTES
-        || !budget.take(message.bytes())) {
+    } else if (!(message.isUrgent() ? urgent : data).offer(message)) {
       transportCounters.dropped("queue-full", 1);
-    } else {
-      queue.add(message);
-      queuedBytes += message.bytes();
     }
   }
 
   /// Sends the queued messages, and connects first if necessary.
   public void flush() {
-    if (queue.isEmpty() || connecting) {
+    if (!hasMessages() || connecting) {
       return;
     }
     if (socket.isPresent()) {
@@ -100,12 +93,16 @@ public final class OutgoingStream {
     }
   }
 
-  /// Whether the queue is empty and the stream is not connected.
+  /// Whether nothing waits and the stream is not connected.
   public boolean isIdle() {
-    return queue.isEmpty() && !connecting && socket.isEmpty();
+    return !hasMessages() && !connecting && socket.isEmpty();
   }
 
-  /// Drops the queue and disconnects.
+  private boolean hasMessages() {
+    return !urgent.isEmpty() || !data.isEmpty();
+  }
+
+  /// Drops what waits, and disconnects.
   public void close() {
     closed = true;
     drop("closed");
@@ -169,30 +166,30 @@ public final class OutgoingStream {
   }
 
   private void pump(NetSocket connection) {
-    while (!queue.isEmpty() && !connection.writeQueueFull()) {
-      PacketBatch batch = nextBatch();
-      write(connection, batch.streamed(hello.sealer()))
-          .onComplete(_ -> budget.release(batch.bytes()));
+    int writtenBytes = 0;
+    while (hasMessages() && !isNextTurnAwaited && !connection.writeQueueFull()) {
+      SendQueue queue = urgent.isEmpty() ? data : urgent;
+      PacketBatch batch = queue.nextBatch();
+      writtenBytes += batch.bytes();
+      if (writtenBytes >= TURN_BYTES && hasMessages()) {
+        awaitNextTurn();
+      }
+      write(connection, batch.streamed(hello.sealer())).onComplete(_ -> queue.written(batch));
     }
     if (connection.writeQueueFull() && stallTimer < 0) {
       stallTimer = vertx.setTimer(STALL_MILLIS, _ -> stalled(connection));
     }
   }
 
-  private PacketBatch nextBatch() {
-    var batch = new PacketBatch(poll());
-    while (!queue.isEmpty()
-        && batch.isFor(queue.peek())
-        && batch.bytes() + queue.peek().bytes() <= BATCH_BYTES) {
-      batch.add(poll());
-    }
-    return batch;
-  }
-
-  private OutgoingMessage poll() {
-    OutgoingMessage next = queue.poll();
-    queuedBytes -= next.bytes();
-    return next;
+  /// Uses a timer, because Netty would run a task before it reads from any socket.
+  private void awaitNextTurn() {
+    isNextTurnAwaited = true;
+    vertx.setTimer(
+        1,
+        _ -> {
+          isNextTurnAwaited = false;
+          flush();
+        });
   }
 
   private Future<Void> write(NetSocket connection, byte[] packet) {
@@ -214,11 +211,8 @@ public final class OutgoingStream {
   }
 
   private void drop(String reason) {
-    if (!queue.isEmpty()) {
-      transportCounters.dropped(reason, queue.size());
-      queue.clear();
-      budget.release(queuedBytes);
-      queuedBytes = 0;
+    if (hasMessages()) {
+      transportCounters.dropped(reason, urgent.clear() + data.clear());
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.trefoil.transport.message;
+package io.trefoil.transport.stream;
 
 /// The memory that several queues of one event loop share.
 public final class MemoryBudget {
