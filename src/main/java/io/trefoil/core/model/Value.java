@@ -12,6 +12,14 @@ public record Value(byte[] bytes, String contentType) {
   /// The media type of a value without one.
   public static final String OCTETS = "application/octet-stream";
 
+  private static final int BYTES_PER_MILLI = 1_024;
+
+  /// How many milliseconds values of so many bytes may need to reach another node, if the nodes are
+  /// busy: one second for a MiB. They are not sent again within that time.
+  public static long transferMillis(long bytes) {
+    return bytes / BYTES_PER_MILLI;
+  }
+
   /// A value of plain octets.
   public static Value of(byte[] bytes) {
     return new Value(bytes, OCTETS);

@@ -9,6 +9,11 @@ public sealed interface Operation {
   /// The key.
   Key key();
 
+  /// The size of the value that it writes, in bytes; 0 if it has none.
+  default int valueBytes() {
+    return this instanceof Put put ? put.value().bytes().length : 0;
+  }
+
   /// Its name in the operation log and the metrics.
   default OperationKind kind() {
     return switch (this) {

@@ -17,6 +17,11 @@ public sealed interface Outcome {
         : this;
   }
 
+  /// The size of the value that a read found, in bytes; 0 for all other outcomes.
+  default int foundBytes() {
+    return this instanceof Found(var record) ? record.map(Record::valueBytes).orElse(0) : 0;
+  }
+
   /// A finished read.
   ///
   /// @param record what the client sees; empty if the key has no value

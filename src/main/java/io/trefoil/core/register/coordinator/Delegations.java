@@ -13,7 +13,7 @@ import java.util.Optional;
 /// The operations that other coordinators delegated to this one in this run: which are open, and
 /// how the last ones ended, for a sender whose answer was lost.
 ///
-/// **No operation runs twice**, although messages are repeated and memory is bounded:
+/// **No write runs twice**, although messages are repeated and memory is bounded:
 /// - The last [#OPERATIONS] are known one by one.
 /// - Of those that were forgotten, the highest number of each sender is kept. A sender's numbers
 ///   only rise, in later runs too, so whatever is not above that number may have run. It is
@@ -30,6 +30,9 @@ final class Delegations {
 
   /// How many nodes may delegate to this one in one run.
   static final int SENDERS = 20_000;
+
+  /// The largest value of a read that is remembered.
+  private static final int FOUND_BYTES = 1_024;
 
   private record Delegation(NodeId sender, RoundId roundId) {}
 
@@ -61,10 +64,16 @@ final class Delegations {
     return true;
   }
 
-  /// The operation ended. Its answer is remembered without the value of a refused write.
+  /// The operation ended. Its answer is remembered without the value of a refused write. A read of
+  /// a large value is forgotten: it can run again.
   void end(Peer to, Delegated answer, RegisterTurn turn) {
-    Delegated known = new Delegated(answer.roundId(), answer.outcome().withoutValue());
-    operations.replace(new Delegation(to.id(), answer.roundId()), Optional.of(known));
+    var operation = new Delegation(to.id(), answer.roundId());
+    if (answer.outcome().foundBytes() > FOUND_BYTES) {
+      operations.remove(operation);
+    } else {
+      Delegated known = new Delegated(answer.roundId(), answer.outcome().withoutValue());
+      operations.replace(operation, Optional.of(known));
+    }
     turn.send(to, answer);
   }
 

@@ -140,6 +140,11 @@ final class OpenOperation {
     return request.idempotency() != 0 && !isRead();
   }
 
+  /// The size of the value that the question of this round carries, in bytes.
+  int questionBytes() {
+    return phase.isDelegated() ? request.operation().valueBytes() : phase.valueBytes();
+  }
+
   /// The time until the deadline, at least 0.
   Duration left(Now now) {
     return Duration.ofNanos(Math.max(0, deadlineNanos - now.nanos()));

@@ -9,6 +9,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -37,7 +38,6 @@ final class OpenOperations {
 
   private static final Duration STUCK = Duration.ofSeconds(1);
   private static final int RETRY_DOUBLINGS = 4;
-  private static final int BYTES_PER_MILLI = 1_024;
 
   private final ClusterDirectory directory;
   private final LiveVoters live;
@@ -331,7 +331,7 @@ final class OpenOperations {
   private Duration retryAfter(OpenOperation operation) {
     int doublings = Math.min(operation.repeats, RETRY_DOUBLINGS);
     long least = AnswerTimes.LEAST_NANOS << doublings;
-    long transferMillis = operation.phase.valueBytes() / BYTES_PER_MILLI;
+    long transferMillis = Value.transferMillis(operation.questionBytes());
     long shortest =
         operation.phase.unanswered(operation.tally).stream()
             .mapToLong(answerTimes::timeoutNanos)

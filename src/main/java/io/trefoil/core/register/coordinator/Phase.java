@@ -34,7 +34,7 @@ sealed interface Phase {
     return tally.missing();
   }
 
-  /// The size of the value that the question carries, in bytes.
+  /// The size of the value that this phase proposes, in bytes.
   default int valueBytes() {
     return 0;
   }
@@ -208,6 +208,11 @@ sealed interface Phase {
     @Override
     public RegisterMessage question(OpenOperation operation, Now now) {
       return sent.question(operation, now);
+    }
+
+    @Override
+    public int valueBytes() {
+      return sent.valueBytes();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -21,7 +22,7 @@ public final class PendingRepair {
   public static final Duration EVERY = Duration.ofSeconds(1);
 
   /// How long a key is pending before its first voter repairs it: well above what an operation
-  /// takes.
+  /// takes. A large value gets the time for its transfer in addition.
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
   /// How much longer each next voter waits.
@@ -37,6 +38,9 @@ public final class PendingRepair {
   private static final int EXAMINED = 4_096;
 
   private static final int AT_ONCE = 64;
+
+  /// The size of the values that are repaired at once. A repair can send each four times.
+  private static final int BYTES_AT_ONCE = 2 << 20;
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -55,10 +59,15 @@ public final class PendingRepair {
   public void repairDue(RegisterTurn turn) {
     List<PendingKeys.Entry> old = pending.olderThan(turn.nanos() - PATIENCE.toNanos(), EXAMINED);
     int repairs = 0;
+    int bytes = 0;
     for (PendingKeys.Entry entry : old) {
-      if (repairs < AT_ONCE && isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
+      if (repairs >= AT_ONCE || bytes >= BYTES_AT_ONCE) {
+        return;
+      }
+      if (isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
         pending.postpone(entry, turn.now());
         repairs++;
+        bytes += entry.valueBytes();
       }
     }
   }
@@ -66,7 +75,8 @@ public final class PendingRepair {
   private boolean isMine(PendingKeys.Entry entry, Now now) {
     Optional<ReplicaSet> set = directory.replicaSet(entry.partition());
     long rank = set.map(voters -> (long) voters.all().indexOf(self)).orElse(-1L);
-    long waited = now.nanos() - entry.sinceNanos() - PATIENCE.toNanos();
+    Duration patience = PATIENCE.plusMillis(Value.transferMillis(entry.valueBytes()));
+    long waited = now.nanos() - entry.sinceNanos() - patience.toNanos();
     return rank >= 0 && waited >= rank * PATIENCE_PER_RANK.toNanos();
   }
 }

@@ -25,9 +25,16 @@ public final class PendingKeys {
   /// A key that is pending.
   ///
   /// @param ballot under which it was accepted here last
+  /// @param valueBytes the size of that value
   /// @param sinceNanos when that was, or when its last repair began, on the monotonic clock
   /// @param firstNanos when the first record was accepted here that is not on every voter
-  public record Entry(int partition, Key key, Ballot ballot, long sinceNanos, long firstNanos) {}
+  public record Entry(
+      int partition, Key key, Ballot ballot, int valueBytes, long sinceNanos, long firstNanos) {
+
+    private Entry at(long since, long first) {
+      return new Entry(partition, key, ballot, valueBytes, since, first);
+    }
+  }
 
   private final Map<Key, Entry> entries = new LinkedHashMap<>();
   private final Map<Integer, Set<Key>> keys = new LinkedHashMap<>();
@@ -40,7 +47,7 @@ public final class PendingKeys {
   }
 
   /// A key was accepted here under a ballot.
-  void add(int partition, Key key, Ballot ballot, Now now) {
+  void add(int partition, Key key, Ballot ballot, int valueBytes, Now now) {
     if (entries.size() >= capacity) {
       overflowed.add(partition);
       return;
@@ -50,7 +57,7 @@ public final class PendingKeys {
       keys.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).add(key);
     }
     long first = before == null ? now.nanos() : before.firstNanos;
-    entries.put(key, new Entry(partition, key, ballot, now.nanos(), first));
+    entries.put(key, new Entry(partition, key, ballot, valueBytes, now.nanos(), first));
   }
 
   /// Every voter holds this ballot. A later one is still pending.
@@ -60,8 +67,7 @@ public final class PendingKeys {
       return;
     }
     if (entry.ballot.above(ballot)) {
-      long since = entry.sinceNanos;
-      entries.replace(key, new Entry(entry.partition, key, entry.ballot, since, since));
+      entries.replace(key, entry.at(entry.sinceNanos, entry.sinceNanos));
     } else {
       remove(entry);
     }
@@ -103,9 +109,7 @@ public final class PendingKeys {
   /// Moves a key behind all others, as if it had been accepted now: its repair has begun.
   public void postpone(Entry entry, Now now) {
     if (entries.remove(entry.key, entry)) {
-      long first = entry.firstNanos;
-      entries.put(
-          entry.key, new Entry(entry.partition, entry.key, entry.ballot, now.nanos(), first));
+      entries.put(entry.key, entry.at(now.nanos(), entry.firstNanos));
     }
   }
 

@@ -63,6 +63,7 @@ public final class Replica {
   private final TombstoneCollector collector;
   private final SortedSet<Integer> copying = new TreeSet<>();
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
+  private final LargeAnswers largeAnswers = new LargeAnswers();
   private final AcceptHistory history;
   private final OutcomeAges outcomeAges;
   private final DisplacedValues displaced;
@@ -275,7 +276,8 @@ public final class Replica {
     // A repair first compares ballots. Values can be large, and a busy node is behind with repairs.
     Optional<Record> told =
         read.kind() == OperationKind.REPAIR ? Optional.empty() : register.record();
-    turn.send(from.peer(), new Reported(read.roundId(), register.accepted(), told));
+    largeAnswers.send(
+        from.peer(), new Reported(read.roundId(), register.accepted(), told), told, turn);
   }
 
   private void promise(Entry entry, Caller from, Prepare prepare, RegisterTurn turn) {
@@ -287,7 +289,7 @@ public final class Replica {
       turn.send(from.peer(), new TooFarAhead(prepare.roundId(), clock.wallMillis(turn.now())));
     } else if (ballot.equals(register.promised()) && ballot.above(register.accepted())) {
       store.answer(
-          entry, later -> later.send(from.peer(), promised(register, prepare, later.now())), turn);
+          entry, later -> send(from, promised(register, prepare, later.now()), later), turn);
     } else if (!ballot.above(bid)) {
       turn.send(from.peer(), new Outbid(prepare.roundId(), bid));
     } else {
@@ -301,10 +303,14 @@ public final class Replica {
               OperationKind kind = prepare.operationInfo().kind();
               announce(from, prepare, kind, false, register.record(), later);
             }
-            later.send(from.peer(), promise);
+            send(from, promise, later);
           },
           turn);
     }
+  }
+
+  private void send(Caller to, Promised promise, RegisterTurn turn) {
+    largeAnswers.send(to.peer(), promise, promise.record(), turn);
   }
 
   private Promised promised(Register register, Prepare prepare, Now now) {
@@ -361,8 +367,9 @@ public final class Replica {
   }
 
   private void take(Entry entry, Register accepted, RegisterTurn turn) {
-    history.remember(accepted.record().orElseThrow().version(), accepted.accepted(), turn.now());
-    pending.add(entry.partition, entry.key, accepted.accepted(), turn.now());
+    Record record = accepted.record().orElseThrow();
+    history.remember(record.version(), accepted.accepted(), turn.now());
+    pending.add(entry.partition, entry.key, accepted.accepted(), record.valueBytes(), turn.now());
     store.persist(entry, accepted, turn);
     store.resize(entry);
   }

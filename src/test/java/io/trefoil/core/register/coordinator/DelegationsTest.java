@@ -62,6 +62,18 @@ class DelegationsTest {
     assertEquals(new Delegated(roundId, known), sent.getLast());
   }
 
+  /// Thousands of them would fill the heap.
+  @Test
+  void aReadOfALargeValueIsNotRemembered() {
+    RoundId roundId = new RoundId(1, 1);
+    Record large = Record.of(new Version(Ballot.ZERO), new Value(new byte[2_000], ""));
+    delegations.begin(peer(1), roundId, turn);
+    delegations.end(peer(1), new Delegated(roundId, new Outcome.Found(Optional.of(large))), turn);
+
+    assertTrue(delegations.begin(peer(1), roundId, turn), "it runs again");
+    assertEquals(1, sent.size());
+  }
+
   @Test
   void whatIsForgottenDoesNotRunAgain() {
     for (int operation = 1; operation <= Delegations.OPERATIONS + 1; operation++) {

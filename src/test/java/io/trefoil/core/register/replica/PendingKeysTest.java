@@ -44,7 +44,7 @@ class PendingKeysTest {
   }
 
   private void add(int partition, String key, long nanos) {
-    pending.add(partition, new Key(key), Ballot.ZERO, new Now(nanos, 0));
+    pending.add(partition, new Key(key), Ballot.ZERO, 0, new Now(nanos, 0));
   }
 
   private List<String> keys() {

@@ -1,0 +1,122 @@
+package io.trefoil.core.register;
+
+import static io.trefoil.core.register.RegisterNetwork.from;
+import static io.trefoil.core.register.RegisterNetwork.to;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.MachineNetwork.Packet;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// A large value takes long to arrive. If it were sent again meanwhile, the next ones would take
+/// longer still, until no operation ends in time. Node 3 is not a voter.
+class LargeValuesTest {
+
+  private static final Value LARGE = Value.of(new byte[1 << 20]);
+  private static final Key KEY = new Key("large");
+
+  private final RegisterNetwork network = new RegisterNetwork(4, Rule.ALL);
+
+  @Test
+  void aValueThatIsReadIsSentOnceWhileItMayBeOnItsWay() {
+    store();
+    network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
+
+    assertEquals(3, lose(RegisterMessage.Reported.class, 900));
+  }
+
+  @Test
+  void anAnswerThatWasLostIsSentAgainAfterThat() {
+    store();
+    long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
+    lose(RegisterMessage.Reported.class, 900);
+    network.run(1_000);
+
+    assertEquals(LARGE.bytes().length, network.outcomes.get(read).foundBytes());
+  }
+
+  @Test
+  void aValueInAPromiseIsSentOnce() {
+    store();
+    network.ask(3, new Operation.Delete(KEY, new Condition.Always()));
+
+    assertEquals(3, lose(RegisterMessage.Promised.class, 900));
+  }
+
+  @Test
+  void aWriteThatWaitsForAllVotersIsRepeatedAsSeldomAsAnyOther() {
+    network.ask(3, new Request(put(KEY), Request.Ack.ALL, 0, 5_000));
+    Predicate<Packet<RegisterMessage>> toLast = packet -> from(packet) == 3 && to(packet) == 2;
+
+    assertEquals(2, lose(toLast, 2_900), "once more after a second");
+  }
+
+  @Test
+  void aDelegatedWriteIsSentOnce() {
+    var create = new Operation.Put(KEY, LARGE, new Condition.Absent());
+    network.ask(3, create);
+    network.skip(5);
+    network.ask(1, new Operation.Delete(KEY, new Condition.Always()));
+    network.deliver(packet -> from(packet) != 3);
+
+    assertEquals(1, lose(RegisterMessage.Delegate.class, 900));
+  }
+
+  @Test
+  void fewLargeValuesAreRepairedAtOnce() {
+    int keys = 20;
+    IntStream.range(0, keys).forEach(i -> network.ask(3, put(new Key("k" + i))));
+    network.run(2_000, packet -> to(packet) != 2);
+    network.run(1_500);
+    assertTrue(heldBy(2, keys) <= 6, "repaired: " + heldBy(2, keys));
+
+    network.run(20_000);
+    assertEquals(keys, heldBy(2, keys));
+  }
+
+  private long heldBy(int node, int keys) {
+    return IntStream.range(0, keys)
+        .filter(i -> network.site(node).register(new Key("k" + i)).record().isPresent())
+        .count();
+  }
+
+  private void store() {
+    long write = network.ask(3, put(KEY));
+    network.run(200);
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(write));
+  }
+
+  private static Operation put(Key key) {
+    return new Operation.Put(key, LARGE, new Condition.Always());
+  }
+
+  private int lose(Class<? extends RegisterMessage> kind, long millis) {
+    return lose(packet -> kind.isInstance(packet.message()), millis);
+  }
+
+  /// Lets time pass in which no packet arrives that matches.
+  ///
+  /// @return how many of them were sent
+  private int lose(Predicate<Packet<RegisterMessage>> which, long millis) {
+    int lost = 0;
+    for (long passed = 0; passed < millis; passed += 5) {
+      network.deliver(which.negate());
+      lost += network.packets.size();
+      network.packets.clear();
+      network.pass(5);
+    }
+    return lost;
+  }
+}
