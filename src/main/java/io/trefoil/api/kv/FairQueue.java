@@ -3,6 +3,8 @@ package io.trefoil.api.kv;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.api.access.ClientLimit;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.NodeFacade;
@@ -31,6 +33,9 @@ import java.util.function.LongFunction;
 ///
 /// A client with nothing under way need not wait, unless there are very many such clients.
 ///
+/// A large value counts as many operations ([Load]). The size of a value that will be read is not
+/// known, so the mean of the last reads is taken.
+///
 /// If a client leaves, what it has waiting is dropped. What has begun counts until the node has
 /// done it.
 @Singleton
@@ -43,8 +48,12 @@ public class FairQueue {
   /// How many times the limit may be under way because of clients that had nothing under way.
   private static final int EXCESS = 8;
 
-  /// An operation that takes longer waits for other nodes. It does not count any more.
+  /// An operation that takes longer, beside the transfer of its value, waits for other nodes. It
+  /// does not count any more.
   static final Duration LONGEST = Duration.ofMillis(250);
+
+  /// The mean of the last reads follows each new one by this part of the difference.
+  private static final int MEAN_OF = 8;
 
   private static final long CHECK_MILLIS = 50;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -62,8 +71,11 @@ public class FairQueue {
   /// Whether the timer for the next [#check] runs.
   private boolean isCheckDue;
 
-  /// The number of operations that count.
+  /// The weight of all that counts.
   private int underWay;
+
+  /// The mean size of the values that were read last. An update that is lost does no harm.
+  private volatile int readBytes;
 
   /// How many requests of each client are under way.
   private final Map<String, Integer> requests = new HashMap<>();
@@ -87,22 +99,44 @@ public class FairQueue {
         .orElse(PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
   }
 
+  /// What one request asks of the node.
+  ///
+  /// @param valueBytes the size of all values that it writes, or probably reads
+  record Load(int operations, long valueBytes) {
+
+    /// One operation with a small value.
+    static final Load ONE = new Load(1, 0);
+
+    /// So many bytes of values count as one more operation.
+    private static final int OPERATION_BYTES = 64 << 10;
+
+    int weight() {
+      return operations + (int) (valueBytes / OPERATION_BYTES);
+    }
+
+    long transferMillis() {
+      return Value.transferMillis(valueBytes);
+    }
+  }
+
   /// Operations that one request has begun together.
   private static final class Work {
     private final String client;
-    private final int operations;
-    private final long sinceNanos = System.nanoTime();
+    private final int weight;
+    private final long countsUntilNanos;
 
-    Work(String client, int operations) {
+    Work(String client, Load load) {
       this.client = client;
-      this.operations = operations;
+      this.weight = load.weight();
+      this.countsUntilNanos =
+          System.nanoTime() + LONGEST.toNanos() + load.transferMillis() * NANOS_PER_MILLI;
     }
   }
 
   /// Operations that wait.
   private final class Waiting {
 
-    private final int operations;
+    private final Load load;
     private final long endNanos;
     private final UniEmitter<? super Optional<Work>> turn;
 
@@ -111,9 +145,10 @@ public class FairQueue {
 
     private volatile boolean isOver;
 
+    /// @param endNanos the latest time to begin
     /// @param turn is told when they may begin; empty if their time is over
-    Waiting(int operations, long endNanos, UniEmitter<? super Optional<Work>> turn) {
-      this.operations = operations;
+    Waiting(Load load, long endNanos, UniEmitter<? super Optional<Work>> turn) {
+      this.load = load;
       this.endNanos = endNanos;
       this.turn = turn;
     }
@@ -135,9 +170,9 @@ public class FairQueue {
   Uni<Outcome> execute(RoutingContext client, Request request) {
     return inTurn(
         client,
-        1,
+        new Load(1, valueBytes(request)),
         request.timeoutMillis(),
-        left -> node.execute(request.within(left)),
+        left -> node.execute(request.within(left)).invoke(this::observe),
         overloaded());
   }
 
@@ -149,7 +184,7 @@ public class FairQueue {
     long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
     return inTurn(
         client,
-        requests.size(),
+        new Load(requests.size(), requests.stream().mapToLong(this::valueBytes).sum()),
         millis,
         left ->
             node.executeAll(
@@ -159,33 +194,47 @@ public class FairQueue {
         Collections.nCopies(requests.size(), overloaded()));
   }
 
+  private int valueBytes(Request request) {
+    return request.operation() instanceof Operation.Get
+        ? readBytes
+        : request.operation().valueBytes();
+  }
+
+  private void observe(Outcome outcome) {
+    if (outcome instanceof Outcome.Found) {
+      int mean = readBytes;
+      readBytes = mean + (outcome.foundBytes() - mean) / MEAN_OF;
+    }
+  }
+
   private static Outcome overloaded() {
     return new Outcome.NotDone(new Outcome.Reason.Overloaded());
   }
 
-  /// Begins operations when it is the client's turn.
+  /// Begins operations when it is the client's turn. They do not wait for so long that no time is
+  /// left for the transfer of their values: they would fail, and make the next ones late too.
   ///
   /// @param millis how long the client waits
   /// @param start takes the milliseconds that are left
   /// @param tooLate the answer if nothing was begun in this time
   <T> Uni<T> inTurn(
-      RoutingContext http, int operations, long millis, LongFunction<Uni<T>> start, T tooLate) {
+      RoutingContext http, Load load, long millis, LongFunction<Uni<T>> start, T tooLate) {
     long left = millis - RateLimit.waitedMillis(http);
     return left > 0
-        ? inTurn(ClientLimit.clientOf(http), operations, left, start, tooLate)
+        ? inTurn(ClientLimit.clientOf(http), load, left, start, tooLate)
         : Uni.createFrom().item(tooLate);
   }
 
   /// The same for the client of this name.
-  <T> Uni<T> inTurn(
-      String client, int operations, long millis, LongFunction<Uni<T>> start, T tooLate) {
-    Optional<Work> now = beginNow(client, operations);
+  <T> Uni<T> inTurn(String client, Load load, long millis, LongFunction<Uni<T>> start, T tooLate) {
+    Optional<Work> now = beginNow(client, load);
     if (now.isPresent()) {
       return run(now.get(), start.apply(millis));
     }
     long end = System.nanoTime() + millis * NANOS_PER_MILLI;
+    long latest = end - Math.min(load.transferMillis(), millis / 2) * NANOS_PER_MILLI;
     return Uni.createFrom()
-        .<Optional<Work>>emitter(turn -> await(client, new Waiting(operations, end, turn)))
+        .<Optional<Work>>emitter(turn -> await(client, new Waiting(load, latest, turn)))
         .flatMap(
             work -> {
               long left = Math.max(1, (end - System.nanoTime()) / NANOS_PER_MILLI);
@@ -207,18 +256,18 @@ public class FairQueue {
                     .with(client::complete, client::fail));
   }
 
-  private synchronized Optional<Work> beginNow(String client, int operations) {
+  private synchronized Optional<Work> beginNow(String client, Load load) {
     forgetSlow();
     boolean hasRoom = waiting.isEmpty() && underWay < limit;
     boolean isIdle = !requests.containsKey(client) && underWay < EXCESS * limit;
-    return hasRoom || isIdle ? Optional.of(begin(client, operations)) : Optional.empty();
+    return hasRoom || isIdle ? Optional.of(begin(client, load)) : Optional.empty();
   }
 
-  private Work begin(String client, int operations) {
-    var work = new Work(client, operations);
+  private Work begin(String client, Load load) {
+    var work = new Work(client, load);
     begun.add(work);
     requests.merge(client, 1, Integer::sum);
-    underWay += operations;
+    underWay += work.weight;
     return work;
   }
 
@@ -242,7 +291,7 @@ public class FairQueue {
 
   private void forget(Work work) {
     if (begun.remove(work)) {
-      underWay -= work.operations;
+      underWay -= work.weight;
     }
   }
 
@@ -255,13 +304,13 @@ public class FairQueue {
       if (!client.getValue().isEmpty()) {
         waiting.put(client.getKey(), client.getValue());
       }
-      next.tell(Optional.of(begin(client.getKey(), next.operations)));
+      next.tell(Optional.of(begin(client.getKey(), next.load)));
     }
   }
 
   private void forgetSlow() {
     long now = System.nanoTime();
-    while (underWay >= limit && now - begun.getFirst().sinceNanos > LONGEST.toNanos()) {
+    while (underWay >= limit && now - begun.getFirst().countsUntilNanos > 0) {
       forget(begun.getFirst());
     }
   }

@@ -175,7 +175,7 @@ public class KeyValueRoute {
     return queue
         .inTurn(
             context,
-            1,
+            FairQueue.Load.ONE,
             options.timeoutMillis(),
             left -> adder.add(key, number, left).map(Optional::of),
             Optional.<Adder.Sum>empty())

@@ -9,6 +9,7 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.WaitLimit;
+import io.trefoil.api.kv.FairQueue.Load;
 import io.trefoil.runtime.RecordedTimers;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -39,7 +40,7 @@ class FairQueueTest {
 
   private Cancellable ask(String client, long millis) {
     return queue
-        .inTurn(client, 1, millis, _ -> begin(client), "late")
+        .inTurn(client, Load.ONE, millis, _ -> begin(client), "late")
         .subscribe()
         .with(answers::add);
   }
@@ -67,6 +68,19 @@ class FairQueueTest {
     assertEquals(LIMIT + 2, clients.lastIndexOf("few"));
   }
 
+  /// Its bytes would need a minute, so it counts for that long.
+  @Test
+  void aLargeValueCountsAsManyOperations() {
+    queue
+        .inTurn("a", new Load(1, 60 << 20), PATIENCE_MILLIS, _ -> begin("a"), "late")
+        .subscribe()
+        .with(answers::add);
+    ask("a", 2 * FairQueue.LONGEST.toMillis());
+    await().atMost(WaitLimit.LONGEST).until(() -> answers.equals(List.of("late")));
+
+    assertEquals(1, begun.size());
+  }
+
   @Test
   void whatTakesLongKeepsNobodyWaiting() {
     for (int i = 0; i < 2 * LIMIT; i++) {
@@ -81,7 +95,9 @@ class FairQueueTest {
     RecordedTimers timers = new RecordedTimers();
     FairQueue busy = new FairQueue(null, timers.in(vertx), 1);
     for (int i = 1; i <= 10; i++) {
-      busy.inTurn("a", 1, PATIENCE_MILLIS, _ -> begin("a"), "late").subscribe().with(answers::add);
+      busy.inTurn("a", Load.ONE, PATIENCE_MILLIS, _ -> begin("a"), "late")
+          .subscribe()
+          .with(answers::add);
       int expected = i;
       if (i > 1) {
         begun.get(i - 2).complete("done");
@@ -116,7 +132,7 @@ class FairQueueTest {
     var isEnded = new AtomicBoolean();
     Uni<String> work = begin("b").onTermination().invoke(() -> isEnded.set(true));
     queue
-        .inTurn("b", 1, PATIENCE_MILLIS, _ -> work, "late")
+        .inTurn("b", Load.ONE, PATIENCE_MILLIS, _ -> work, "late")
         .subscribe()
         .with(answers::add)
         .cancel();
