@@ -625,5 +625,20 @@
         <trefoil.without-jars>true</trefoil.without-jars>
       </properties>
     </profile>
+    <profile>
+      <!-- The builder's default processor has no instructions for AES (docs/decisions/0042). -->
+      <id>native-x86</id>
+      <activation>
+        <property>
+          <name>native</name>
+        </property>
+        <os>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <quarkus.native.march>haswell</quarkus.native.march>
+      </properties>
+    </profile>
   </profiles>
 </project>

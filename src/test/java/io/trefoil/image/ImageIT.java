@@ -77,6 +77,11 @@ class ImageIT {
   void halfOfTheMemoryIsHeapAndARunWithoutEnoughOfItEnds() {
     assertTrue(image.texts("Entrypoint").contains("-XX:MaxRAMPercentage=50"));
     assertTrue(image.texts("Entrypoint").contains("-XX:+ExitOnOutOfMemoryError"));
+    assertTrue(
+        image
+            .texts("Entrypoint")
+            .contains(
+                "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01"));
   }
 
   @Test

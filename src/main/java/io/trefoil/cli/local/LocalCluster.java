@@ -39,7 +39,9 @@ public final class LocalCluster implements AutoCloseable {
     List<String> watchThisProcess =
         List.of("--stop-with", Long.toString(ProcessHandle.current().pid()));
     for (LocalNode node : plan.nodes()) {
-      add(ChildProcess.start(node, program.serve(plan.settings(node)), watchThisProcess));
+      add(
+          ChildProcess.start(
+              node, program.serve(plan.settings(node, program.hasFastAes())), watchThisProcess));
     }
   }
 

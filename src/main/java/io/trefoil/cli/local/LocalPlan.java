@@ -76,14 +76,16 @@ public record LocalPlan(
   }
 
   /// The settings of one node, by name.
-  public Map<String, String> settings(LocalNode node) {
+  ///
+  /// @param hasFastAes as in [NodeCommandLine]; without it, ChaCha20 is the faster cipher
+  public Map<String, String> settings(LocalNode node, boolean hasFastAes) {
     Map<String, String> all = new LinkedHashMap<>();
     all.put("trefoil.node.name", node.name());
     all.put("trefoil.node.data-dir", node.data().toString());
     all.put("trefoil.cluster.name", "local");
     all.put("trefoil.cluster.seeds", seeds());
     all.put("trefoil.peer.host", HOST);
-    all.put("trefoil.peer.cipher", "chacha20-poly1305");
+    all.put("trefoil.peer.cipher", hasFastAes ? "aes-256-gcm" : "chacha20-poly1305");
     all.put("trefoil.peer.port", Integer.toString(node.peerPort()));
     all.put("quarkus.http.host", HOST);
     all.put("quarkus.http.port", Integer.toString(node.httpPort()));

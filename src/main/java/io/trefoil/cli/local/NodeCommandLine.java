@@ -12,15 +12,18 @@ import java.util.stream.Collectors;
 /// with the same Java.
 ///
 /// @param command the command line before the program's arguments
-public record NodeCommandLine(List<String> command) {
+/// @param hasFastAes whether that process uses the processor's instructions for AES
+public record NodeCommandLine(List<String> command, boolean hasFastAes) {
 
   /// Options for Java. RocksDB needs native access, and protobuf needs memory access. The serial
   /// collector uses the least memory with a small heap. A process without memory ends at once, so
-  /// that others can take over its work.
+  /// that others can take over its work. Encryption is compiled early (docs/decisions/0042).
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:+ExitOnOutOfMemoryError",
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
@@ -38,7 +41,9 @@ public record NodeCommandLine(List<String> command) {
   /// @throws IllegalStateException if this program runs neither as an executable nor from its jar
   public static NodeCommandLine ofThisProcess(String heap, int nodes) {
     List<String> command = new ArrayList<>();
+    boolean hasFastAes;
     if (ImageMode.current() == ImageMode.NATIVE_RUN) {
+      hasFastAes = System.getProperty("os.arch").equals("amd64");
       command.add(ProcessHandle.current().info().command().orElseThrow());
       command.add("-Xmx" + heap);
     } else {
@@ -46,7 +51,8 @@ public record NodeCommandLine(List<String> command) {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("-Xmx" + heap);
       command.addAll(JVM_FLAGS);
-      if (Runtime.getRuntime().availableProcessors() < 2 * nodes) {
+      hasFastAes = Runtime.getRuntime().availableProcessors() >= 2 * nodes;
+      if (!hasFastAes) {
         command.add(ONLY_QUICK_COMPILER);
       }
       Path cache = jar.resolveSibling(AOT_CACHE);
@@ -57,7 +63,7 @@ public record NodeCommandLine(List<String> command) {
       command.add("-jar");
       command.add(jar.toString());
     }
-    return new NodeCommandLine(List.copyOf(command));
+    return new NodeCommandLine(List.copyOf(command), hasFastAes);
   }
 
   /// The command that runs one node.

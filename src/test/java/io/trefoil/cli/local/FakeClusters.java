@@ -19,8 +19,8 @@ public final class FakeClusters {
           Path.of(
               FakeNodeProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return new NodeCommandLine(
-          List.of(
-              java, "-Xshare:auto", "-cp", classes.toString(), FakeNodeProcess.class.getName()));
+          List.of(java, "-Xshare:auto", "-cp", classes.toString(), FakeNodeProcess.class.getName()),
+          true);
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }

@@ -117,7 +117,8 @@ class LocalClusterTest {
     LocalPlan plan = FakeClusters.plan(1, folder, "ready");
     cluster.start(plan, FakeClusters.program());
     List<String> command = cluster.children().getFirst().command();
-    assertEquals(FakeClusters.program().serve(plan.settings(plan.nodes().getFirst())), command);
+    assertEquals(
+        FakeClusters.program().serve(plan.settings(plan.nodes().getFirst(), true)), command);
     assertFalse(command.contains("--stop-with"));
   }
 

@@ -38,14 +38,15 @@ class LocalPlanTest {
             "trefoil.peer.port", "7410",
             "quarkus.http.host", "127.0.0.1",
             "quarkus.http.port", "8081"),
-        plan.settings(plan.nodes().getLast()));
+        plan.settings(plan.nodes().getLast(), false));
   }
 
   @Test
   void aSettingGivenByTheUserWins() {
     Map<String, String> given = Map.of("trefoil.cluster.name", "mine", "a.b", "c");
     LocalPlan plan = new LocalPlan(1, FOLDER, 8080, 7400, given);
-    Map<String, String> settings = plan.settings(plan.nodes().getFirst());
+    Map<String, String> settings = plan.settings(plan.nodes().getFirst(), true);
+    assertEquals("aes-256-gcm", settings.get("trefoil.peer.cipher"));
     assertEquals("mine", settings.get("trefoil.cluster.name"));
     assertEquals("c", settings.get("a.b"));
   }

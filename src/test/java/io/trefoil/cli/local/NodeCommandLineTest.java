@@ -20,7 +20,7 @@ class NodeCommandLineTest {
 
   @Test
   void aNodeIsStartedWithItsSettings() {
-    NodeCommandLine program = new NodeCommandLine(List.of("java", "-jar", "x.jar"));
+    NodeCommandLine program = new NodeCommandLine(List.of("java", "-jar", "x.jar"), true);
     assertEquals(
         List.of("java", "-jar", "x.jar", "serve", "-Da.b=c d"),
         program.serve(Map.of("a.b", "c d")));
