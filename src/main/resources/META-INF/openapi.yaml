@@ -1331,7 +1331,7 @@ components:
           description: Its state according to membership.
           type: string
           enum: [alive, restarting, suspect, dead, left, unknown]
-        http: {type: string, description: Its address for clients; empty if not known.}
+        http: {type: string, description: 'Its address for clients, with https:// if only for TLS; empty if not known.'}
         peer: {type: string, description: Its address for other nodes.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
         version: {type: integer, description: The highest protocol version it speaks.}

@@ -51,7 +51,7 @@ final class TrainingPeer {
             .build()
             .getConfigMapping(TrefoilSettings.class);
     this.configuration =
-        new SettingsReader(read, new LocalHost()).read(new HttpPort(HOST, 0, false));
+        new SettingsReader(read, new LocalHost()).read(new HttpPort(HOST, 0, false, false));
   }
 
   /// Returns when its sockets are bound.

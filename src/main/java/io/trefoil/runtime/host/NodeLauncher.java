@@ -203,11 +203,18 @@ class NodeLauncher {
 
   private static HttpPort http() {
     Config config = ConfigProvider.getConfig();
-    String port =
-        LaunchMode.current() == LaunchMode.TEST ? "quarkus.http.test-port" : "quarkus.http.port";
+    boolean hasTls =
+        config
+            .getOptionalValue("quarkus.http.insecure-requests", String.class)
+            .filter("disabled"::equalsIgnoreCase)
+            .isPresent();
+    String prefix =
+        LaunchMode.current() == LaunchMode.TEST ? "quarkus.http.test-" : "quarkus.http.";
+    String port = prefix + (hasTls ? "ssl-port" : "port");
     return new HttpPort(
         config.getValue("quarkus.http.host", String.class),
         config.getOptionalValue(port, Integer.class).orElse(0),
+        hasTls,
         config.getValue("quarkus.oidc.tenant-enabled", Boolean.class));
   }
 }

@@ -145,10 +145,11 @@ public final class SettingsReader {
     return Duration.ofNanos(Now.longestElsewhere(2 * repeated.toNanos()));
   }
 
-  /// Where clients reach this node; empty text if it serves none.
+  /// Where clients reach this node, as for `--endpoints`; empty text if it serves none.
   private String clientAddress(HttpPort http, String advertised) {
     String host = machine.isLoopback(http.host()) ? http.host() : advertised;
-    return http.port() == 0 ? "" : new Address(host, http.port()).toString();
+    String scheme = http.hasTls() ? "https://" : "";
+    return http.port() == 0 ? "" : scheme + new Address(host, http.port());
   }
 
   private static String named(String key, String name) {

@@ -119,6 +119,12 @@ class SettingsReaderTest {
     assertEquals("127.0.0.1:8080", plan.node().http());
   }
 
+  @Test
+  void aNodeThatServesOnlyTlsNamesThatAddress() {
+    NodeConfiguration plan = read(new HttpPort("127.0.0.1", 8443, true, false), Map.of());
+    assertEquals("https://127.0.0.1:8443", plan.node().http());
+  }
+
   /// The last request may take a minute, too.
   @Test
   void outcomesAreRememberedForLongerThanOperationsMayBeRepeated() {
@@ -326,6 +332,10 @@ class SettingsReaderTest {
   }
 
   static NodeConfiguration read(String httpHost, Map<String, String> given) {
+    return read(new HttpPort(httpHost, 8080, false, false), given);
+  }
+
+  private static NodeConfiguration read(HttpPort http, Map<String, String> given) {
     TrefoilSettings settings =
         new SmallRyeConfigBuilder()
             .withConverter(Duration.class, 300, new DurationConverter())
@@ -333,6 +343,6 @@ class SettingsReaderTest {
             .withDefaultValues(given)
             .build()
             .getConfigMapping(TrefoilSettings.class);
-    return new SettingsReader(settings, MACHINE).read(new HttpPort(httpHost, 8080, false));
+    return new SettingsReader(settings, MACHINE).read(http);
   }
 }
