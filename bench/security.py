@@ -12,9 +12,11 @@ Needs Python 3.9, Linux, and the programs wrk and openssl on the PATH. Everythin
 
 import argparse
 import contextlib
+import http.client
 import itertools
 import os
 import pathlib
+import random
 import secrets
 import shutil
 import signal
@@ -186,21 +188,36 @@ def print_costs(cluster, options):
                   f"| {cpu['sealed', method] / plain - 1:+.0%} |", flush=True)
 
 
+def single_client(cluster, seconds):
+    """Reads and writes with a token, one request at a time. Returns p50, p99 and the longest in ms, and failures."""
+    millis, failed = [], 0
+    with contextlib.closing(http.client.HTTPConnection(cluster.endpoints[0])) as node:
+        end = time.monotonic() + seconds
+        while (start := time.monotonic()) < end:
+            method, body = random.choice((("GET", None), ("PUT", b"x" * 100)))
+            node.request(method, f"/v1/kv/bench/{random.randrange(10_000)}", body,
+                         {"Authorization": f"Bearer {cluster.token}"})
+            answer = node.getresponse()
+            answer.read()
+            millis.append(1000 * (time.monotonic() - start))
+            failed += answer.status >= 300
+            time.sleep(0.003)
+    millis.sort()
+    return millis[len(millis) // 2], millis[len(millis) * 99 // 100], millis[-1], failed
+
+
 def print_flood(cluster, label, seconds):
     """One client with a token, alone and beside one without a token that has 1,000 connections. Medians of five."""
-    def single():
-        return results(cluster.load(HTTP[:1], 1, 50, seconds, has_token=True, pause=3))
-
     rounds = []
     for _ in range(5):
-        _, _, *alone = single()
+        *alone, _ = single_client(cluster, seconds)
         flood = cluster.load(HTTP[:1], 1000, 50, seconds + 4)
         time.sleep(3)
-        _, failed, *beside = single()
+        *beside, failed = single_client(cluster, seconds)
         rounds.append((failed, results(flood)[0] / (seconds + 4), *alone, *beside))
         time.sleep(1)
     failed, *others = zip(*rounds)
-    cells = "{:,.0f}/s | {:.1f}, {:.1f} | {:.1f}, {:.1f}".format(*map(statistics.median, others))
+    cells = "{:,.0f}/s | {:.1f}, {:.1f}, {:.0f} | {:.1f}, {:.1f}, {:.0f}".format(*map(statistics.median, others))
     print(f"| {label} | {cells} | {sum(failed):.0f} |", flush=True)
 
 
@@ -221,8 +238,8 @@ def main():
             cluster.start()
             output(TREFOIL, "bench", "--fill", "--clients", "8", "--endpoints", ",".join(cluster.endpoints))
             print_costs(cluster, options)
-            print("\n| limit for each client | the flood gets | the other alone: p50, p99 ms | beside the flood "
-                  "| its failed requests |\n| --- | --- | --- | --- | --- |")
+            print("\n| limit for each client | the flood gets | the other alone: p50, p99, longest ms "
+                  "| beside the flood | its failed requests |\n| --- | --- | --- | --- | --- |")
             print_flood(cluster, "none", options.seconds)
             cluster.stop()
             cluster.settings = [f"trefoil.limits.operations-per-second={options.limit}"]

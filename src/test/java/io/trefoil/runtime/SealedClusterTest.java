@@ -8,13 +8,28 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.trefoil.WaitLimit;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Message;
+import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
+import io.trefoil.wire.codec.WireLimits;
+import io.trefoil.wire.packet.ClusterKeys;
+import io.trefoil.wire.packet.DecodedPacket;
+import io.trefoil.wire.packet.PacketCodec;
+import io.trefoil.wire.packet.PacketOpener;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -88,6 +103,69 @@ class SealedClusterTest {
       cluster.start("c");
       cluster.awaitReady("c");
     }
+  }
+
+  /// Somebody listens on the port of c while that is away, and gets what a sends to it: a write
+  /// among them. The key is written again, and both nodes restart.
+  @Test
+  void recordedPacketsAreRefusedAfterRestarts() throws Exception {
+    try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a", "b", "c")) {
+      List.of("a", "b", "c").forEach(name -> cluster.sealWith(name, K));
+      cluster.startAll();
+      cluster.stop("c");
+      var c = new InetSocketAddress(cluster.peer("c").host(), cluster.peer("c").port());
+      DatagramPacket write = recordWrite(cluster, c);
+      cluster.stop("a");
+      cluster.start("a");
+      cluster.start("c");
+      List.of("a", "c").forEach(cluster::awaitReady);
+      assertInstanceOf(
+          Done.class, cluster.ask("a", new Operation.Delete(APPLE, new Condition.Always())));
+
+      try (var attacker = new DatagramSocket()) {
+        write.setSocketAddress(c);
+        await()
+            .atMost(WaitLimit.LONGEST)
+            .until(
+                () -> {
+                  attacker.send(write);
+                  return rejected(cluster, "c", "replayed") > 0;
+                });
+      }
+
+      assertEquals(new Found(Optional.empty()), cluster.ask("c", get()));
+      assertEquals(List.of(), cluster.broken);
+    }
+  }
+
+  /// Writes through a. A client that waits for all voters makes it ask c, too.
+  private static DatagramPacket recordWrite(TestCluster cluster, InetSocketAddress at)
+      throws IOException {
+    var opener = new PacketOpener(() -> ClusterKeys.parse(List.of(K)));
+    Operation put = new Operation.Put(APPLE, Value.of(new byte[1]), new Condition.Always());
+    try (var listener = new DatagramSocket(at)) {
+      listener.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+      cluster
+          .facade("a")
+          .execute(new Request(put, Request.Ack.ALL, 0, 60_000))
+          .subscribe()
+          .with(_ -> {});
+      while (true) {
+        var packet =
+            new DatagramPacket(new byte[WireLimits.DATAGRAM_BYTES], WireLimits.DATAGRAM_BYTES);
+        listener.receive(packet);
+        byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
+        if (PacketCodec.decode(bytes, Node.clusterHash("orchard"), opener)
+                instanceof DecodedPacket.Packet opened
+            && opened.envelopes().stream().anyMatch(SealedClusterTest::isAccept)) {
+          return packet;
+        }
+      }
+    }
+  }
+
+  private static boolean isAccept(Envelope envelope) {
+    return envelope.message() instanceof Message.OfRegister(RegisterMessage.Accept _);
   }
 
   private static double rejected(TestCluster cluster, String name, String... reasons) {

@@ -131,6 +131,29 @@ class SealHeaderTest {
     assertEquals(0, packetOpener.senderKeyCount());
   }
 
+  /// `-Dtrefoil.packets=10000000` tries more of them.
+  @Test
+  void noChangedOrRandomPacketIsOpened() {
+    var messages = new RandomMessages(33);
+    var random = new Random(33);
+    byte[] good = {};
+    for (int i = 0; i < Integer.getInteger("trefoil.packets", 5_000); i++) {
+      if (i % 100 == 0) {
+        good =
+            PacketCodec.encode(packetSealer, HEADER, List.of(EncodedMessage.of(messages.next())));
+      }
+      int length = random.nextBoolean() ? good.length : 1 + random.nextInt(good.length + 50);
+      byte[] bad = Arrays.copyOf(good, Math.min(length, WireLimits.DATAGRAM_BYTES));
+      int from = random.nextInt(bad.length);
+      int to = random.nextBoolean() ? bad.length : Math.min(bad.length, from + 4);
+      for (int at = from; at < to; at++) {
+        bad[at] ^= (byte) (1 + random.nextInt(255));
+      }
+      rejected(bad, packetOpener);
+    }
+    assertEquals(0, packetOpener.senderKeyCount());
+  }
+
   private void assertRejectedWithout(byte[] good, int bit) {
     byte[] bad = good.clone();
     bad[bit / 8] ^= (byte) (1 << bit % 8);
