@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 final class SpareFile {
 
   private static final int PIECE_BYTES = 1 << 20;
+  private static final int BLOCK_BYTES = 4 << 10;
 
   private final Path path;
   private final long bytes;
@@ -50,13 +51,16 @@ final class SpareFile {
       return;
     }
     isGivenUp = false;
-    // Some file systems store repeated bytes without taking space.
-    SplittableRandom random = new SplittableRandom();
+    // Some file systems compress, and some store equal blocks once. So the bytes are random, and
+    // each block begins with its position.
     byte[] piece = new byte[PIECE_BYTES];
+    new SplittableRandom().nextBytes(piece);
     try (FileChannel file =
         FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       for (long at = 0; at < bytes; at += PIECE_BYTES) {
-        random.nextBytes(piece);
+        for (int block = 0; block < PIECE_BYTES; block += BLOCK_BYTES) {
+          ByteBuffer.wrap(piece).putLong(block, at + block);
+        }
         int length = (int) Math.min(PIECE_BYTES, bytes - at);
         file.write(ByteBuffer.wrap(piece, 0, length), at);
       }

@@ -112,7 +112,7 @@ public record ReplicaSet(
 
   /// Whether the partition went on without a node that may still return with its disk.
   public boolean isAbsent(NodeId node) {
-    return returned(node).isPresent();
+    return !absent.isEmpty() && returned(node).isPresent();
   }
 
   /// Whether the copy of a node is needed: it votes, or the partition waits for it.

@@ -16,10 +16,12 @@ import java.util.concurrent.atomic.LongAdder;
 /// The counters of a transport. Written on its event loop, read by any thread.
 public final class TransportCounters {
 
-  private final LongAdder[] packets =
-      adders(Direction.values().length * SocketKind.values().length);
+  private static final int SOCKET_KINDS = SocketKind.values().length;
+  private static final int PROTOCOLS = Protocol.values().length;
+
+  private final LongAdder[] packets = adders(Direction.values().length * SOCKET_KINDS);
   private final LongAdder[] bytes = adders(packets.length);
-  private final LongAdder[] messages = adders(Direction.values().length * Protocol.values().length);
+  private final LongAdder[] messages = adders(Direction.values().length * PROTOCOLS);
   private final Map<String, LongAdder> dropped = new ConcurrentHashMap<>();
   private final Map<String, LongAdder> rejected = new ConcurrentHashMap<>();
   private final LongAdder streams = new LongAdder();
@@ -33,14 +35,13 @@ public final class TransportCounters {
   }
 
   public void packet(Direction direction, SocketKind socketKind, int size) {
-    int line = direction.ordinal() * SocketKind.values().length + socketKind.ordinal();
+    int line = direction.ordinal() * SOCKET_KINDS + socketKind.ordinal();
     packets[line].increment();
     bytes[line].add(size);
   }
 
   public void message(Direction direction, Message message) {
-    messages[direction.ordinal() * Protocol.values().length + protocol(message).ordinal()]
-        .increment();
+    messages[direction.ordinal() * PROTOCOLS + protocol(message).ordinal()].increment();
   }
 
   private static Protocol protocol(Message message) {
@@ -75,13 +76,13 @@ public final class TransportCounters {
     var messageKeys = new LinkedHashMap<MessageKey, Long>();
     for (Direction direction : Direction.values()) {
       for (SocketKind socketKind : SocketKind.values()) {
-        int line = direction.ordinal() * SocketKind.values().length + socketKind.ordinal();
+        int line = direction.ordinal() * SOCKET_KINDS + socketKind.ordinal();
         traffic.put(
             new TrafficKey(direction, socketKind),
             new Traffic(packets[line].sum(), bytes[line].sum()));
       }
       for (Protocol protocol : Protocol.values()) {
-        int subject = direction.ordinal() * Protocol.values().length + protocol.ordinal();
+        int subject = direction.ordinal() * PROTOCOLS + protocol.ordinal();
         messageKeys.put(new MessageKey(direction, protocol), messages[subject].sum());
       }
     }

@@ -29,7 +29,9 @@ public final class OtherVersions {
 
   /// Writes those that were added since the last call.
   public void keep(RegisterTurn turn) {
-    displaced.take().forEach(each -> write(each, new Condition.Absent(), turn));
+    for (Displaced each : displaced.take()) {
+      write(each, new Condition.Absent(), turn);
+    }
   }
 
   private void write(Displaced each, Condition condition, RegisterTurn turn) {
