@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -145,12 +146,13 @@ class SealedClusterTest {
     Operation put = new Operation.Put(APPLE, Value.of(new byte[1]), new Condition.Always());
     try (var listener = new DatagramSocket(at)) {
       listener.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
-      cluster
-          .facade("a")
-          .execute(new Request(put, Request.Ack.ALL, 0, 60_000))
-          .subscribe()
-          .with(_ -> {});
-      while (true) {
+      long end = System.nanoTime() + WaitLimit.LONGEST.toNanos();
+      Request request = new Request(put, Request.Ack.ALL, 0, 2_000);
+      CompletableFuture<?> write = CompletableFuture.completedFuture(null);
+      while (System.nanoTime() - end < 0) {
+        if (write.isDone()) {
+          write = cluster.facade("a").execute(request).subscribeAsCompletionStage();
+        }
         var packet =
             new DatagramPacket(new byte[WireLimits.DATAGRAM_BYTES], WireLimits.DATAGRAM_BYTES);
         listener.receive(packet);
@@ -158,9 +160,11 @@ class SealedClusterTest {
         if (PacketCodec.decode(bytes, Node.clusterHash("orchard"), opener)
                 instanceof DecodedPacket.Packet opened
             && opened.envelopes().stream().anyMatch(SealedClusterTest::isAccept)) {
+          write.join();
           return packet;
         }
       }
+      throw new AssertionError("a sent no write to c");
     }
   }
 

@@ -3,6 +3,7 @@ package io.trefoil.api.kv;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.api.access.ClientLimit;
+import io.trefoil.api.memory.ReadSizes;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -31,10 +32,10 @@ import java.util.function.LongFunction;
 /// `trefoil.limits.operations-at-once`. While more are asked for, clients take turns. So one with
 /// thousands of requests does not delay the others. [ClientLimit#clientOf] says what one client is.
 ///
-/// A client with nothing under way need not wait, unless there are very many such clients.
+/// A large value counts as many operations ([Load]). That of a read is estimated ([ReadSizes]).
 ///
-/// A large value counts as many operations ([Load]). The size of a value that will be read is not
-/// known, so the mean of the last reads is taken.
+/// A client with nothing under way need not wait, unless there are very many such clients, or its
+/// value is large.
 ///
 /// If a client leaves, what it has waiting is dropped. What has begun counts until the node has
 /// done it.
@@ -52,15 +53,13 @@ public class FairQueue {
   /// does not count any more.
   static final Duration LONGEST = Duration.ofMillis(250);
 
-  /// The mean of the last reads follows each new one by this part of the difference.
-  private static final int MEAN_OF = 8;
-
   private static final long CHECK_MILLIS = 50;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final NodeFacade node;
   private final Vertx vertx;
   private final int limit;
+  private final ReadSizes readSizes = new ReadSizes();
 
   /// What counts, oldest first.
   private final SequencedSet<Work> begun = new LinkedHashSet<>();
@@ -73,9 +72,6 @@ public class FairQueue {
 
   /// The weight of all that counts.
   private int underWay;
-
-  /// The mean size of the values that were read last. An update that is lost does no harm.
-  private volatile int readBytes;
 
   /// How many requests of each client are under way.
   private final Map<String, Integer> requests = new HashMap<>();
@@ -110,8 +106,15 @@ public class FairQueue {
     /// So many bytes of values count as one more operation.
     private static final int OPERATION_BYTES = 64 << 10;
 
+    /// The most that the values of one request count. A batch of reads is only an estimate.
+    private static final int MOST_FOR_VALUES = 128;
+
+    boolean isLarge() {
+      return valueBytes >= OPERATION_BYTES;
+    }
+
     int weight() {
-      return operations + (int) (valueBytes / OPERATION_BYTES);
+      return operations + (int) Math.min(valueBytes / OPERATION_BYTES, MOST_FOR_VALUES);
     }
 
     long transferMillis() {
@@ -130,6 +133,10 @@ public class FairQueue {
       this.weight = load.weight();
       this.countsUntilNanos =
           System.nanoTime() + LONGEST.toNanos() + load.transferMillis() * NANOS_PER_MILLI;
+    }
+
+    boolean isSlow(long nowNanos) {
+      return nowNanos - countsUntilNanos > 0;
     }
   }
 
@@ -167,43 +174,46 @@ public class FairQueue {
   }
 
   /// Executes an operation when it is the client's turn; otherwise as [NodeFacade#execute].
-  Uni<Outcome> execute(RoutingContext client, Request request) {
+  Uni<Outcome> execute(RoutingContext http, Request request) {
+    String client = ClientLimit.clientOf(http);
     return inTurn(
         client,
-        new Load(1, valueBytes(request)),
-        request.timeoutMillis(),
-        left -> node.execute(request.within(left)).invoke(this::observe),
+        new Load(1, valueBytes(client, request)),
+        request.timeoutMillis() - RateLimit.waitedMillis(http),
+        left -> node.execute(request.within(left)).invoke(outcome -> observe(client, outcome)),
         overloaded());
   }
 
   /// Executes independent operations together, as [NodeFacade#executeAll].
-  Uni<List<Outcome>> executeAll(RoutingContext client, List<Request> requests) {
+  Uni<List<Outcome>> executeAll(RoutingContext http, List<Request> requests) {
     if (requests.isEmpty()) {
       return Uni.createFrom().item(List.of());
     }
+    String client = ClientLimit.clientOf(http);
     long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
+    long bytes = requests.stream().mapToLong(each -> valueBytes(client, each)).sum();
     return inTurn(
         client,
-        new Load(requests.size(), requests.stream().mapToLong(this::valueBytes).sum()),
-        millis,
+        new Load(requests.size(), bytes),
+        millis - RateLimit.waitedMillis(http),
         left ->
             node.executeAll(
-                requests.stream()
-                    .map(each -> each.within(Math.min(left, each.timeoutMillis())))
-                    .toList()),
+                    requests.stream()
+                        .map(each -> each.within(Math.min(left, each.timeoutMillis())))
+                        .toList())
+                .invoke(outcomes -> outcomes.forEach(each -> observe(client, each))),
         Collections.nCopies(requests.size(), overloaded()));
   }
 
-  private int valueBytes(Request request) {
+  private int valueBytes(String client, Request request) {
     return request.operation() instanceof Operation.Get
-        ? readBytes
+        ? readSizes.of(client)
         : request.operation().valueBytes();
   }
 
-  private void observe(Outcome outcome) {
+  private void observe(String client, Outcome outcome) {
     if (outcome instanceof Outcome.Found) {
-      int mean = readBytes;
-      readBytes = mean + (outcome.foundBytes() - mean) / MEAN_OF;
+      readSizes.observe(client, outcome.foundBytes());
     }
   }
 
@@ -211,22 +221,22 @@ public class FairQueue {
     return new Outcome.NotDone(new Outcome.Reason.Overloaded());
   }
 
+  /// Begins one operation with a small value when it is the client's turn.
+  <T> Uni<T> inTurn(RoutingContext http, long millis, LongFunction<Uni<T>> start, T tooLate) {
+    long left = millis - RateLimit.waitedMillis(http);
+    return inTurn(ClientLimit.clientOf(http), Load.ONE, left, start, tooLate);
+  }
+
   /// Begins operations when it is the client's turn. They do not wait for so long that no time is
   /// left for the transfer of their values: they would fail, and make the next ones late too.
   ///
-  /// @param millis how long the client waits
+  /// @param millis how long the client still waits
   /// @param start takes the milliseconds that are left
   /// @param tooLate the answer if nothing was begun in this time
-  <T> Uni<T> inTurn(
-      RoutingContext http, Load load, long millis, LongFunction<Uni<T>> start, T tooLate) {
-    long left = millis - RateLimit.waitedMillis(http);
-    return left > 0
-        ? inTurn(ClientLimit.clientOf(http), load, left, start, tooLate)
-        : Uni.createFrom().item(tooLate);
-  }
-
-  /// The same for the client of this name.
   <T> Uni<T> inTurn(String client, Load load, long millis, LongFunction<Uni<T>> start, T tooLate) {
+    if (millis <= 0) {
+      return Uni.createFrom().item(tooLate);
+    }
     Optional<Work> now = beginNow(client, load);
     if (now.isPresent()) {
       return run(now.get(), start.apply(millis));
@@ -260,7 +270,9 @@ public class FairQueue {
     forgetSlow();
     boolean hasRoom = waiting.isEmpty() && underWay < limit;
     boolean isIdle = !requests.containsKey(client) && underWay < EXCESS * limit;
-    return hasRoom || isIdle ? Optional.of(begin(client, load)) : Optional.empty();
+    return hasRoom || isIdle && !load.isLarge()
+        ? Optional.of(begin(client, load))
+        : Optional.empty();
   }
 
   private Work begin(String client, Load load) {
@@ -308,9 +320,10 @@ public class FairQueue {
     }
   }
 
+  /// Looks only at the oldest, because every request comes here. [#check] looks at all.
   private void forgetSlow() {
     long now = System.nanoTime();
-    while (underWay >= limit && now - begun.getFirst().countsUntilNanos > 0) {
+    while (underWay >= limit && begun.getFirst().isSlow(now)) {
       forget(begun.getFirst());
     }
   }
@@ -337,7 +350,7 @@ public class FairQueue {
           });
     }
     waiting.values().removeIf(Set::isEmpty);
-    forgetSlow();
+    begun.stream().filter(work -> work.isSlow(now)).toList().forEach(this::forget);
     beginNext();
     checkSoon();
   }

@@ -175,7 +175,6 @@ public class KeyValueRoute {
     return queue
         .inTurn(
             context,
-            FairQueue.Load.ONE,
             options.timeoutMillis(),
             left -> adder.add(key, number, left).map(Optional::of),
             Optional.<Adder.Sum>empty())

@@ -12,6 +12,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.api.kv.FairQueue.Load;
 import io.trefoil.runtime.RecordedTimers;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,8 +40,12 @@ class FairQueueTest {
   }
 
   private Cancellable ask(String client, long millis) {
+    return ask(client, Load.ONE, millis);
+  }
+
+  private Cancellable ask(String client, Load load, long millis) {
     return queue
-        .inTurn(client, Load.ONE, millis, _ -> begin(client), "late")
+        .inTurn(client, load, millis, _ -> begin(client), "late")
         .subscribe()
         .with(answers::add);
   }
@@ -71,14 +76,35 @@ class FairQueueTest {
   /// Its bytes would need a minute, so it counts for that long.
   @Test
   void aLargeValueCountsAsManyOperations() {
-    queue
-        .inTurn("a", new Load(1, 60 << 20), PATIENCE_MILLIS, _ -> begin("a"), "late")
-        .subscribe()
-        .with(answers::add);
+    ask("a", new Load(1, 60 << 20), PATIENCE_MILLIS);
     ask("a", 2 * FairQueue.LONGEST.toMillis());
     await().atMost(WaitLimit.LONGEST).until(() -> answers.equals(List.of("late")));
 
     assertEquals(1, begun.size());
+  }
+
+  @Test
+  void aClientWithNothingUnderWayWaitsOnlyIfItsValueIsLarge() {
+    ask("a", new Load(1, 3 << 20), PATIENCE_MILLIS);
+    ask("large", new Load(1, 1 << 20), PATIENCE_MILLIS);
+    ask("small", PATIENCE_MILLIS);
+
+    assertEquals(List.of("a", "small"), clients.subList(0, 2));
+  }
+
+  /// The large one counts for a minute, and leaves room for others.
+  @Test
+  void whatTakesLongKeepsNobodyWaitingBehindALargeValue() {
+    var large = new Load(1, 60 << 20);
+    FairQueue wide = new FairQueue(null, vertx, large.weight() + 1);
+    for (Load load : List.of(large, Load.ONE, Load.ONE)) {
+      wide.inTurn("a", load, PATIENCE_MILLIS, _ -> begin("a"), "late")
+          .subscribe()
+          .with(answers::add);
+    }
+    await()
+        .atMost(Duration.ofMillis(large.transferMillis() - 1_000))
+        .until(() -> begun.size() == 3);
   }
 
   @Test

@@ -86,6 +86,16 @@ class LargeValuesTest {
     assertEquals(keys, heldBy(2, keys));
   }
 
+  @Test
+  void aSmallValueIsNotRepairedAfterAllLargeOnes() {
+    IntStream.range(0, 40).forEach(i -> network.ask(3, put(new Key("k" + i))));
+    network.ask(3, new Operation.Put(KEY, Value.of(new byte[10]), new Condition.Always()));
+    network.run(2_500, packet -> to(packet) != 2);
+    network.run(3_000);
+
+    assertTrue(network.site(2).register(KEY).record().isPresent());
+  }
+
   private long heldBy(int node, int keys) {
     return IntStream.range(0, keys)
         .filter(i -> network.site(node).register(new Key("k" + i)).record().isPresent())

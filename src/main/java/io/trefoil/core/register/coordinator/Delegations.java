@@ -13,7 +13,7 @@ import java.util.Optional;
 /// The operations that other coordinators delegated to this one in this run: which are open, and
 /// how the last ones ended, for a sender whose answer was lost.
 ///
-/// **No write runs twice**, although messages are repeated and memory is bounded:
+/// **No operation runs twice**, although messages are repeated and memory is bounded:
 /// - The last [#OPERATIONS] are known one by one.
 /// - Of those that were forgotten, the highest number of each sender is kept. A sender's numbers
 ///   only rise, in later runs too, so whatever is not above that number may have run. It is
@@ -36,7 +36,7 @@ final class Delegations {
 
   private record Delegation(NodeId sender, RoundId roundId) {}
 
-  /// The answers; empty for an operation that is still open.
+  /// The answers; empty for an operation that is still open, or whose answer is not repeated.
   private final Map<Delegation, Optional<Delegated>> operations = new LinkedHashMap<>();
 
   /// The highest operation number of each sender that was forgotten; 0 if none was.
@@ -64,15 +64,12 @@ final class Delegations {
     return true;
   }
 
-  /// The operation ended. Its answer is remembered without the value of a refused write. A read of
-  /// a large value is forgotten: it can run again.
+  /// The operation ended. Its answer is remembered without the value of a refused write. A large
+  /// value that was read is sent once: it goes by a stream, which seldom loses it.
   void end(Peer to, Delegated answer, RegisterTurn turn) {
-    var operation = new Delegation(to.id(), answer.roundId());
-    if (answer.outcome().foundBytes() > FOUND_BYTES) {
-      operations.remove(operation);
-    } else {
+    if (answer.outcome().foundBytes() <= FOUND_BYTES) {
       Delegated known = new Delegated(answer.roundId(), answer.outcome().withoutValue());
-      operations.replace(operation, Optional.of(known));
+      operations.replace(new Delegation(to.id(), answer.roundId()), Optional.of(known));
     }
     turn.send(to, answer);
   }

@@ -2,7 +2,6 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Value;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -39,8 +38,9 @@ public final class PendingRepair {
 
   private static final int AT_ONCE = 64;
 
-  /// The size of the values that are repaired at once. A repair can send each four times.
-  private static final int BYTES_AT_ONCE = 2 << 20;
+  /// The size of the values that are repaired at once. A repair can send each four times. Beside
+  /// two of the largest, there is room for small ones.
+  private static final int BYTES_AT_ONCE = 2_500_000;
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -61,10 +61,8 @@ public final class PendingRepair {
     int repairs = 0;
     int bytes = 0;
     for (PendingKeys.Entry entry : old) {
-      if (repairs >= AT_ONCE || bytes >= BYTES_AT_ONCE) {
-        return;
-      }
-      if (isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
+      boolean hasRoom = repairs < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
+      if (hasRoom && isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
         pending.postpone(entry, turn.now());
         repairs++;
         bytes += entry.valueBytes();
@@ -75,8 +73,7 @@ public final class PendingRepair {
   private boolean isMine(PendingKeys.Entry entry, Now now) {
     Optional<ReplicaSet> set = directory.replicaSet(entry.partition());
     long rank = set.map(voters -> (long) voters.all().indexOf(self)).orElse(-1L);
-    Duration patience = PATIENCE.plusMillis(Value.transferMillis(entry.valueBytes()));
-    long waited = now.nanos() - entry.sinceNanos() - patience.toNanos();
+    long waited = now.nanos() - entry.sinceNanos() - PATIENCE.toNanos() - entry.transferNanos();
     return rank >= 0 && waited >= rank * PATIENCE_PER_RANK.toNanos();
   }
 }

@@ -8,10 +8,10 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.TimeUnit;
 
 /// Sends the answers that carry a value. A coordinator cannot know that an answer is large, so it
 /// repeats its question while the answer is still on its way. Such a question is not answered
@@ -33,7 +33,7 @@ final class LargeAnswers {
   /// @param record the one in the answer
   void send(Peer to, Answer answer, Optional<Record> record, RegisterTurn turn) {
     int bytes = record.isPresent() ? record.get().valueBytes() : 0;
-    long transferNanos = TimeUnit.MILLISECONDS.toNanos(Value.transferMillis(bytes));
+    long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();
     if (transferNanos < AnswerTimes.LEAST_NANOS
         || isDue(new Question(to.id(), answer.roundId()), transferNanos, turn.nanos())) {
       turn.send(to, answer);

@@ -3,6 +3,7 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -30,6 +31,11 @@ public final class PendingKeys {
   /// @param firstNanos when the first record was accepted here that is not on every voter
   public record Entry(
       int partition, Key key, Ballot ballot, int valueBytes, long sinceNanos, long firstNanos) {
+
+    /// How much longer than a small value this one may be on its way to the other voters.
+    public long transferNanos() {
+      return Duration.ofMillis(Value.transferMillis(valueBytes)).toNanos();
+    }
 
     private Entry at(long since, long first) {
       return new Entry(partition, key, ballot, valueBytes, since, first);
@@ -130,7 +136,7 @@ public final class PendingKeys {
   public BitSet overdue(Duration grace, Now now) {
     BitSet overdue = overflowed();
     for (Entry entry : entries.values()) {
-      if (now.nanos() - entry.firstNanos > grace.toNanos()) {
+      if (now.nanos() - entry.firstNanos > grace.toNanos() + entry.transferNanos()) {
         overdue.set(entry.partition);
       }
     }

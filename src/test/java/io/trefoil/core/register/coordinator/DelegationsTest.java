@@ -70,7 +70,7 @@ class DelegationsTest {
     delegations.begin(peer(1), roundId, turn);
     delegations.end(peer(1), new Delegated(roundId, new Outcome.Found(Optional.of(large))), turn);
 
-    assertTrue(delegations.begin(peer(1), roundId, turn), "it runs again");
+    assertFalse(delegations.begin(peer(1), roundId, turn));
     assertEquals(1, sent.size());
   }
 
