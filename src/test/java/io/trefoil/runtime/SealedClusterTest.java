@@ -83,9 +83,7 @@ class SealedClusterTest {
   @Test
   void aNodeWithAnotherKeyNeverBecomesAMemberAndWithTheRightOneDoes() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
-      List.of("a", "b", "c").forEach(name -> cluster.sealWith(name, K));
-      cluster.startAll();
-      cluster.stop("c");
+      startSealedAndStopC(cluster);
 
       cluster.sealWith("c", L);
       cluster.start("c");
@@ -107,13 +105,11 @@ class SealedClusterTest {
   }
 
   /// Somebody listens on the port of c while that is away, and gets what a sends to it: a write
-  /// among them. The key is written again, and both nodes restart.
+  /// among them. Both nodes restart, and the key is deleted.
   @Test
   void recordedPacketsAreRefusedAfterRestarts() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a", "b", "c")) {
-      List.of("a", "b", "c").forEach(name -> cluster.sealWith(name, K));
-      cluster.startAll();
-      cluster.stop("c");
+      startSealedAndStopC(cluster);
       var c = new InetSocketAddress(cluster.peer("c").host(), cluster.peer("c").port());
       DatagramPacket write = recordWrite(cluster, c);
       cluster.stop("a");
@@ -137,6 +133,12 @@ class SealedClusterTest {
       assertEquals(new Found(Optional.empty()), cluster.ask("c", get()));
       assertEquals(List.of(), cluster.broken);
     }
+  }
+
+  private static void startSealedAndStopC(TestCluster cluster) {
+    List.of("a", "b", "c").forEach(name -> cluster.sealWith(name, K));
+    cluster.startAll();
+    cluster.stop("c");
   }
 
   /// Writes through a. A client that waits for all voters makes it ask c, too.
