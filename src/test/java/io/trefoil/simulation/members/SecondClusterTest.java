@@ -8,22 +8,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.node.Alarm;
+import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.world.Fault;
+import io.trefoil.simulation.world.Host;
+import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -60,10 +67,7 @@ class SecondClusterTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aSecondClusterStaysApartAndSaysSo(long seed) {
-    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3).withSeeds(1));
-    cluster.world.apply(new Fault.Split(List.of(List.of(0), OTHERS)));
-    cluster.world.apply(new Fault.Wipe(0));
-    cluster.await(SOON, "it founds a cluster", () -> cluster.node(0).isReady());
+    Cluster cluster = twoClustersApart(seed);
 
     cluster.world.apply(new Fault.Reconnect());
 
@@ -78,6 +82,29 @@ class SecondClusterTest {
     assertTrue(cluster.said.stream().anyMatch(s -> s.event() instanceof Event.OtherClusterMet));
   }
 
+  /// Each of the two used to answer the other's ping with a ping, without end.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void twoClustersThatMeetSendFewPackets(long seed) {
+    Cluster cluster = twoClustersApart(seed);
+    var packets = new AtomicLong();
+    cluster.world.observe(
+        new Observer() {
+          @Override
+          public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
+            if (effect instanceof Effect.Send) {
+              packets.incrementAndGet();
+            }
+          }
+        });
+
+    cluster.world.apply(new Fault.Reconnect());
+    cluster.run(Duration.ofSeconds(30));
+
+    assertTrue(cluster.node(0).isSecondCluster());
+    assertTrue(packets.get() < 30 * 100, packets + " packets in 30 s");
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void aNodeThatKnowsTwoClustersJoinsOneAndMixesNothing(long seed) {
@@ -87,7 +114,16 @@ class SecondClusterTest {
   @Test
   void withoutTheRuleItIsInBothMaps() {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.ADMIT_WHO_REPORTS));
-    assertEquals(2, mapsWithTheWanderer(2, others));
+    assertEquals(2, mapsWithTheWanderer(0, others));
+  }
+
+  /// Host 0 is cut off from the others, and has founded a cluster of its own.
+  private static Cluster twoClustersApart(long seed) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3).withSeeds(1));
+    cluster.world.apply(new Fault.Split(List.of(List.of(0), OTHERS)));
+    cluster.world.apply(new Fault.Wipe(0));
+    cluster.await(SOON, "it founds a cluster", () -> cluster.node(0).isReady());
+    return cluster;
   }
 
   /// Hosts 0 and 1 are a cluster, and so are 2 and 3. Host 4 has a seed of each.

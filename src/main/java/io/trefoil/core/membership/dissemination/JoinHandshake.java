@@ -58,10 +58,14 @@ public final class JoinHandshake {
     Claim held = context.table.get(sender.subject());
     boolean wins = held == null || sender.overrides(held);
     boolean isBack = wins && !context.table.isLive(sender.subject());
-    if (isBack && !MemberTable.isGone(sender.state())) {
-      contact(SwimContext.peerOf(sender), OptionalLong.empty(), turn);
-    } else {
+    if (!isBack || MemberTable.isGone(sender.state())) {
       rules.apply(sender, ClaimSource.SENDER, turn);
+    } else if (isOfOtherCluster(sender) || held == null && !context.table.hasRoom()) {
+      // It will not be admitted, and may not admit this node either. If each of the two pinged the
+      // other for every ping, they would never stop.
+      ask(sender, turn);
+    } else {
+      contact(SwimContext.peerOf(sender), OptionalLong.empty(), turn);
     }
     if (!answered && !wins) {
       sendAccusation(sender, from, turn);
@@ -174,6 +178,10 @@ public final class JoinHandshake {
     return metOtherNanos.isPresent() && nanos - metOtherNanos.getAsLong() < MEMORY_NANOS;
   }
 
+  private boolean isOfOtherCluster(Claim sender) {
+    return sender.metadata().isOfOtherCluster(context.ownClaim.claim().metadata());
+  }
+
   /// A node belongs to another cluster of the same name. It may have founded that one after it was
   /// admitted here.
   private void refuse(Claim sender, MembershipTurn turn) {
@@ -189,7 +197,7 @@ public final class JoinHandshake {
 
   /// @return whether the sender became a live member just now
   private boolean admit(Claim sender, Peer from, MembershipTurn turn) {
-    if (sender.metadata().isOfOtherCluster(context.ownClaim.claim().metadata())) {
+    if (isOfOtherCluster(sender)) {
       refuse(sender, turn);
       return false;
     }

@@ -83,7 +83,7 @@ public final class MemberTable {
   }
 
   /// Whether another member can be held.
-  boolean hasRoom() {
+  public boolean hasRoom() {
     return store.size() < MOST;
   }
 
