@@ -2,6 +2,8 @@ package io.trefoil.cli.serve;
 
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.QuarkusApplication;
+import io.trefoil.cli.batch.RetryPolicy;
+import io.trefoil.cli.batch.RetryingClient;
 import io.trefoil.cli.bench.BenchPlan;
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.bench.BenchRun;
@@ -32,6 +34,9 @@ public class AotTrainingApplication implements QuarkusApplication {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /// How long a request is repeated. The build must not fail because its machine is busy.
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
   /// With less time, some methods have no profile. With more time, the build takes longer.
   private static final Duration BENCHMARK_TIME = Duration.ofSeconds(8);
 
@@ -51,7 +56,7 @@ public class AotTrainingApplication implements QuarkusApplication {
           HttpCall.put(KEY, "once".getBytes(StandardCharsets.UTF_8)),
           HttpCall.put(KEY, "again".getBytes(StandardCharsets.UTF_8)).with("If-Match", "*"),
           HttpCall.get(KEY),
-          HttpCall.delete(KEY),
+          HttpCall.delete(KEY).with("Idempotency-Key", "rehearsal"),
           HttpCall.get("/v1/cluster"),
           HttpCall.get("/v1/cluster/keys/rehearsal"));
 
@@ -81,9 +86,10 @@ public class AotTrainingApplication implements QuarkusApplication {
     peers.forEach(TrainingPeer::start);
     new ReadinessReporter(node, Console.ofThisProcess(), false).awaitReady();
     List<URI> endpoints = List.of(URI.create(arguments[0]));
-    try (StoreClient client = new StoreClient(endpoints, TIMEOUT)) {
+    try (StoreClient client = new StoreClient(endpoints, PATIENCE)) {
+      var retrying = new RetryingClient(client, RetryPolicy.of(PATIENCE, PATIENCE));
       for (HttpCall call : CALLS) {
-        client.send(call).orThrow();
+        retrying.send(call, 0).answer().orThrow();
       }
       for (HttpCall page : PAGES) {
         client.send(page);
