@@ -52,7 +52,8 @@
     <argLine/>
     <!-- RocksDB loads a native library, protobuf reads memory: both by intention. -->
     <trefoil.jvm-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</trefoil.jvm-flags>
-    <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto</trefoil.test-flags>
+    <!-- Large pages, where the system has them. -->
+    <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</trefoil.test-flags>
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
@@ -225,6 +226,11 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-suite</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- One of the ways in which programs talk to the store. -->
@@ -489,9 +495,8 @@
   </build>
 
   <profiles>
-    <!-- Without -Dtest the tests run in three groups, because each can use two cores in another way: those that start
-         Quarkus one after another, other tests in two processes, and those of the protocols and the simulator on
-         several threads. -->
+    <!-- Without -Dtest the tests run in two groups, because each can use two cores in another way: tests in real time
+         in two processes, and those of the protocols and the simulator on several threads. -->
     <profile>
       <id>all-tests</id>
       <activation>
@@ -510,23 +515,7 @@
                   <!-- The node shares a large heap with the builds of Quarkus. The serial collector would stop it for
                        seconds, and after such a pause a node refuses requests (docs/decisions/0027). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</argLine>
-                  <includes>
-                    <include>io/trefoil/*Test.java</include>
-                    <include>io/trefoil/api/**/*Test.java</include>
-                    <include>io/trefoil/cli/ManyKeysTest.java</include>
-                    <include>io/trefoil/cli/backup/BackupCommandTest.java</include>
-                    <include>io/trefoil/cli/lock/LockCommandTest.java</include>
-                    <include>io/trefoil/helm/MonitoringTest.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>test-plain</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.short-test-flags}</argLine>
+                  <runOrder>alphabetical</runOrder>
                   <forkCount>2</forkCount>
                   <properties>
                     <!-- For classes that ask for it, because they wait for most of the time. -->
@@ -537,12 +526,14 @@
                     </configurationParameters>
                   </properties>
                   <excludes>
-                    <exclude>io/trefoil/*Test.java</exclude>
+                    <!-- In AllQuarkusTests. -->
+                    <exclude>io/trefoil/MetricsTest.java</exclude>
                     <exclude>io/trefoil/api/**</exclude>
                     <exclude>io/trefoil/cli/ManyKeysTest.java</exclude>
                     <exclude>io/trefoil/cli/backup/BackupCommandTest.java</exclude>
                     <exclude>io/trefoil/cli/lock/LockCommandTest.java</exclude>
                     <exclude>io/trefoil/helm/MonitoringTest.java</exclude>
+                    <!-- In the second group. -->
                     <exclude>io/trefoil/cli/simulate/DocumentedRunsTest.java</exclude>
                     <exclude>io/trefoil/cli/simulate/SimulateCommandTest.java</exclude>
                     <exclude>io/trefoil/core/**</exclude>
@@ -557,7 +548,7 @@
                 </goals>
                 <configuration>
                   <!-- Time is virtual here, so pauses do not matter. -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC</argLine>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g</argLine>
                   <includes>
                     <include>io/trefoil/cli/simulate/DocumentedRunsTest.java</include>
                     <include>io/trefoil/cli/simulate/SimulateCommandTest.java</include>
