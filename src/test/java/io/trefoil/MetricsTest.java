@@ -72,7 +72,12 @@ class MetricsTest {
     assertEquals(0, value("trefoil_partitions{state=\"unavailable\"}"));
     assertEquals(1, value("trefoil_members{state=\"alive\"}"));
     assertEquals(0, value("trefoil_forced_recoveries_total{kind=\"council\"}"));
-    RestAssured.given().body("v").put("/v1/kv/counted").then().statusCode(204);
+    RestAssured.given()
+        .header("Trefoil-Timeout", "60s")
+        .body("v")
+        .put("/v1/kv/counted")
+        .then()
+        .statusCode(204);
     String written = "trefoil_operations_seconds_count{op=\"write\",outcome=\"success\"}";
     await().atMost(WaitLimit.LONGEST).until(() -> value(written) == 1);
   }

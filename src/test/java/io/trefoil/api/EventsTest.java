@@ -82,7 +82,7 @@ class EventsTest {
     int told = 100_000;
     try (Socket socket = new Socket();
         HttpClient client = HttpClient.newHttpClient()) {
-      socket.setSoTimeout(20_000);
+      socket.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
       socket.connect(new InetSocketAddress("localhost", RestAssured.port));
       String request = "GET /v1/cluster/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

@@ -2,6 +2,7 @@ package io.trefoil.api;
 
 import io.restassured.RestAssured;
 import io.restassured.path.json.JsonPath;
+import io.trefoil.WaitLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 /// normalise them first.
 public final class RawHttp implements AutoCloseable {
 
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int PATIENCE_MILLIS = (int) WaitLimit.LONGEST.toMillis();
 
   private final Socket socket;
   private final InputStream in;

@@ -1,6 +1,7 @@
 package io.trefoil.api;
 
 import io.quarkus.test.junit.QuarkusTestProfile;
+import io.restassured.specification.RequestSpecification;
 import java.util.Map;
 
 /// Runs the HTTP layer in front of a real node, a cluster of one in memory with few partitions.
@@ -17,6 +18,12 @@ public final class RealNode implements QuarkusTestProfile {
           "trefoil.peer.port", "0",
           "trefoil.storage.engine", "memory",
           "trefoil.limits.slow-watcher", "1s");
+
+  /// A request for which the node has the longest time that it allows. The usual 2 s are too few on
+  /// a busy machine.
+  public static RequestSpecification request() {
+    return ApiTest.request().header("Trefoil-Timeout", "60s");
+  }
 
   @Override
   public Map<String, String> getConfigOverrides() {

@@ -1,7 +1,6 @@
 package io.trefoil.api;
 
-import static io.trefoil.api.ApiTest.put;
-import static io.trefoil.api.ApiTest.request;
+import static io.trefoil.api.RealNode.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
@@ -219,6 +218,12 @@ class RealNodeTest {
               .path("keys");
       assertTrue(listed.contains(key), () -> key + " in " + listed);
     }
+  }
+
+  /// Writes a key, and tells its entity tag.
+  private static String put(String key, String value) {
+    Response answer = request().body(value.getBytes(UTF_8)).put("/v1/kv/" + key);
+    return answer.then().statusCode(204).extract().header("ETag");
   }
 
   /// Reads and writes one more, so often; tells how often that was done.

@@ -120,7 +120,7 @@ class ManyKeysTest {
 
   private int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("-e", "http://localhost:" + RestAssured.port));
+    all.addAll(List.of("--timeout=300", "-e", "http://localhost:" + RestAssured.port));
     return captured.run(all.toArray(String[]::new));
   }
 

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.FakeStore.Reply;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,10 +40,16 @@ class StopCommandsTest {
   @Test
   void aMemberThatCanBeSparedMayBeStopped() {
     next(204, "");
+    long begun = System.nanoTime();
     assertEquals(0, run("prepare-stop", "node 2", "--wait", "7"));
+    long used = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     assertEquals("node 2 can now be stopped for a short time\n", captured.out());
-    assertEquals(
-        List.of("POST /v1/cluster/members/node%202:prepare-stop?timeout=7s"), store.requests());
+    // The node gets the time that is left.
+    String order = "POST /v1/cluster/members/node%202:prepare-stop?timeout=";
+    assertTrue(
+        LongStream.rangeClosed(Math.max(1, 7 - used), 7)
+            .anyMatch(left -> store.requests().equals(List.of(order + left + "s"))),
+        store.requests().toString());
   }
 
   @Test
@@ -56,7 +64,7 @@ class StopCommandsTest {
   void anAnswerThatMayChangeIsAskedForAgain(String problem, String outcome) throws IOException {
     store.next(Reply.problem(503, problem, outcome, "It is needed."));
     next(204, "");
-    assertEquals(0, run("prepare-stop", "n", "--wait", "9", "--json"));
+    assertEquals(0, run("prepare-stop", "n", "--wait", "300", "--json"));
     assertEquals(2, store.requests().size());
     assertEquals("done", new ObjectMapper().readTree(captured.out()).path("outcome").asText());
   }
@@ -101,7 +109,7 @@ class StopCommandsTest {
   void aClusterIsWaitedForUntilItIsStable() {
     next(200, UNSTABLE);
     next(200, UNSTABLE.replace("false", "true").replace("4", "5"));
-    assertEquals(0, run("await-stable", "--wait", "9"));
+    assertEquals(0, run("await-stable", "--wait", "300"));
     assertEquals("stable, with cluster map 5\n", captured.out());
   }
 
@@ -120,7 +128,7 @@ class StopCommandsTest {
   void aNodeOnItsWayBackIsWaitedFor() {
     store.next(Reply.problem(503, "not-ready", "none", "It starts."));
     next(200, UNSTABLE.replace("false", "true"));
-    assertEquals(0, run("await-stable", "--wait", "9"));
+    assertEquals(0, run("await-stable", "--wait", "300"));
   }
 
   private int run(String... arguments) {

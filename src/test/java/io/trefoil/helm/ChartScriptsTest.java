@@ -157,7 +157,10 @@ class ChartScriptsTest {
   }
 
   private int run(List<String> line) throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(line).inheritIO();
+    ProcessBuilder builder =
+        new ProcessBuilder(line)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.environment().merge("PATH", folder + ":", (old, ours) -> ours + old);
     Process process = builder.start();
     assertTrue(process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS), "it does not end");

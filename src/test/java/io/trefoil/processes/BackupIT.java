@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Packaged;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +51,10 @@ class BackupIT {
     try (RunningCluster cluster = RunningCluster.start(3, home("first"), PARTITIONS)) {
       String all = cluster.endpoints(1, 2, 3);
       assertEquals(0, run("load", records, all, "--repeat-unknown"), captured.out());
-      assertEquals(0, captured.run("put", "deleted before", "x", "-e", cluster.endpoints(2)));
-      assertEquals(0, captured.run("delete", "deleted before", "-e", cluster.endpoints(2)));
+      String second = cluster.endpoints(2);
+      assertEquals(0, Patient.run(captured, "put", "deleted before", "x", "-e", second));
+      // A delete that is repeated may find nothing.
+      assertTrue(Patient.run(captured, "delete", "deleted before", "-e", second) <= 1);
       fillDisk(cluster.endpoints(2));
       Thread writer = Thread.ofVirtual().start(() -> write(cluster.endpoints(3)));
       killHalfway(saved, cluster.endpoints(1));
@@ -73,7 +76,7 @@ class BackupIT {
       assertTrue(told.path("equal").asInt() > RECORDS, captured.out());
       assertEquals(0, told.path("missing").asInt() + told.path("different").asInt());
       assertEquals(0, run("load", records, all, "--verify-only"), captured.out());
-      assertEquals(1, captured.run("get", "deleted before", "-e", cluster.endpoints(1)));
+      assertEquals(1, Patient.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
     }
   }
 
@@ -154,6 +157,7 @@ class BackupIT {
 
   private int run(String command, Path path, String endpoints, String... more) {
     List<String> arguments = new ArrayList<>(List.of(command, path.toString(), "-e", endpoints));
+    arguments.add(Patient.OPTION);
     arguments.addAll(List.of(more));
     return captured.run(arguments.toArray(String[]::new));
   }

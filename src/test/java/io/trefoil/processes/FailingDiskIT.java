@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.Ports;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Packaged;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,8 @@ class FailingDiskIT {
     try (SingleNode again = new SingleNode(folder, peerPort)) {
       again.awaitReady();
       for (String key : acknowledged) {
-        assertEquals(0, captured.run("get", key, "-e", again.endpoint()), key + captured.err());
+        int code = Patient.run(captured, "get", key, "-e", again.endpoint());
+        assertEquals(0, code, key + captured.err());
         assertEquals(VALUE_BYTES, captured.outBytes().length);
       }
     }

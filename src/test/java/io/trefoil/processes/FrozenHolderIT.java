@@ -20,13 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 /// meanwhile, and a higher token. The frozen one then learns that it has lost the lock.
 class FrozenHolderIT {
 
+  private static final String WAIT = "--wait=" + WaitLimit.LONGEST.toSeconds();
+
   @TempDir private Path folder;
 
   @Test
   void aFrozenHolderLosesItsLockAndAnotherOneGetsAHigherToken() throws Exception {
     try (RunningCluster cluster = RunningCluster.start(1, folder)) {
       String endpoint = cluster.endpoints(1);
-      assertEquals(0, new TestConsole().run("await-stable", "-e", endpoint));
+      assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", endpoint));
       Path first = folder.resolve("first");
       Process holder = lock(endpoint, first, "exec sleep 300");
       try {
@@ -49,12 +51,14 @@ class FrozenHolderIT {
   void aCommandThatIsToldToStopMayFinishUnderItsLock() throws Exception {
     try (RunningCluster cluster = RunningCluster.start(1, folder)) {
       String endpoint = cluster.endpoints(1);
-      assertEquals(0, new TestConsole().run("await-stable", "-e", endpoint));
+      assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", endpoint));
       Path first = folder.resolve("first");
       Path finished = folder.resolve("finished");
       String finish = "trap 'sleep 4; echo 1 > " + finished + "; exit' TERM; ";
-      Process holder = lock(endpoint, first, finish + "while true; do sleep 0.1; done");
-      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(first));
+      Path trapped = folder.resolve("trapped");
+      String work = "echo 1 > " + trapped + "; while true; do sleep 0.1; done";
+      Process holder = lock(endpoint, first, finish + work);
+      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(trapped));
       holder.destroy();
       assertEquals(0, lock(endpoint, folder.resolve("second"), "test -s " + finished).waitFor());
       holder.waitFor();

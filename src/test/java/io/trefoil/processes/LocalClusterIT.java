@@ -10,6 +10,7 @@ import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,8 @@ class LocalClusterIT {
     for (int node = 1; node <= 3; node++) {
       assertEquals(3, awaitStable(cluster.endpoints(node)).path("members").size());
     }
-    assertEquals(0, captured.run("explain", "before 7", "--json", "-e", cluster.endpoints(2)));
+    String second = cluster.endpoints(2);
+    assertEquals(0, Patient.run(captured, "explain", "before 7", "--json", "-e", second));
     assertEquals(3, json().path("replicas").size());
   }
 
@@ -87,7 +89,7 @@ class LocalClusterIT {
   }
 
   private JsonNode view(String endpoint) throws IOException {
-    assertEquals(0, captured.run("cluster", "--json", "-e", endpoint));
+    assertEquals(0, Patient.run(captured, "cluster", "--json", "-e", endpoint));
     return json();
   }
 
@@ -162,7 +164,7 @@ class LocalClusterIT {
     Awaitility.await()
         .atMost(AGAIN)
         .until(() -> captured.run("put", "a", "2", "-e", cluster.endpoints(1)) == 0);
-    assertEquals(0, captured.run("get", "a", "-e", cluster.endpoints(3)), captured.err());
+    assertEquals(0, Patient.run(captured, "get", "a", "-e", cluster.endpoints(3)), captured.err());
     assertEquals("2", captured.out());
     assertEquals(0, load(before, cluster.endpoints(3), "--verify-only"), captured.out());
     assertEquals(0, load(during, cluster.endpoints(3), "--verify-only"), captured.out());
@@ -189,6 +191,7 @@ class LocalClusterIT {
 
   private int load(Path file, String endpoints, String... more) {
     List<String> arguments = new ArrayList<>(List.of("load", file.toString(), "-e", endpoints));
+    arguments.add(Patient.OPTION);
     arguments.addAll(List.of(more));
     return captured.run(arguments.toArray(String[]::new));
   }

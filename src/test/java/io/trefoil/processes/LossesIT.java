@@ -12,6 +12,7 @@ import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.RunningCluster;
 import io.trefoil.processes.cluster.WatchingClient;
 import java.io.IOException;
@@ -226,7 +227,7 @@ class LossesIT {
     delete(cluster.data(3));
     copy(earlier, cluster.data(3));
     cluster.restart(3);
-    cluster.process(3).onExit().get(1, TimeUnit.MINUTES);
+    cluster.process(3).onExit().get(SOON.toSeconds(), TimeUnit.SECONDS);
     assertTrue(cluster.log(3).contains("its disk is an earlier copy"), cluster.log(3));
 
     cluster.restart(3);
@@ -269,7 +270,7 @@ class LossesIT {
   }
 
   private List<Integer> replicas(String key) throws IOException {
-    assertEquals(0, captured.run("explain", key, "--json", "-e", cluster.endpoints(1)));
+    assertEquals(0, Patient.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
     List<Integer> nodes = new ArrayList<>();
     json().path("replicas").forEach(r -> nodes.add(cluster.number(r.path("name").asText())));
     assertFalse(nodes.isEmpty(), captured.out());

@@ -10,6 +10,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.SplitCluster;
 import io.trefoil.processes.cluster.SplitNetwork;
 import java.io.IOException;
@@ -269,7 +270,7 @@ class NetworkSplitIT {
     Map<String, String> values = new ConcurrentSkipListMap<>();
     for (String key : keys.keySet()) {
       TestConsole captured = new TestConsole();
-      captured.run("get", key, "-e", cluster.endpoints(List.of(node)));
+      Patient.run(captured, "get", key, "-e", cluster.endpoints(List.of(node)));
       values.put(key, captured.out() + captured.err());
     }
     return values;

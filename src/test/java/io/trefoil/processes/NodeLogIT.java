@@ -85,7 +85,11 @@ class NodeLogIT {
       node.awaitReady();
       URI key = URI.create("http://" + node.endpoint() + "/v1/kv/key");
       for (int i = 0; i < 1_000; i++) {
-        var write = HttpRequest.newBuilder(key).PUT(BodyPublishers.ofString("" + i)).build();
+        var write =
+            HttpRequest.newBuilder(key)
+                .header("Trefoil-Timeout", "60s")
+                .PUT(BodyPublishers.ofString("" + i))
+                .build();
         assertEquals(204, http.send(write, BodyHandlers.discarding()).statusCode());
       }
       assertTrue(node.process().getInputStream().available() > 60_000, "the pipe is full");

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,8 +52,8 @@ class PowerCutIT {
 
   @Test
   void withAllReplicasOfAKeyDeadItIsUnavailableAndBackWhenTheyAre() throws IOException {
-    assertEquals(0, captured.run("put", "oak", "acorn", "-e", cluster.endpoints(1)));
-    assertEquals(0, captured.run("explain", "oak", "--json", "-e", cluster.endpoints(1)));
+    assertEquals(0, Patient.run(captured, "put", "oak", "acorn", "-e", cluster.endpoints(1)));
+    assertEquals(0, Patient.run(captured, "explain", "oak", "--json", "-e", cluster.endpoints(1)));
     List<Integer> replicas = new ArrayList<>();
     json().path("replicas").forEach(r -> replicas.add(cluster.number(r.path("name").asText())));
     assertEquals(3, replicas.size(), captured.out());
@@ -64,7 +65,8 @@ class PowerCutIT {
     assertEquals("quorum-unavailable", json().path("problem").asText());
 
     restart(replicas);
-    assertEquals(0, captured.run("get", "oak", "-e", cluster.endpoints(left)), captured.err());
+    int code = Patient.run(captured, "get", "oak", "-e", cluster.endpoints(left));
+    assertEquals(0, code, captured.err());
     assertEquals("acorn", captured.out());
   }
 
@@ -95,8 +97,9 @@ class PowerCutIT {
       restart(ALL);
       for (int node : ALL) {
         String endpoint = cluster.endpoints(node);
+        String only = "--only=" + acknowledged;
         String[] verify = {
-          "load", records.toString(), "--verify-only", "--only=" + acknowledged, "-e", endpoint
+          "load", records.toString(), "--verify-only", only, Patient.OPTION, "-e", endpoint
         };
         assertEquals(0, captured.run(verify), "round " + round + ": " + captured.out());
       }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class RotationIT {
   @TempDir private Path folder;
 
   private final AtomicBoolean isOver = new AtomicBoolean();
+  private final AtomicInteger written = new AtomicInteger();
   private Path tokens;
   private Path clientToken;
   private RunningCluster cluster;
@@ -55,6 +57,8 @@ class RotationIT {
       }
       replaceEverywhere(tokens, line(old) + line(next));
       replace(clientToken, next);
+      // A write that has read the old token must end before the nodes forget it.
+      awaitWrites();
       replaceEverywhere(tokens, line(next));
 
       isOver.set(true);
@@ -67,14 +71,14 @@ class RotationIT {
   /// Writes through one node after the other.
   private List<String> write() {
     List<String> failures = new ArrayList<>();
-    int written = 0;
     while (!isOver.get()) {
       TestConsole console = new TestConsole();
-      if (put(console, written++) != 0) {
+      if (put(console, written.get()) != 0) {
         failures.add(console.err());
       }
+      written.incrementAndGet();
     }
-    assertTrue(written > 10, "only " + written + " writes");
+    assertTrue(written.get() > 10, "only " + written + " writes");
     return failures;
   }
 
@@ -93,6 +97,13 @@ class RotationIT {
     long before = readings();
     replace(file, text);
     Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> readings() == before + NODES);
+    awaitWrites();
+  }
+
+  /// Waits until a write through each node has ended.
+  private void awaitWrites() {
+    int goal = written.get() + NODES;
+    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> written.get() >= goal);
   }
 
   private long readings() throws IOException {

@@ -47,10 +47,14 @@ class SmallHeapIT {
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       URI keys = URI.create(cluster.endpoints(1) + "/v1/kv");
       fill(http, keys);
-      HttpRequest list = HttpRequest.newBuilder(URI.create(keys + "?values=true")).build();
+      HttpRequest list =
+          HttpRequest.newBuilder(URI.create(keys + "?values=true"))
+              .header("Trefoil-Timeout", "60s")
+              .build();
       HttpRequest batch =
           HttpRequest.newBuilder(URI.create(keys + ":batch"))
               .header("Content-Type", "application/json")
+              .header("Trefoil-Timeout", "60s")
               .POST(BodyPublishers.ofString(reads()))
               .build();
       Callable<List<Integer>> reader = () -> List.of(read(http, list), read(http, batch));
@@ -66,12 +70,14 @@ class SmallHeapIT {
     HttpRequest first =
         HttpRequest.newBuilder(URI.create(keys + ":batch"))
             .header("Content-Type", "application/json")
+            .header("Trefoil-Timeout", "60s")
             .POST(BodyPublishers.ofString("{\"operations\":[" + small + "]}"))
             .build();
     assertEquals(200, read(http, first));
     for (int i = 0; i < LARGE; i++) {
       HttpRequest put =
           HttpRequest.newBuilder(URI.create(keys + "/b" + i))
+              .header("Trefoil-Timeout", "60s")
               .PUT(BodyPublishers.ofByteArray(new byte[1 << 20]))
               .build();
       assertEquals(204, read(http, put));

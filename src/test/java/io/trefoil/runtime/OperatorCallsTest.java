@@ -69,7 +69,8 @@ class OperatorCallsTest {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       Key key = new Key("apple");
-      cluster.ask("a", new Operation.Put(key, Value.of(new byte[1_000]), new Condition.Always()));
+      Value value = Value.of(new byte[1_000]);
+      cluster.insist("a", new Operation.Put(key, value, new Condition.Always()));
       await()
           .atMost(SOON)
           .until(

@@ -70,10 +70,10 @@ class SealedClusterTest {
       cluster.sealWith("c", c);
       cluster.startAll();
 
-      assertInstanceOf(Done.class, cluster.ask("a", put()));
+      assertInstanceOf(Done.class, cluster.insist("a", put()));
 
       for (String reader : List.of("a", "b", "c")) {
-        Found found = assertInstanceOf(Found.class, cluster.ask(reader, get()));
+        Found found = assertInstanceOf(Found.class, cluster.insist(reader, get()));
         assertEquals(Optional.of(LARGE), found.record().orElseThrow().value());
         assertEquals(0, rejected(cluster, reader, "unknown-key", "not-sealed", "sealed"));
       }
@@ -95,7 +95,7 @@ class SealedClusterTest {
                       && rejected(cluster, "b", "unknown-key") > 10
                       && rejected(cluster, "c", "unknown-key") > 0);
       assertFalse(cluster.statuses.get("c").readiness().ready());
-      assertInstanceOf(Done.class, cluster.ask("a", put()));
+      assertInstanceOf(Done.class, cluster.insist("a", put()));
 
       cluster.stop("c");
       cluster.sealWith("c", K);
@@ -117,7 +117,7 @@ class SealedClusterTest {
       cluster.start("c");
       List.of("a", "c").forEach(cluster::awaitReady);
       assertInstanceOf(
-          Done.class, cluster.ask("a", new Operation.Delete(APPLE, new Condition.Always())));
+          Done.class, cluster.insist("a", new Operation.Delete(APPLE, new Condition.Always())));
 
       try (var attacker = new DatagramSocket()) {
         write.setSocketAddress(c);
@@ -130,7 +130,7 @@ class SealedClusterTest {
                 });
       }
 
-      assertEquals(new Found(Optional.empty()), cluster.ask("c", get()));
+      assertEquals(new Found(Optional.empty()), cluster.insist("c", get()));
       assertEquals(List.of(), cluster.broken);
     }
   }

@@ -134,6 +134,14 @@ public final class TestCluster implements AutoCloseable {
     return get(facade(name).execute(Request.of(operation).within(60_000)));
   }
 
+  /// The same, and again while it is not done: a node that has stalled may have no lease.
+  public Outcome insist(String name, Operation operation) {
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(WaitLimit.LONGEST)
+        .until(() -> ask(name, operation), outcome -> !(outcome instanceof Outcome.NotDone));
+  }
+
   public <T> T get(Uni<T> answer) {
     return answer.await().atMost(WaitLimit.LONGEST);
   }

@@ -2,6 +2,7 @@ package io.trefoil.storage;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.trefoil.WaitLimit;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -11,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// An event loop that the test runs on its own thread.
 public final class ManualEventLoop implements Executor {
 
-  private static final long PATIENCE_SECONDS = 20;
+  private static final long PATIENCE_SECONDS = WaitLimit.LONGEST.toSeconds();
 
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 

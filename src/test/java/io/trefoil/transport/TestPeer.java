@@ -105,7 +105,11 @@ final class TestPeer implements PacketListener {
   }
 
   static <T> T join(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .orTimeout(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trefoil.Ports;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
@@ -400,6 +401,9 @@ class TransportTest {
 
   @Test
   void aPeerThatRestartsOnItsPortIsFoundAgain() {
+    // A port that the system chose could go to another process during the restart.
+    b.close();
+    b = TestPeer.open(vertx, 2, Ports.free(1, 1), CLUSTER);
     a.send(b.peer(), List.of(nack(1), accept(5_000)));
     eventually(() -> b.received.size() == 2);
     Peer old = b.peer();

@@ -255,18 +255,33 @@ class TokensTest extends ApiTest {
   /// One that begins while its client may read all keys, and ends when it may read some.
   @Test
   void aPollOfAClientWithFewerRightsNowGetsNoAnswer() throws Exception {
+    for (int seconds = 4; !isPollRefused(seconds); seconds *= 2) {
+      assertTrue(seconds < 32, "the node reads the file too late");
+    }
+  }
+
+  /// False if the node may have read the file only after the poll's time: that proves nothing.
+  private static boolean isPollRefused(int seconds) throws Exception {
     String others = LINES.replace(line("reader", "reader"), "");
     Files.writeString(FILE, others + line("guest", "reader") + "anyone reader -\n");
     await("guest");
     var request =
         HttpRequest.newBuilder(
                 URI.create("http://localhost:" + RestAssured.port)
-                    .resolve("/v1/watch?prefix=&wait=8s&since=1.1231d8071f18a553-1-13"))
+                    .resolve(
+                        "/v1/watch?prefix=&since=1.1231d8071f18a553-1-13&wait=" + seconds + "s"))
             .build();
     try (var http = HttpClient.newHttpClient()) {
+      long begun = System.nanoTime();
       var answer = http.sendAsync(request, BodyHandlers.ofString());
       Files.writeString(FILE, others + "anyone reader:public/ -\n");
-      assertEquals(401, answer.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS).statusCode());
+      Awaitility.await().until(() -> request().get("/v1/kv/k").statusCode() != 404);
+      boolean isInTime = System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds);
+      int status = answer.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS).statusCode();
+      if (isInTime) {
+        assertEquals(401, status);
+      }
+      return isInTime;
     }
   }
 

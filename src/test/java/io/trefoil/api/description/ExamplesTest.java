@@ -1,6 +1,6 @@
 package io.trefoil.api.description;
 
-import static io.trefoil.api.ApiTest.request;
+import static io.trefoil.api.RealNode.request;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,7 +36,7 @@ class ExamplesTest {
   private static final Pattern EXAMPLE = Pattern.compile("^(.*curl .*?)\\s+# (\\d{3})\\b.*$");
 
   private static final String CURL =
-      "curl() { command curl -sS -m 5 -w '%{stderr}status %{http_code}\\n' \"$@\"; }\n";
+      "curl() { command curl -sS -m 300 -w '%{stderr}status %{http_code}\\n' \"$@\"; }\n";
 
   @BeforeEach
   void theNodeIsReady() {

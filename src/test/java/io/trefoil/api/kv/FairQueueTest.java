@@ -12,7 +12,6 @@ import io.trefoil.WaitLimit;
 import io.trefoil.api.kv.FairQueue.Load;
 import io.trefoil.runtime.RecordedTimers;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,8 +24,11 @@ class FairQueueTest {
   private static final int LIMIT = 8;
   private static final long PATIENCE_MILLIS = WaitLimit.LONGEST.toMillis();
 
+  /// Its bytes would need ten minutes, so it counts for longer than a test waits.
+  private static final Load HUGE = new Load(1, 600 << 20);
+
   private final Vertx vertx = Vertx.vertx();
-  private final FairQueue queue = new FairQueue(null, vertx, LIMIT);
+  private FairQueue queue = new FairQueue(null, vertx, LIMIT);
 
   /// The work that has begun, in this order. It ends when it is completed here.
   private final List<UniEmitter<? super String>> begun = new CopyOnWriteArrayList<>();
@@ -37,6 +39,16 @@ class FairQueueTest {
   @AfterEach
   void close() {
     vertx.close().toCompletionStage().toCompletableFuture().join();
+  }
+
+  /// Makes a queue with room for [#LIMIT] operations, of which only its timer finds out that they
+  /// are slow. A request looks only at the oldest work, and that counts for long.
+  private void forgetOnlyByTimer(Vertx timers) {
+    queue = new FairQueue(null, timers, HUGE.weight() + LIMIT);
+    queue
+        .inTurn("oldest", HUGE, PATIENCE_MILLIS, _ -> Uni.createFrom().<String>nothing(), "late")
+        .subscribe()
+        .with(answers::add);
   }
 
   private Cancellable ask(String client, long millis) {
@@ -61,6 +73,7 @@ class FairQueueTest {
 
   @Test
   void clientsTakeTurns() {
+    forgetOnlyByTimer(new RecordedTimers().in(vertx));
     for (int i = 0; i < 2 * LIMIT; i++) {
       ask("many", PATIENCE_MILLIS);
     }
@@ -73,10 +86,9 @@ class FairQueueTest {
     assertEquals(LIMIT + 2, clients.lastIndexOf("few"));
   }
 
-  /// Its bytes would need a minute, so it counts for that long.
   @Test
   void aLargeValueCountsAsManyOperations() {
-    ask("a", new Load(1, 60 << 20), PATIENCE_MILLIS);
+    ask("a", HUGE, PATIENCE_MILLIS);
     ask("a", 2 * FairQueue.LONGEST.toMillis());
     await().atMost(WaitLimit.LONGEST).until(() -> answers.equals(List.of("late")));
 
@@ -85,26 +97,24 @@ class FairQueueTest {
 
   @Test
   void aClientWithNothingUnderWayWaitsOnlyIfItsValueIsLarge() {
-    ask("a", new Load(1, 3 << 20), PATIENCE_MILLIS);
+    queue = new FairQueue(null, vertx, HUGE.weight());
+    ask("a", HUGE, PATIENCE_MILLIS);
     ask("large", new Load(1, 1 << 20), PATIENCE_MILLIS);
     ask("small", PATIENCE_MILLIS);
 
     assertEquals(List.of("a", "small"), clients.subList(0, 2));
   }
 
-  /// The large one counts for a minute, and leaves room for others.
+  /// The large one counts for longer than this test waits, and leaves room for others.
   @Test
   void whatTakesLongKeepsNobodyWaitingBehindALargeValue() {
-    var large = new Load(1, 60 << 20);
-    FairQueue wide = new FairQueue(null, vertx, large.weight() + 1);
-    for (Load load : List.of(large, Load.ONE, Load.ONE)) {
+    FairQueue wide = new FairQueue(null, vertx, HUGE.weight() + 1);
+    for (Load load : List.of(HUGE, Load.ONE, Load.ONE)) {
       wide.inTurn("a", load, PATIENCE_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
     }
-    await()
-        .atMost(Duration.ofMillis(large.transferMillis() - 1_000))
-        .until(() -> begun.size() == 3);
+    await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == 3);
   }
 
   @Test
@@ -167,6 +177,7 @@ class FairQueueTest {
 
   @Test
   void aRequestThatWaitsTooLongIsAnsweredAsLate() {
+    forgetOnlyByTimer(vertx);
     for (int i = 0; i < 1 + LIMIT; i++) {
       ask("a", 1);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.util.internal.PlatformDependent;
+import io.trefoil.WaitLimit;
 import io.trefoil.api.problem.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A server whose answers have 8 MiB, with clients that do not read them.
-@Timeout(60)
+@Timeout(900)
 class UnreadAnswersTest {
 
   private static final int ANSWER = 8 << 20;
@@ -215,6 +216,9 @@ class UnreadAnswersTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
+import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -53,7 +54,7 @@ class BrowserCacheTest extends ApiTest {
     HttpServer site = startSite();
     Process browser = open("http://127.0.0.1:" + site.actualPort() + "/");
     try {
-      assertEquals("old-new", seen.get(60, TimeUnit.SECONDS));
+      assertEquals("old-new", seen.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS));
     } finally {
       List<ProcessHandle> processes = new ArrayList<>(browser.descendants().toList());
       processes.add(browser.toHandle());
@@ -70,7 +71,7 @@ class BrowserCacheTest extends ApiTest {
         .listen(0, "127.0.0.1")
         .toCompletionStage()
         .toCompletableFuture()
-        .get(10, TimeUnit.SECONDS);
+        .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void answer(HttpServerRequest request) {

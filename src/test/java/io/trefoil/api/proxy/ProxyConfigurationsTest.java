@@ -1,6 +1,6 @@
 package io.trefoil.api.proxy;
 
-import static io.trefoil.api.ApiTest.request;
+import static io.trefoil.api.RealNode.request;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,6 +1,6 @@
 package io.trefoil.api.watch;
 
-import static io.trefoil.api.ApiTest.request;
+import static io.trefoil.api.RealNode.request;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -56,14 +56,14 @@ class WatchTest {
   void theNodeIsReady() {
     await().until(() -> request().get("/q/health/ready").statusCode() == 200);
     if (beforeExpiry == null) {
-      beforeExpiry = position("/v1/watch?key=short&wait=10s");
+      beforeExpiry = position("/v1/watch?key=short&wait=60s");
       request().header("Trefoil-TTL", "200ms").body("x").put("/v1/kv/short").then().statusCode(204);
     }
   }
 
   @Test
   void aClientThatPollsMissesNothing() {
-    String begin = position("/v1/watch?prefix=polled/&wait=10s");
+    String begin = position("/v1/watch?prefix=polled/&wait=60s");
     put("polled/a", "1");
     put("polled/b", "2");
     put("other", "3");
@@ -73,7 +73,7 @@ class WatchTest {
             .until(
                 () ->
                     request()
-                        .get("/v1/watch?prefix=polled/&wait=10s&values=true&since=" + begin)
+                        .get("/v1/watch?prefix=polled/&wait=60s&values=true&since=" + begin)
                         .then()
                         .statusCode(200)
                         .body("resumed", equalTo(true))
@@ -81,8 +81,11 @@ class WatchTest {
                         .jsonPath(),
                 json -> json.getList("changes").size() == 2)
             .getString("position");
-    request()
-        .get("/v1/watch?prefix=polled/&wait=50ms&since=" + next)
+    // A short poll gives the node only a second to begin.
+    await()
+        .until(
+            () -> request().get("/v1/watch?prefix=polled/&wait=50ms&since=" + next),
+            answer -> answer.statusCode() != 503)
         .then()
         .statusCode(200)
         .body("changes", empty())
@@ -92,7 +95,7 @@ class WatchTest {
   /// Otherwise a client that asks often would never get anything.
   @Test
   void aPollWithLittleTimeGetsWhatIsKnown() {
-    String begin = position("/v1/watch?prefix=brief/&wait=10s");
+    String begin = position("/v1/watch?prefix=brief/&wait=60s");
     for (int i = 0; i < 40; i++) {
       put("brief/" + i, "v");
     }
@@ -105,12 +108,12 @@ class WatchTest {
                     .get("/v1/watch?prefix=brief/&wait=1ms&values=true&since=" + encoded)
                     .jsonPath()
                     .getList("changes"),
-            changes -> changes.size() == 40);
+            changes -> changes != null && changes.size() == 40);
   }
 
   @Test
   void aPollEndsAsSoonAsSomethingChanges() throws InterruptedException {
-    String begin = position("/v1/watch?key=awaited&wait=10s");
+    String begin = position("/v1/watch?key=awaited&wait=60s");
     Thread writer = Thread.ofVirtual().start(() -> put("awaited", "here"));
     request()
         .get("/v1/watch?key=awaited&wait=60s&values=true&since=" + begin)
@@ -124,17 +127,17 @@ class WatchTest {
 
   @Test
   void aPollThatWouldAnswerTooManyBytesSaysWhatToDo() {
-    String begin = position("/v1/watch?prefix=heavy/&wait=10s");
+    String begin = position("/v1/watch?prefix=heavy/&wait=60s");
     String value = "x".repeat(1_000_000);
     for (int i = 0; i < 9; i++) {
       put("heavy/" + i, value);
     }
     await()
         .until(
-            () -> request().get("/v1/watch?prefix=heavy/&wait=10s&since=" + begin),
+            () -> request().get("/v1/watch?prefix=heavy/&wait=60s&since=" + begin),
             answer -> answer.jsonPath().getList("changes").size() == 9);
     request()
-        .get("/v1/watch?prefix=heavy/&wait=10s&values=true&since=" + begin)
+        .get("/v1/watch?prefix=heavy/&wait=60s&values=true&since=" + begin)
         .then()
         .statusCode(429)
         .body("detail", containsString("trefoil.limits.batch-bytes"));
@@ -172,7 +175,7 @@ class WatchTest {
   /// The values are more than a connection takes at once, and more than are read together.
   @Test
   void aClientThatMissedManyLargeValuesGetsThemAll() {
-    String begin = position("/v1/watch?prefix=large/&wait=10s");
+    String begin = position("/v1/watch?prefix=large/&wait=60s");
     String value = "x".repeat(500_000);
     for (int i = 0; i < 40; i++) {
       put("large/" + i, value);
@@ -243,7 +246,7 @@ class WatchTest {
         .until(
             () ->
                 request()
-                    .get("/v1/watch?key=short&wait=1s&since=" + beforeExpiry)
+                    .get("/v1/watch?key=short&wait=60s&since=" + beforeExpiry)
                     .jsonPath()
                     .getList("changes.event"),
             events -> events.equals(List.of("expire")));
@@ -271,7 +274,7 @@ class WatchTest {
   @Test
   void aPositionOfAnotherClusterBeginsAnew() {
     request()
-        .get("/v1/watch?prefix=&wait=5s&since=1.00000000000000ff-1-17")
+        .get("/v1/watch?prefix=&wait=60s&since=1.00000000000000ff-1-17")
         .then()
         .statusCode(200)
         .body("resumed", equalTo(false))

@@ -350,7 +350,7 @@ class BackupCommandTest {
 
   private int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("-e", endpoint()));
+    all.addAll(List.of("--timeout=300", "-e", endpoint()));
     return captured.run(all.toArray(String[]::new));
   }
 

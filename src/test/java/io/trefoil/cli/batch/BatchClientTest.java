@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.client.OutcomeKind;
@@ -30,7 +31,7 @@ class BatchClientTest {
   @BeforeEach
   void start() throws IOException {
     store = new FakeStore();
-    client = new StoreClient(List.of(URI.create(store.endpoint())), Duration.ofSeconds(10));
+    client = new StoreClient(List.of(URI.create(store.endpoint())), WaitLimit.LONGEST);
   }
 
   @AfterEach
@@ -106,7 +107,7 @@ class BatchClientTest {
   void whatMayHaveBeenDoneIsUnknownAlthoughTheLastAttemptDidNothing() throws InterruptedException {
     store.next(outcomes(problem(503, "outcome-unknown", "unknown")));
     store.next(outcomes(problem(400, "bad-request", "none")));
-    List<KeyResult> results = batches(Duration.ofMinutes(1)).run(List.of(put("a")), 0);
+    List<KeyResult> results = batches(WaitLimit.LONGEST).run(List.of(put("a")), 0);
     assertEquals(OutcomeKind.UNKNOWN, failure(results.getFirst()));
     assertEquals(2, store.requests().size());
   }
@@ -127,7 +128,7 @@ class BatchClientTest {
   }
 
   private BatchClient batches(Duration unknownLimit) {
-    return new BatchClient(client, RetryPolicy.of(Duration.ofSeconds(10), unknownLimit));
+    return new BatchClient(client, RetryPolicy.of(WaitLimit.LONGEST, unknownLimit));
   }
 
   private static ObjectNode put(String key) {

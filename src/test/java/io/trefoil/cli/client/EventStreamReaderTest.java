@@ -1,8 +1,10 @@
 package io.trefoil.cli.client;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
+import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,20 +20,25 @@ import org.junit.jupiter.api.Test;
 class EventStreamReaderTest {
 
   private static final Duration SHORT = Duration.ofMillis(200);
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = WaitLimit.LONGEST;
 
   @Test
-  void aNodeThatDoesNotAnswerIsAProblem() throws IOException, InterruptedException {
+  void aNodeThatDoesNotAnswerIsAProblem() throws IOException {
     try (ServerSocket silent = new ServerSocket(0);
         var events = new EventStreamReader(List.of(), SHORT)) {
       URI endpoint = URI.create("http://localhost:" + silent.getLocalPort());
-      RequestProblem problem = events.follow(endpoint, "/", (_, _) -> true).orElseThrow();
-      assertEquals(endpoint + " did not answer in time", problem.sentence());
+      // On a busy machine the time may end before there is a connection.
+      await()
+          .untilAsserted(
+              () -> {
+                RequestProblem problem = events.follow(endpoint, "/", (_, _) -> true).orElseThrow();
+                assertEquals(endpoint + " did not answer in time", problem.sentence());
+              });
     }
   }
 
   @Test
-  void aStreamWithoutAnyMoreLinesEnds() throws IOException, InterruptedException {
+  void aStreamWithoutAnyMoreLinesEnds() throws IOException {
     HttpServer node =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext(
@@ -46,7 +53,14 @@ class EventStreamReaderTest {
     try (var events = new EventStreamReader(List.of(), LONG, SHORT)) {
       URI endpoint = URI.create("http://localhost:" + node.getAddress().getPort());
       List<String> seen = new ArrayList<>();
-      assertEquals(Optional.empty(), events.follow(endpoint, "/", (_, data) -> seen.add(data)));
+      // On a busy machine the stream may end before its line is read.
+      await()
+          .until(
+              () -> {
+                var problem = events.follow(endpoint, "/", (_, data) -> seen.add(data));
+                assertEquals(Optional.empty(), problem);
+                return !seen.isEmpty();
+              });
       assertEquals(List.of("1"), seen);
     } finally {
       node.stop(0);

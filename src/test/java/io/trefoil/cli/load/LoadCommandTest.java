@@ -222,7 +222,8 @@ class LoadCommandTest {
             .start();
     process.getOutputStream().write(bytes("a\t1\n"));
     process.getOutputStream().flush();
-    while (process.isAlive() && copies().isEmpty()) {
+    // While the copy is empty, the command may not yet have arranged to delete it.
+    while (process.isAlive() && copies().stream().allMatch(copy -> copy.toFile().length() == 0)) {
       Thread.sleep(10);
     }
     assertEquals(1, copies().size());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.batch.BatchClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class RecordWorkersTest {
           assertEquals(5, group.size());
           most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
           allPlacesTaken.countDown();
-          assertTrue(allPlacesTaken.await(10, TimeUnit.SECONDS));
+          assertTrue(allPlacesTaken.await(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS));
           underWay.decrementAndGet();
           return done(group);
         };

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.console.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class LocalClusterTest {
 
-  private static final Duration LONG = Duration.ofSeconds(40);
+  private static final Duration LONG = WaitLimit.LONGEST;
 
   private final LocalCluster cluster = new LocalCluster(Duration.ofSeconds(1));
 

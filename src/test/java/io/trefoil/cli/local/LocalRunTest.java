@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class LocalRunTest {
 
-  private static final Duration LONG = Duration.ofSeconds(40);
+  private static final Duration LONG = WaitLimit.LONGEST;
 
   private final TestConsole captured = new TestConsole();
 

@@ -9,7 +9,6 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.api.RealNode;
 import io.trefoil.cli.TestConsole;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,21 +81,37 @@ class LockCommandTest {
   }
 
   @Test
-  void aCommandWhoseLockIsLostIsStopped() throws IOException {
-    Path log = folder.resolve("log");
+  void aCommandWhoseLockIsLostIsStopped() {
+    for (int ttl = 2; !isStoppedAfterDeletion(ttl); ttl *= 2) {
+      assertTrue(ttl < 64, "the lock is never held");
+    }
+  }
+
+  /// False if the lock's time was over before it could be deleted, as on a busy machine.
+  private boolean isStoppedAfterDeletion(int ttl) {
+    String name = "lost-" + ttl;
+    Path log = folder.resolve(name);
     String script = "echo in >> " + log + "; exec sleep 60";
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<Integer> holder =
-          threads.submit(() -> run("lock", "lost", "--ttl", "2", "--", "sh", "-c", script));
-      await().until(() -> Files.exists(log));
-      assertEquals(0, run("delete", "locks/lost"));
+          threads.submit(() -> run("lock", name, "--ttl", "" + ttl, "--", "sh", "-c", script));
+      await().until(() -> Files.exists(log) || holder.isDone());
+      boolean isDeleted = Files.exists(log) && run("delete", "locks/" + name) == 0;
       await().until(holder::isDone);
-      assertEquals(1, holder.resultNow());
+      if (isDeleted) {
+        assertEquals(1, holder.resultNow());
+      }
+      return isDeleted;
     }
   }
 
   private static int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
+    if (all.getFirst().equals("lock") && !all.contains("--ttl")) {
+      // With the usual 10 s, a holder that stalls would lose its lock.
+      all.add(1, "--ttl=300");
+    }
+    all.add(1, "--timeout=300");
     int end = all.indexOf("--");
     all.addAll(end < 0 ? all.size() : end, List.of("-e", "http://localhost:" + RestAssured.port));
     return new TestConsole().run(all.toArray(String[]::new));

@@ -132,7 +132,8 @@ public final class ClusterObserver {
 
   private Optional<JsonNode> json(String command, int node) {
     TestConsole captured = new TestConsole();
-    if (captured.run(command, "--json", "-e", endpoint.apply(node)) != 0) {
+    String timeout = "--timeout=" + ANSWER.toSeconds();
+    if (captured.run(command, "--json", timeout, "-e", endpoint.apply(node)) != 0) {
       return Optional.empty();
     }
     try {

@@ -1,5 +1,6 @@
 package io.trefoil.processes.cluster;
 
+import io.trefoil.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,12 +19,12 @@ public final class SplitNetwork implements AutoCloseable {
   private static final String NOBODY = "02:00:00:00:00:01";
   private static final int HERE = 254;
 
-  /// Makes the names and addresses of each run different.
-  private static final long RUN = ProcessHandle.current().pid();
+  /// Makes the names and addresses differ from those of all other running tests.
+  private static final int RUN = Ports.block();
 
-  private static final String PREFIX = "tf" + RUN;
+  private static final String PREFIX = "tfb" + RUN;
   private static final String HUB = PREFIX + "-hub";
-  private static final String SUBNET = "198.18." + RUN % 256 + ".";
+  private static final String SUBNET = "198.19." + RUN + ".";
 
   private final int size;
   private final Thread atExit = new Thread(this::remove);
@@ -36,6 +37,8 @@ public final class SplitNetwork implements AutoCloseable {
     this.size = size;
     Runtime.getRuntime().addShutdownHook(atExit);
     try {
+      // A run that was killed may have left its network.
+      remove();
       build();
     } catch (RuntimeException e) {
       close();
@@ -45,7 +48,7 @@ public final class SplitNetwork implements AutoCloseable {
 
   /// Why this machine cannot have such a network; empty text if it can.
   public static String obstacle() {
-    String probe = PREFIX + "-probe";
+    String probe = PREFIX + "-probe-" + ProcessHandle.current().pid();
     String trouble = run("netns add " + probe);
     if (trouble.isEmpty()) {
       trouble = run("-n " + probe + " link add name hub type bridge");

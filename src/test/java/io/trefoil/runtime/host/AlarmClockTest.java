@@ -101,7 +101,8 @@ class AlarmClockTest {
           now.set(MILLI);
         });
     awaitRung("first late 0 heard 0");
-    now.set(4 * MILLI);
+    // On the loop, so that the last alarm is set before the time moves.
+    onLoop(() -> now.set(4 * MILLI));
     awaitRung("first late 0 heard 0", "second late 0 heard 0");
     now.set(91 * MILLI);
 

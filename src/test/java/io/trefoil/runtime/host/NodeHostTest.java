@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -148,7 +149,7 @@ class NodeHostTest {
           host.execute(READ, outcomes::add);
         });
 
-    await().until(() -> outcomes.size() == 1);
+    await().until(() -> outcomes.size() == 1 && !watched.isEmpty());
     assertEquals(List.of(outcome), outcomes);
     assertEquals(List.of("ended read"), watched);
   }
@@ -168,6 +169,10 @@ class NodeHostTest {
                     io.opentelemetry.context.Context.root(),
                     each -> all.addAll(List.of(each)))
                 .begin());
+    // The batch's time counts from when the loop begins it.
+    CountDownLatch begun = new CountDownLatch(1);
+    onLoop(begun::countDown);
+    await().until(() -> begun.getCount() == 0);
     TestCluster.wait(vertx.timer(30).mapEmpty());
     onLoop(
         () -> {
@@ -184,7 +189,7 @@ class NodeHostTest {
   /// The operation that waits begins when another one ends, which is while the node is busy.
   @Test
   void aBatchWaitsUntilTheNodeIsNotBusy() {
-    Request delete = Request.of(new Operation.Delete(APPLE, new Condition.Always()));
+    Request delete = Request.of(new Operation.Delete(APPLE, new Condition.Always())).within(60_000);
     List<Outcome> all = new CopyOnWriteArrayList<>();
     onLoop(
         () ->

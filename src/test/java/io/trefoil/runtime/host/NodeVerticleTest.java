@@ -58,15 +58,15 @@ class NodeVerticleTest {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a", "b", "c")) {
       cluster.startAll();
 
-      Done written = assertInstanceOf(Done.class, cluster.ask("a", put(RED)));
+      Done written = assertInstanceOf(Done.class, cluster.insist("a", put(RED)));
 
       for (String reader : List.of("a", "b", "c")) {
-        Found found = assertInstanceOf(Found.class, cluster.ask(reader, get()));
+        Found found = assertInstanceOf(Found.class, cluster.insist(reader, get()));
         assertEquals(Optional.of(RED), found.record().orElseThrow().value());
         assertEquals(written.version(), found.record().orElseThrow().version());
       }
       assertInstanceOf(
-          Refused.class, cluster.ask("b", new Put(APPLE, RED, new Condition.Absent())));
+          Refused.class, cluster.insist("b", new Put(APPLE, RED, new Condition.Absent())));
       assertEquals(List.of(), cluster.broken);
     }
   }
@@ -78,9 +78,9 @@ class NodeVerticleTest {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
 
-      assertInstanceOf(Done.class, cluster.ask("a", put(Value.of(bytes))));
+      assertInstanceOf(Done.class, cluster.insist("a", put(Value.of(bytes))));
 
-      Found found = assertInstanceOf(Found.class, cluster.ask("c", get()));
+      Found found = assertInstanceOf(Found.class, cluster.insist("c", get()));
       assertEquals(Optional.of(Value.of(bytes)), found.record().orElseThrow().value());
     }
   }
@@ -89,12 +89,12 @@ class NodeVerticleTest {
   void viewsNameEveryMemberAndEveryReplica() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
-      cluster.ask("a", put(RED));
-      await()
-          .atMost(WaitLimit.LONGEST)
-          .until(() -> cluster.get(cluster.facade("b").cluster()).stable());
+      cluster.insist("a", put(RED));
+      ClusterView view =
+          await()
+              .atMost(WaitLimit.LONGEST)
+              .until(() -> cluster.get(cluster.facade("b").cluster()), ClusterView::stable);
 
-      ClusterView view = cluster.get(cluster.facade("b").cluster());
       assertEquals("orchard", view.name());
       assertEquals(1, view.epoch());
       assertEquals(64, view.partitions().total());
@@ -126,12 +126,12 @@ class NodeVerticleTest {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a")) {
       cluster.startAll();
       NodeId id = cluster.facade("a").id();
-      cluster.ask("a", put(RED));
+      cluster.insist("a", put(RED));
       cluster.stop("a");
       cluster.start("a");
       cluster.awaitReady("a");
 
-      Found found = assertInstanceOf(Found.class, cluster.ask("a", get()));
+      Found found = assertInstanceOf(Found.class, cluster.insist("a", get()));
       assertEquals(Optional.of(RED), found.record().orElseThrow().value());
       assertEquals(id, cluster.facade("a").id());
       assertEquals(1, cluster.facade("a").epoch());

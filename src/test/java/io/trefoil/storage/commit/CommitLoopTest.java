@@ -3,6 +3,7 @@ package io.trefoil.storage.commit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -303,7 +304,7 @@ class CommitLoopTest {
     commits.persist(1, Samples.write(0, "apple", 1));
     loop.runUntil(() -> journal.lines().contains("persisted 1"));
 
-    assertTrue(store.awaitSync(10, TimeUnit.SECONDS));
+    assertTrue(store.awaitSync(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS));
     assertEquals(List.of(false), store.durable());
   }
 

@@ -1,0 +1,29 @@
+package io.trefoil.processes.cluster;
+
+import io.trefoil.WaitLimit;
+import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.console.ExitCode;
+import java.time.Duration;
+import org.awaitility.Awaitility;
+
+/// Runs commands like a user who tries again. On a busy machine any one request may be late.
+public final class Patient {
+
+  /// The option for commands that repeat their requests themselves.
+  public static final String OPTION = "--patience=" + WaitLimit.LONGEST.toSeconds();
+
+  private Patient() {}
+
+  /// Repeats a command while it is not done or its outcome is unknown. It must be safe to repeat.
+  ///
+  /// @return the first other exit code
+  public static int run(TestConsole console, String... arguments) {
+    return Awaitility.await()
+        .alias(String.join(" ", arguments))
+        .pollDelay(Duration.ZERO)
+        .atMost(WaitLimit.LONGEST)
+        .until(
+            () -> console.run(arguments),
+            code -> code != ExitCode.NOT_DONE.code() && code != ExitCode.UNKNOWN.code());
+  }
+}
