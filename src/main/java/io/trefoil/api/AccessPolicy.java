@@ -29,9 +29,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/// Says which role each request needs. What it does not know needs the role of an operator: the
-/// router may see a path differently. A node without tokens lets clients of its machine do all.
-/// Health, metrics and documents need none.
+/// Says which role each request needs. An unknown request needs the role of an operator, because
+/// the router may read its path differently. A node without tokens allows everything to clients on
+/// its own machine. Health, metrics and documents need no role.
 @Singleton
 public class AccessPolicy implements HttpSecurityPolicy {
 

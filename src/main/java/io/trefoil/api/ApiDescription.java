@@ -54,7 +54,8 @@ public class ApiDescription {
     }
   }
 
-  /// Java makes them at the first request. An executable has them from its build.
+  /// The description as YAML and as JSON. On Java these texts are made at the first request. In a
+  /// native executable they are made during the build.
   private static final class Texts {
 
     static final byte[] YAML;

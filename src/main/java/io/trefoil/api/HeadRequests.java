@@ -12,8 +12,8 @@ import jakarta.ws.rs.ext.Provider;
 import java.util.regex.Pattern;
 
 /// Answers a HEAD request as a GET, so that it gets the same headers. The server library leaves the
-/// body out. The framework would not even make it, and so not know its length. The stream of events
-/// has none, and would never end, so only its headers are sent.
+/// body out. The framework itself would not make a body for HEAD, and so would not know its length.
+/// The stream of events has no length and never ends, so only its headers are sent.
 @Provider
 @PreMatching
 @Singleton

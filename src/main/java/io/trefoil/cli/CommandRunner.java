@@ -208,8 +208,8 @@ public final class CommandRunner {
     return ExitCode.USAGE.code();
   }
 
-  /// Runs the command. If it has arguments and asks for help, too, one of them may have been meant
-  /// as a value, such as `-h`. Its caller must learn that nothing was done.
+  /// Runs the command. If the command line asks for help and also has arguments, `-h` may have been
+  /// meant as a value. The exit code then tells the caller that nothing was done.
   private static int execute(Console console, ParseResult parsed) {
     int code = new CommandLine.RunLast().execute(parsed);
     ParseResult command = last(parsed);

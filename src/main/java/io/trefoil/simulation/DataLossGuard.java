@@ -83,8 +83,8 @@ public final class DataLossGuard {
   }
 
   /// Whether every other member of the council knows that the last copy of a disk lacks something.
-  /// No cluster can notice what nobody was told, or only members that answer too late. A node that
-  /// missed the last map still belongs to the council of the one before.
+  /// A cluster cannot notice the loss if no member knows of it, or if the members that know answer
+  /// too late. A node that missed the last map still belongs to the council of the map before.
   private boolean isMissed(Host host) {
     Optional<ClusterMap> map = newest(running().stream());
     return host.copy().isPresent()

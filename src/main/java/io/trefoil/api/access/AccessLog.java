@@ -11,15 +11,16 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
-/// Logs who gives orders, and who is refused: the client, its address, and what it asked. There is
-/// a line for every order, and for every attempt of a client with a token to act as an operator. Of
-/// what can be very frequent there is one now and then.
+/// Logs who gives orders, and who is refused: the client, its address, and what it asked. Every
+/// order is logged, and so is every attempt of a client with a token to act as an operator. Other
+/// refusals and the reads of operators can be very frequent, so only one line per interval is
+/// logged for them.
 @Singleton
 public class AccessLog {
 
   private static final Logger LOG = Logger.getLogger(AccessLog.class);
 
-  /// What would begin a line of its own in the log, or control the terminal that shows it.
+  /// Characters that would begin a new line in the log, or control the terminal that shows it.
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f\\u2028\\u2029]");
 
   private static final int MOST_LOGGED = 300;

@@ -42,8 +42,8 @@ public class BearerTokens {
         .flatMap(header -> tokens.find(header.substring(START.length()).strip()));
   }
 
-  /// Why a request must end that began some time ago: the client's token was revoked or has expired
-  /// since, or its rights have changed. Empty if it may go on.
+  /// Why an open request must end: the client's token was revoked or has expired since, or its
+  /// rights have changed. Empty if it may go on.
   public Optional<Problem> revoked(RoutingContext http) {
     return isCurrent(http)
         ? Optional.empty()

@@ -55,8 +55,9 @@ public final class ClientLimit {
 
   /// Counts a request until its answer ends.
   ///
-  /// @throws ProblemException if there are too many; then it is not counted. Also if the client
-  ///   broke off while its token was checked: then nothing would tell of the end any more.
+  /// @throws ProblemException if too many requests are open, or if the client disconnected while
+  ///   its token was checked (the end of that request would never be reported). The request is then
+  ///   not counted.
   public void count(RoutingContext http) {
     if (http.response().closed()) {
       throw new ProblemException(Problem.of(ProblemKind.REQUEST_TIMEOUT, "The client broke off."));

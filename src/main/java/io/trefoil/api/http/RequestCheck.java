@@ -75,9 +75,9 @@ public final class RequestCheck {
   /// the user's machine. Its page then counts as one of this node. So such a node serves browsers
   /// only under a name that no site can have, or under that of an allowed site.
   ///
-  /// A page can hide that it is in a browser, but not which host and port it asks. So a node that
-  /// serves only its own machine refuses a request for its port under another name. What a proxy of
-  /// this machine passes on has the proxy's port.
+  /// A page can hide that it runs in a browser, but it cannot hide the host and port of its
+  /// request. So a node that serves only its own machine applies the same check to every request
+  /// that names the node's port. A request from a proxy on this machine names the proxy's port.
   ///
   /// @param isLocal whether the node serves only its own machine
   /// @param isAllowed whether an origin is one of the allowed sites

@@ -28,8 +28,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Adds to numbers. Only one write of a key is under way at this node; what is asked for meanwhile
-/// is added by the next one together. So nobody waits for long, however many want the same key.
+/// Adds to numbers. At this node, only one write per key is under way at a time. Additions that
+/// arrive meanwhile are combined into the next write. So no client waits for long, even if many use
+/// the same key.
 @Singleton
 public class Adder {
 
@@ -37,7 +38,8 @@ public class Adder {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /// The node's own answer comes when the time is over, and says more.
+  /// Extra time to wait after the timeout, because the node's own answer comes then and has more
+  /// details.
   private static final long GRACE_MILLIS = 100;
 
   /// With spaces around it.
@@ -65,7 +67,8 @@ public class Adder {
   ///   more was added by the same write
   record Sum(long number, Optional<Version> version) {}
 
-  /// What one client adds. Its own time ends it, whatever is done together with it.
+  /// The addition of one client. It ends at its own timeout, even if it shares a write with other
+  /// additions.
   private static final class Addition {
 
     private final long amount;
@@ -165,7 +168,7 @@ public class Adder {
         });
   }
 
-  /// Executes an operation within the time of the client that has most of it.
+  /// Executes an operation with the latest deadline of these additions.
   private void execute(Operation operation, List<Addition> together, Consumer<Outcome> then) {
     long latest = together.stream().mapToLong(each -> each.deadlineNanos).max().orElseThrow();
     long left = (latest - System.nanoTime()) / NANOS_PER_MILLI;

@@ -141,7 +141,7 @@ public class BatchResource {
         return checked(operations.stream().toList());
       }
     } catch (ClassCastException _) {
-      // The same explanation is right.
+      // The exception below explains this case, too.
     }
     throw ProblemException.badRequest("The body is not a JSON object with the list operations.");
   }

@@ -42,7 +42,7 @@ final class BoundedJson {
         return json;
       }
     } catch (IOException _) {
-      // The same explanation is right.
+      // The exception below explains this case, too.
     }
     throw ProblemException.badRequest(
         what + " is not one JSON object, has a name twice, or has too many parts.");

@@ -32,25 +32,28 @@ import java.util.function.LongFunction;
 /// `trefoil.limits.operations-at-once`. While more are asked for, clients take turns. So one with
 /// thousands of requests does not delay the others. [ClientLimit#clientOf] says what one client is.
 ///
-/// A large value counts as many operations ([Load]). That of a read is estimated ([ReadSizes]).
+/// A large value counts as many operations ([Load]). The size of a value that will be read is
+/// estimated ([ReadSizes]).
 ///
 /// A client with nothing under way need not wait, unless there are very many such clients, or its
 /// value is large.
 ///
-/// If a client leaves, what it has waiting is dropped. What has begun counts until the node has
-/// done it.
+/// If a client disconnects, its waiting operations are dropped. Operations that have begun count
+/// until the node has finished them.
 @Singleton
 public class FairQueue {
 
-  /// The limit for each processor, unless it is set. With it, a client that asks for one operation
-  /// waits a tenth as long as without a limit, and the node does as many operations per second.
+  /// The default limit for each processor. With it, a client that asks for one operation waits a
+  /// tenth as long as without a limit, and the node still does the same number of operations per
+  /// second.
   private static final int PER_PROCESSOR = 16;
 
-  /// How many times the limit may be under way because of clients that had nothing under way.
+  /// A client with nothing under way may exceed the limit, until the load is this many times the
+  /// limit.
   private static final int EXCESS = 8;
 
-  /// An operation that takes longer, beside the transfer of its value, waits for other nodes. It
-  /// does not count any more.
+  /// An operation that takes longer than this, plus the transfer time of its value, is waiting for
+  /// other nodes. It no longer counts against the limit.
   static final Duration LONGEST = Duration.ofMillis(250);
 
   private static final long CHECK_MILLIS = 50;
@@ -61,7 +64,7 @@ public class FairQueue {
   private final int limit;
   private final ReadSizes readSizes = new ReadSizes();
 
-  /// What counts, oldest first.
+  /// The work that counts against the limit, oldest first.
   private final SequencedSet<Work> begun = new LinkedHashSet<>();
 
   /// What waits, by client. The first client is the next one.
@@ -106,7 +109,8 @@ public class FairQueue {
     /// So many bytes of values count as one more operation.
     private static final int OPERATION_BYTES = 64 << 10;
 
-    /// The most that the values of one request count. A batch of reads is only an estimate.
+    /// The values of one request count as at most this many operations, because the size of a batch
+    /// of reads is only an estimate.
     private static final int MOST_FOR_VALUES = 128;
 
     boolean isLarge() {

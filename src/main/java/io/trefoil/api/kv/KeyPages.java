@@ -28,7 +28,8 @@ final class KeyPages {
   /// The same, if they are. A page of large values uses only a few.
   private static final int KEYS_WITH_VALUES = 250;
 
-  /// Where keys have expired, so many times as many are asked for next.
+  /// If a listing returns no keys, as when they have expired, the next one multiplies the number of
+  /// keys that it asks for by this factor.
   private static final int GROWTH = 4;
 
   private final NodeFacade node;

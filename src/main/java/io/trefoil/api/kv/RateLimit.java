@@ -56,8 +56,9 @@ public class RateLimit {
     }
   }
 
-  /// A refusal waits, too, or the client would ask again at once. The time is random, or all of its
-  /// connections would come back together every second, and hold up other clients.
+  /// A refusal is delayed, too, so that the client does not ask again at once. The delay is random.
+  /// Otherwise all connections of the client would ask again at the same moment every second, and
+  /// delay other clients.
   private static Duration refusalDelay() {
     long millis = PATIENCE.toMillis();
     return Duration.ofMillis(millis / 2 + ThreadLocalRandom.current().nextLong(millis));

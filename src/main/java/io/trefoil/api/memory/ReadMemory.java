@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
 
-/// The memory for what is read to be sent together: in batches, and in lists. Their sizes are not
-/// known before they are read. So a request waits until there is room for two of the largest size:
-/// one that it reads, and those that it has read. With more room it reads more at a time. It keeps
-/// what the values need until its answer is made; from then on that counts among the
-/// [UnreadAnswers].
+/// The memory for values that are read for one answer: a batch or a list. The size of a value is
+/// not known before it is read. So a request waits until there is room for twice the largest value:
+/// half for the value that it reads, and half for those that it has read. With more room it reads
+/// more values at a time. It keeps the memory of its values until its answer is made. After that,
+/// the answer counts among the [UnreadAnswers].
 @Singleton
 public final class ReadMemory {
 
@@ -96,7 +96,8 @@ public final class ReadMemory {
                     .invoke(share::close));
   }
 
-  /// A share for what comes without being asked for. It holds nothing yet, and must be closed.
+  /// A share for data that arrives without a read, such as the changes of a watch. It holds nothing
+  /// yet, and must be closed.
   public Share begin() {
     return new Share();
   }
@@ -127,9 +128,9 @@ public final class ReadMemory {
     admit();
   }
 
-  /// Begins what there is room for, in the order of arrival. A request that fails at once gives its
-  /// memory back during this. It leaves the next one to the loop: thousands of calls within each
-  /// other would overflow the stack.
+  /// Begins the waiting requests that there is room for, in the order of arrival. A request that
+  /// fails at once frees its memory, and so calls this method again. That inner call does nothing,
+  /// because thousands of nested calls would overflow the stack.
   private void admit() {
     synchronized (this) {
       if (isAdmitting) {
@@ -168,8 +169,8 @@ public final class ReadMemory {
     /// Takes memory for the next values, without waiting. Half of what is free is left to others.
     ///
     /// @param wanted how many values the request still needs
-    /// @return how many it may read now; 0 if there is no memory for one, which cannot be before
-    ///   the request has read as much as the largest value has
+    /// @return how many it may read now; 0 if there is no memory for one. That happens only after
+    ///   the request has read at least the size of the largest value
     public int reserve(int wanted) {
       int values;
       synchronized (ReadMemory.this) {

@@ -35,7 +35,7 @@ public final class UnreadAnswers {
   /// For this long a client may read slowly, even if the memory is used up.
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /// After at most so many answers it is looked which ones are read, so that they are forgotten.
+  /// After at most this many answers, those that clients have read are found and forgotten.
   private static final int COUNTED_TOGETHER = 1_000;
 
   private final long mostBytes;
@@ -44,7 +44,8 @@ public final class UnreadAnswers {
   /// The answers that may be unread, the oldest first, by connection or stream.
   private final Map<Object, UnreadAnswer> answers = new LinkedHashMap<>();
 
-  /// No less than the size of all unread answers. When it reaches the limit, they are counted.
+  /// An upper bound for the size of all unread answers. When it reaches the limit, their real size
+  /// is counted.
   private long bytes;
 
   /// An answer on its way.

@@ -105,8 +105,8 @@ public final class UnreadableRequests extends ChannelInboundHandlerAdapter {
     };
   }
 
-  /// The body of a request cannot be read on, as its chunks are malformed. If others wait before
-  /// it, the client would take the answer for one of theirs.
+  /// Ends a request whose body has a malformed chunk. It gets no answer if earlier requests still
+  /// wait, because the client would take it for the answer to one of them.
   private void end(ChannelHandlerContext context) {
     if (RequestsAhead.waiting(context.channel()) == 1) {
       Problem problem =

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The progress of a restore into one cluster, in a file in the folder of the backup. With it, an
-/// interrupted restore can continue. When a restore has ended, the file goes: the next one begins
-/// anew, and brings back what was lost since.
+/// interrupted restore can continue. When a restore has ended, the file is deleted. So the next
+/// restore starts from the beginning, and writes the records that were lost since.
 final class RestoreState {
 
   private static final ObjectMapper JSON = new ObjectMapper();

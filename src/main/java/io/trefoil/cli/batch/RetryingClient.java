@@ -18,8 +18,8 @@ public final class RetryingClient {
   private final StoreClient client;
   private final RetryPolicy retryPolicy;
 
-  /// Whether the last request gave up without reaching any node. The next ones then do not wait
-  /// again for as long.
+  /// Whether the last request gave up without reaching any node. The next request then asks each
+  /// node only once.
   private volatile boolean areNodesLost;
 
   /// Sends requests with a client.

@@ -41,8 +41,8 @@ public record BenchPlan(
     /// @param duration how long the measurement takes
     record Closed(int clients, Duration warmUp, Duration duration) implements Load {}
 
-    /// Requests are sent at a fixed rate, whatever the answers take. The time of each counts from
-    /// when it was due, so a store that stalls cannot hide how many requests that delayed.
+    /// Requests are sent at a fixed rate, however long the answers take. The latency of each counts
+    /// from when it was due. So if a store stalls, all delayed requests show in the result.
     ///
     /// @param perSecond the number of requests per second
     record Open(int clients, int perSecond, Duration warmUp, Duration duration) implements Load {}

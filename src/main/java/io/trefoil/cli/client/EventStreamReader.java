@@ -32,7 +32,7 @@ public final class EventStreamReader implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  /// How often all nodes are asked in vain.
+  /// How many times in a row each node may fail before the reader gives up.
   private static final int MOST_ROUNDS = 50;
 
   private final HttpClient http =

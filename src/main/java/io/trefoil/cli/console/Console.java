@@ -32,8 +32,9 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
     return new Console(in, standardOutput(), utf8(System.err), errIsTerminal());
   }
 
-  /// Without a standard input, the first file that is opened gets its number. In Java that is one
-  /// of Java's own. An executable has opened none yet.
+  /// Whether the process was started without a standard input. The first file that it opens then
+  /// gets that descriptor. On Java this is one of Java's own files. A native executable has opened
+  /// no file yet.
   private static boolean isInputClosed() {
     try {
       if (Files.notExists(STANDARD_INPUT, LinkOption.NOFOLLOW_LINKS)) {

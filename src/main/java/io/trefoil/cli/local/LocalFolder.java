@@ -51,8 +51,8 @@ public final class LocalFolder implements AutoCloseable {
     return new LocalFolder(folder, marker);
   }
 
-  /// The file with the key that the nodes know each other by. It is made if there is none, or if it
-  /// is empty because the disk was full.
+  /// The file with the cluster key. It is made if there is none, or if it is empty because the disk
+  /// was full.
   ///
   /// @throws IOException if it cannot be written
   public Path peerKeys() throws IOException {

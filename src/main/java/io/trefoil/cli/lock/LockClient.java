@@ -129,8 +129,8 @@ final class LockClient {
         .orElse(SHORTEST_POLL);
   }
 
-  /// A lock that is held has not expired. If it seems so, the clock of this machine is ahead, by at
-  /// least as much.
+  /// How long to wait for a held lock to expire. If it seems to have expired already, the clock of
+  /// this machine is ahead by at least the difference, so the difference is used.
   static Duration untilExpiry(Instant expires, Instant now) {
     Duration left = Duration.between(now, expires).abs();
     return left.compareTo(SHORTEST_POLL) < 0 ? SHORTEST_POLL : left;

@@ -56,8 +56,8 @@ public final class HybridClock {
     return median.millis(now);
   }
 
-  /// How far the last [#wallMillis] may be from the median, in milliseconds. It is a round trip to
-  /// most peers at most, whatever the load, as long as nobody sets the clocks. A node that has just
+  /// How far the last [#wallMillis] may be from the median, in milliseconds. As long as no clock is
+  /// set, this is at most the round-trip time to most peers, under any load. A node that has just
   /// started has heard no peer yet: then this is the median of one clock.
   public long errorMillis() {
     return median.errorMillis();

@@ -9,16 +9,17 @@ import java.util.LinkedHashMap;
 /// wrong clocks does not move it.
 ///
 /// Each clock is known to be within an interval ([PeerClock]). The median of the lower ends and
-/// that of the upper ends enclose the median of the clocks. Of these times, the node takes the one
-/// that is closest to its time until now. So its time runs evenly as long as it may be right.
+/// that of the upper ends enclose the median of the clocks. From this range, the node takes the
+/// time that is closest to its present time. So its time runs evenly as long as it stays in the
+/// range.
 ///
 /// Nodes compare the clocks of their machines, never each other's medians. Otherwise every node
 /// would take over the others' errors and add its own.
 ///
 /// If the wall clock of this machine jumps forward, the machine was suspended, or somebody set the
-/// clock. In the first case the comparisons with the peers are void, in the second the own clock is
-/// wrong. So the time goes on as before until the next peer answers. Of two clocks, the one that is
-/// behind counts, which is right in both cases.
+/// clock. In the first case the comparisons with the peers are invalid. In the second case this
+/// node's clock is wrong. So the time goes on as before until the next peer answers. If there are
+/// only two clocks, the one that is behind counts. That is right in both cases.
 final class MedianClock {
 
   static final long MILLI = 1_000_000;
@@ -33,7 +34,7 @@ final class MedianClock {
   /// just started must not go by a wrong clock of its own for longer than necessary.
   static final long PERIOD_NANOS = 100_000_000;
 
-  /// The wall clock goes no further than that ahead of the monotonic one by itself.
+  /// If the wall clock gains more than this on the monotonic clock, it counts as a jump.
   private static final long JUMP_NANOS = 250_000_000;
 
   /// How long the time goes on as before after a jump, if no peer answers.

@@ -6,9 +6,9 @@ import io.trefoil.core.machine.Now;
 ///
 /// Only the monotonic clocks of the two nodes are compared, because nobody sets them. A packet
 /// limits their difference on both sides: it was sent before it arrived, and after the packet that
-/// it echoes. The limits are one round trip apart. All packets together leave what is common to
-/// their intervals, so the fastest packet in each direction decides, and slow ones change nothing.
-/// With time the interval grows, because one clock may run faster.
+/// it echoes. The limits are one round trip apart. The intervals of all packets are intersected. So
+/// the fastest packet in each direction decides, and slow ones change nothing. With time the
+/// interval grows, because one clock may run faster.
 ///
 /// How far the peer's wall clock is from its monotonic clock is known exactly: a packet has both.
 ///
@@ -40,7 +40,8 @@ final class PeerClock {
   /// The monotonic clock of that run minus this node's.
   private long earlierLead;
 
-  /// Only what this node sent since then is compared: before, its machine was suspended.
+  /// When this node last noticed that its machine may have been suspended. Only packets that it
+  /// sent since then are compared.
   private long sinceNanos = Long.MIN_VALUE;
 
   private long least;
@@ -62,8 +63,7 @@ final class PeerClock {
     return heardNanos;
   }
 
-  /// Whether no reading was taken for so long that the last one may have been false: nothing that
-  /// came since was later.
+  /// Whether no newer reading has arrived for a long time. The last one may then have been false.
   boolean isSilent(Now now) {
     return now.nanos() - heardNanos > MAX_ROUND_TRIP_NANOS;
   }
@@ -99,8 +99,8 @@ final class PeerClock {
         && reading.wallMillis() < MAX_WALL_MILLIS;
   }
 
-  /// Limits the peer's monotonic clock minus this node's. If nothing is common to the old and the
-  /// new limits, one of the clocks stood still, and only the new ones are true.
+  /// Limits the peer's monotonic clock minus this node's. If the old and the new interval do not
+  /// overlap, one of the clocks stood still, and only the new interval is true.
   private void limit(long from, long to, long nanos) {
     long drift = (nanos - measuredNanos) / DRIFT;
     boolean agree = known && from <= most + drift && to >= least - drift;

@@ -26,9 +26,9 @@ public record Register(
     return new Register(ballot, accepted, record, log);
   }
 
-  /// The same register as other voters copy it in an epoch. A promise made in that epoch counts as
-  /// one to accept nothing more of earlier epochs. Ballots of that epoch are refused only by the
-  /// replica that promised.
+  /// The same register as other voters copy it in an epoch. In the copy, a promise of that epoch
+  /// only forbids ballots of earlier epochs. Only the replica that made the promise refuses ballots
+  /// of that epoch.
   public Register copiedIn(long epoch) {
     Ballot lowest = Ballot.lowestOf(epoch);
     return promised.above(lowest) ? promising(accepted.max(lowest)) : this;

@@ -240,8 +240,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return stabilizer.progress(maps.epoch());
   }
 
-  /// How far the store has come, as [WriteCounter] counts. If the last writes before a loss of
-  /// power are lost, only those count that it held at the start.
+  /// How far the store has come, as [WriteCounter] counts. If a loss of power can lose the last
+  /// writes, only the writes that the store held at the start count.
   private StoreProgress store() {
     long begun = recoveredState.writes();
     long now = maps.isConfirmationStored() ? writes : begun;

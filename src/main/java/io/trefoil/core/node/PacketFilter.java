@@ -13,8 +13,8 @@ import java.util.Set;
 /// Says which packets a node does not take: those of another cluster, those for another node, and
 /// those from before a restart of their sender.
 ///
-/// Somebody may have recorded such a packet, which a key does not prevent. An old report would make
-/// the council think that the sender's disk has gone back in time.
+/// Somebody may record such a packet and send it again. A cluster key does not prevent that. An old
+/// report would make the council think that the sender's disk has gone back in time.
 ///
 /// A process with an earlier run can also be real: it was started on an old disk. It shows this by
 /// [ClockReading#echoNanos], a time of this node from after the later run was first heard.
@@ -32,7 +32,8 @@ final class PacketFilter {
   /// How many senders are remembered. For a further one, the one unheard for longest is forgotten.
   static final int MOST = 16_384;
 
-  /// How long an earlier run counts as real after it has shown that.
+  /// How long the packets of an earlier run are accepted after it has proven that it is a real
+  /// process.
   private static final long PROOF_NANOS = 10_000_000_000L;
 
   private final long cluster;
@@ -42,8 +43,8 @@ final class PacketFilter {
   private final LinkedHashMap<NodeId, Runs> senders = new LinkedHashMap<>(16, 0.75f, true);
 
   /// @param latest the highest run of a sender
-  /// @param earlier a lower run that has shown itself since; at first the same
-  /// @param shownNanos the last time that it showed; at first, when the highest run was first heard
+  /// @param earlier a lower run that has since proven to be a real process; at first the same
+  /// @param shownNanos the time of its last proof; at first, when the highest run was first heard
   private record Runs(long latest, long earlier, long shownNanos) {
 
     long lowest(Now now) {
@@ -79,7 +80,8 @@ final class PacketFilter {
     return packet.to().equals(NodeId.NONE) || packet.to().equals(self);
   }
 
-  /// Only a sender that has heard this process tells something about the present.
+  /// Remembers the run of a sender. Only a packet that echoes this node's present run counts: any
+  /// other may be an old recording.
   private void learn(Envelope packet, Now now) {
     if (!packet.to().equals(self) || packet.clocks().echoRun() != run) {
       return;

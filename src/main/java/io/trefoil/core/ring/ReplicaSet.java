@@ -94,7 +94,8 @@ public record ReplicaSet(
     return voters.stream().filter(voter -> !voter.equals(node)).toList();
   }
 
-  /// An absent voter that votes again has joined when it did at first. So its copy is not void.
+  /// An absent voter that votes again keeps the epoch in which it first joined. So its copy stays
+  /// valid.
   private ReplicaSet successor(
       long next, List<NodeId> from, List<NodeId> to, long force, List<Absent> missing) {
     List<Long> entered =

@@ -164,8 +164,8 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     handle(new Input.Fired<>(alarm, lateNanos));
   }
 
-  /// Gives the node an input. One that is the consequence of what the node does now, such as a
-  /// request that was waiting for an outcome, comes after that.
+  /// Gives the node an input. If the node is handling another input, this one waits until that is
+  /// done. An example is a request that was waiting for an outcome.
   private void handle(Input<Envelope, Alarm> input) {
     next.add(input);
     if (isHandling) {

@@ -85,8 +85,8 @@ final class WatchHub implements NodeListener {
     }
   }
 
-  /// The node announces the changes that it knows together with the beginning. One without changes
-  /// follows them, and says that these were all.
+  /// The node announces the changes that it already knows together with the beginning of a watch.
+  /// This adds an empty list of changes after them, which marks their end.
   private void tellCaughtUp(Event.WatchBegan began) {
     announced(new Event.KeysChanged(began.watches(), List.of(), ""));
   }

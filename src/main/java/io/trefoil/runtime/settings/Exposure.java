@@ -6,8 +6,9 @@ import io.trefoil.wire.packet.ClusterKeys;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/// Keeps an unprotected port to this machine: the one for clients if there are no tokens, and the
-/// one for peers if there is no key. `trefoil.security=open` allows others to reach them.
+/// Lets only this machine reach an unprotected port. The port for clients is unprotected if there
+/// are no tokens, and the port for peers if there is no key. `trefoil.security=open` allows others
+/// to reach them.
 final class Exposure {
 
   private static final Logger LOG = Logger.getLogger(Exposure.class);

@@ -92,7 +92,7 @@ final class DiskImage {
       case Write.OfMap(MapWrite.Remembered store) -> stores.put(store.node(), store);
       case Write.OfMap(MapWrite.Forgotten(NodeId node)) -> stores.remove(node);
       case Write.OfMap(MapWrite.Confirmed _) -> {
-        // The counter knows.
+        // The write counter has handled it.
       }
       case Write.OfMap(MapWrite.Voided _) -> isVoid = true;
       case Write.OfMap(MapWrite.Adopted(ClusterMap newMap)) -> map = Optional.of(newMap);

@@ -24,11 +24,12 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Somebody who can send packets to the nodes of an unsealed cluster, and knows everything that
-/// `GET /v1/cluster` tells. He sends them under a member's name. He receives nothing.
+/// A sender that is not a member, but can send packets to the nodes of an unsealed cluster. It
+/// knows everything that `GET /v1/cluster` shows. It sends under a member's name, and receives
+/// nothing.
 ///
 /// @param cluster the cluster's name
-/// @param member the member about which he lies, and as which he sends
+/// @param member the subject of the false messages, and the sender that they name
 /// @param name the member's name
 /// @param run the member's run
 public record Stranger(String cluster, Peer member, String name, long run) {

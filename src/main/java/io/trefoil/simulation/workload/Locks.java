@@ -64,7 +64,7 @@ public final class Locks implements Workload {
 
   @Override
   public void finish(Clients users) {
-    // Whether the lock works has been seen.
+    // Nothing is left to check: the lock was checked during the run.
   }
 
   @Override

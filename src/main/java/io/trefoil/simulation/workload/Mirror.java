@@ -40,7 +40,7 @@ public final class Mirror {
   private static final long TIMEOUT_MILLIS = 2_000;
   private static final int PAGE = 20;
 
-  /// One of so many connections that go on ends before its first changes.
+  /// One in this many resumed connections ends before its first changes.
   private static final int SHORT = 4;
 
   private final World world;

@@ -16,9 +16,9 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/// Reads the registers to which the rows of an index lead, in the order of the rows. A few rows are
-/// followed at a time: that takes less time than one by one, and more would take no less. Each may
-/// lead to a value of the largest size, also if those before it were small.
+/// Reads the registers to which the rows of an index lead, in the order of the rows. It reads a few
+/// registers at a time. That is faster than one by one, and larger groups are no faster. Groups
+/// also stay small because any row may lead to a value of the largest size.
 final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
 
   private static final int AT_ONCE = 16;

@@ -184,8 +184,8 @@ public final class RocksStore implements Store {
     return space;
   }
 
-  /// The space of a full disk is asked for all the time, so only the first failure is logged. The
-  /// thread that asks for it does not know when the store is closed.
+  /// Frees the space of deleted values. While the disk is full this is called all the time, so only
+  /// the first failure is logged. The calling thread does not know when the store is closed.
   private synchronized void reclaim() {
     if (isClosed) {
       return;
@@ -231,7 +231,7 @@ public final class RocksStore implements Store {
       case Write.OfMap(MapWrite.Forgotten(NodeId node)) ->
           batch.delete(database.node(), NodeStateTable.store(node));
       case Write.OfMap(MapWrite.Confirmed _) -> {
-        // The counter knows.
+        // The write counter has handled it.
       }
       case Write.OfMap(MapWrite.Voided _) ->
           batch.put(database.node(), NodeStateTable.VOID, new byte[0]);

@@ -187,7 +187,8 @@ public final class StoreCheck {
     }
   }
 
-  /// Compares the index with the registers. What lacks is found by key, what is too much by number.
+  /// Compares the index with the registers. Missing rows are found by their keys, and extra rows by
+  /// counting.
   private void checkIndex() {
     long rows = 0;
     try (RocksIterator each = database.db().newIterator(database.index())) {

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /// @param run its boot counter
 /// @param keys the keys that encrypt packets (`trefoil.peer.keys`); they can change at any time
 /// @param cipher what this node encrypts with
-/// @param memoryBytes the most memory for packets that have arrived in part, as much for data that
-///   waits to be sent on streams, and as much for urgent messages that wait there
+/// @param memoryBytes the limit for each of three kinds of memory: packets that have arrived in
+///   part, data that waits to be sent on streams, and urgent messages that wait there
 /// @param streams how many streams others may open
 public record TransportSettings(
     Address listen,

@@ -117,8 +117,8 @@ public final class IncomingStreams {
     }
   }
 
-  /// Makes room for those that have not said hello yet. The address that has most of them loses its
-  /// oldest, so one address cannot keep out the others.
+  /// Closes a stream if too many have not sent their hello. It is the oldest one of the address
+  /// that has most of them, so that one address cannot block the others.
   private void closeOldestStranger() {
     Map<String, List<NetSocket>> strangers =
         streams.entrySet().stream()

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 ///
 /// An answer counts for a partition if the voters of the partition had not changed since. If a
 /// quorum of them accepted the same ballot last, its record was the key's content at some moment of
-/// the listing. If they hold different records, only a read can tell. What no member of a quorum
-/// holds has no value, because every record that was chosen is held by one of them.
+/// the listing. If they hold different records, only a read can tell. A key that no member of a
+/// quorum holds has no value, because every quorum has a member with each chosen record.
 final class PageMerge {
 
   private final ClusterDirectory directory;
@@ -134,7 +134,8 @@ final class PageMerge {
   }
 
   /// What a page says of a key. A value that has expired may be renewed at this moment, or still be
-  /// seen by a slower clock. So it is read, which ends that.
+  /// visible to a node with a slower clock. So such a key is left to a read, which decides whether
+  /// it has a value.
   private Optional<ListedKey> listed(Key key, Map<NodeId, HeldKey> held, long wallMillis) {
     int partition = directory.partitionOf(key);
     ReplicaSet set = set(partition);

@@ -194,8 +194,8 @@ public final class Genesis {
           Survey _,
           Surveyed _,
           Answered _ -> {
-        // The ballot is too high, a map is taken before it comes here, or only members of a cluster
-        // have an answer.
+        // Ignored: a ballot that is too high, a map (it is handled before it gets here), and
+        // messages that only members of a cluster can answer.
       }
     }
   }

@@ -134,7 +134,8 @@ public final class LeaseGrants {
     return forces && (!outlasts || haveLapsed(nodes, nanos));
   }
 
-  /// Whether a node certainly holds no lease from this member, from earlier starts neither.
+  /// Whether a node certainly holds no lease from this member, not even one that was granted before
+  /// this member restarted.
   public boolean hasLapsed(NodeId node, long nanos) {
     return haveLapsed(List.of(node), nanos);
   }

@@ -86,8 +86,8 @@ public final class Council {
   /// Since when this node has been on the council.
   private long seatedNanos;
 
-  /// The members that have not reported to this one for the length of a lease, although it was on
-  /// the council all the time.
+  /// The members that have not reported to this node for the length of a lease, although this node
+  /// was on the council all that time.
   private Set<NodeId> unheard = Collections.emptySet();
 
   /// The time from which this member finishes the proposal that it accepted; empty if there is
@@ -222,8 +222,8 @@ public final class Council {
     }
   }
 
-  /// Whether a majority of the council has found a process current. The tickets of an older council
-  /// say nothing: after its members have left, one ticket would be a majority.
+  /// Whether a majority of the council has confirmed a process. The tickets of an older council do
+  /// not count: after its members have left, one ticket would be a majority.
   private static boolean isConfirmed(Report report, ClusterMap inForce) {
     return report.copyReport().epoch() == inForce.epoch()
         && report.tickets().size() * 2 > inForce.council().size();

@@ -64,7 +64,7 @@ public final class CouncilClient {
   /// Whether a majority of the present council has given tickets. Every operation asks.
   private boolean isVouched;
 
-  /// Whether a majority vouched at a time when no member objected.
+  /// Whether a majority has confirmed this node at a time when no member objected.
   private boolean wasConfirmed;
 
   private boolean isConfirmationStored;
@@ -215,7 +215,7 @@ public final class CouncilClient {
   }
 
   /// Whether another node has the map in force, and none has a newer one. A node that was alone on
-  /// the council when its disk was copied would otherwise vouch for itself.
+  /// the council when its disk was copied would otherwise confirm itself.
   private boolean isMapCurrent(MapTurn turn) {
     long own = map.orElseThrow().epoch();
     long shown = highestShown(turn);
@@ -239,7 +239,7 @@ public final class CouncilClient {
   }
 
   /// Members that have joined the council since this node started may remember nothing of it. So
-  /// one of the earlier members must have answered, if any of them is not away.
+  /// one of the earlier members must have answered, unless all of them are away.
   private boolean hasEarlierMemberAnswered(MapTurn turn) {
     List<NodeId> there =
         earlierCouncil.stream()
@@ -294,8 +294,8 @@ public final class CouncilClient {
     }
   }
 
-  /// A node shows no tickets until it is confirmed. With those of a majority, a member that
-  /// remembers more would give in.
+  /// A node shows no tickets until it is confirmed. If it showed those of a majority, a member that
+  /// remembers a later state of its store would stop objecting.
   private List<Long> ticketsOf(List<NodeId> council) {
     return !wasConfirmed || isOutdated()
         ? List.of()
@@ -330,8 +330,8 @@ public final class CouncilClient {
   }
 
   /// Whether a majority of the council has answered since this node started, and none of them
-  /// remembers a later state of its store. If a member returns later that does, it is too late: the
-  /// others rely on this node by then.
+  /// remembers a later state of its store. An objection that comes after that is too late: the
+  /// others already rely on this node.
   public boolean isConfirmed() {
     return wasConfirmed && isVouched;
   }

@@ -12,8 +12,9 @@ import java.util.TreeMap;
 /// delay makes the lease shorter, never longer. [LeaseGrants] explains why leases are needed.
 ///
 /// If the machine was suspended, its monotonic clock may have stood still, and the wall clock shows
-/// that the lease has ended. Somebody may have set the wall clock back before. So its least lead
-/// over the monotonic clock since the grant counts, not that at the grant.
+/// that the lease has ended. Somebody may have set the wall clock back before. So the lease uses
+/// the smallest lead of the wall clock over the monotonic clock since the grant, not the lead at
+/// the time of the grant.
 public final class Lease {
 
   private final long lengthNanos;

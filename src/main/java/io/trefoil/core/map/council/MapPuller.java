@@ -22,10 +22,11 @@ import java.util.random.RandomGenerator;
 /// Asks others for a newer map.
 ///
 /// Anybody can send a packet with a high epoch or with a map. So a node takes no map that it has
-/// not asked for, and it asks only members of its present map, which use only maps that the council
-/// has decided, and the seeds, which the operator has named. Members alone are not enough: those
-/// that are left may have the same old map. A council member also asks the members of the next map
-/// that it has accepted. One that joins may be the only node that knows that this map was decided.
+/// not asked for, and it asks only the members of its present map and the seeds. Members use only
+/// maps that the council has decided, and the operator has named the seeds. Members alone are not
+/// enough: those that are left may have the same old map. A council member also asks the members of
+/// the next map that it has accepted. One that joins may be the only node that knows that this map
+/// was decided.
 public final class MapPuller {
 
   /// Time between two pulls: enough for a large map to arrive.

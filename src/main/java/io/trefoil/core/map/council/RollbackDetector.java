@@ -21,14 +21,15 @@ import java.util.function.Predicate;
 /// A process that starts must be further on than the last one with its identity. If it is not, its
 /// disk is an earlier copy, and what the node promised and accepted since is missing there (!).
 ///
-/// If it is, but at another address, then the last process may still run: somebody started a copy
-/// of its disk. The new one has to wait until no lease of the last one can be left. If the last one
-/// reports meanwhile, it goes on, and the new one is a duplicate.
+/// If it is further on, but has another address, the last process may still run: somebody started a
+/// copy of its disk. The new one has to wait until no lease of the last one can be left. If the
+/// last one reports meanwhile, it goes on, and the new one is a duplicate.
 ///
 /// Anybody can send a report. So only one with this member's ticket is remembered: its sender has
 /// got an answer.
 ///
-/// A node knows nothing about itself that its own disk would not have lost.
+/// A node cannot detect an earlier copy by itself: everything that it remembers is on the same
+/// disk.
 public final class RollbackDetector {
 
   /// After this time no packet of an ended process arrives any more.
@@ -102,8 +103,8 @@ public final class RollbackDetector {
   /// Takes a report, and judges the process that sent it.
   ///
   /// @param hasLeaseEnded whether the node certainly holds no lease from this member
-  /// @param isConfirmed whether a majority of the council has found the process current. Then a
-  ///   member that remembers more comes too late, unless the last process still runs
+  /// @param isConfirmed whether a majority of the council has confirmed the process. Then it no
+  ///   longer matters that this member remembers a later state, unless the last process still runs
   Verdict judge(
       Peer from, Report report, boolean hasLeaseEnded, boolean isConfirmed, MapTurn turn) {
     var told = report.store();

@@ -12,7 +12,7 @@ final class Ticket {
 
   static final Duration LIFE = Duration.ofMinutes(1);
 
-  /// After this time no packet with the ticket of today is believed.
+  /// The longest time for which a ticket is valid.
   static final Duration LONGEST = LIFE.multipliedBy(2);
 
   private final RandomGenerator random;

@@ -59,7 +59,7 @@ public final class CopyReports {
     }
   }
 
-  /// Removes the report of a node whose disk is not what it was.
+  /// Removes the report of a node whose disk is outdated.
   public void forget(NodeId node) {
     changes += heard.remove(node) == null ? 0 : 1;
   }

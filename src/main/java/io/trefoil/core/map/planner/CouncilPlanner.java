@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /// council until another member can take over.
 ///
 /// A member that is alive stays, and the order never changes. If the council shrinks, those that
-/// are away go first, however short that is. So the steward stays the same, and no map is made only
-/// to reorder the council.
+/// are away go first, even if they are away only for a short time. So the steward stays the same,
+/// and no map is made only to reorder the council.
 final class CouncilPlanner {
 
   private static final int SAFE = 3;

@@ -42,8 +42,9 @@ final class MemberPlanner {
     return List.copyOf(members.byId.values());
   }
 
-  /// Whether a node may be a member. One that is new, or returns, has reported before: so it has
-  /// this cluster's map, and no council member knows that its disk is an earlier copy.
+  /// Whether a node may be a member. A new or returning node must have reported first. That shows
+  /// that it has this cluster's map, and that no council member knows its disk to be an earlier
+  /// copy.
   private boolean mayJoin(MapMember node, PlannerInput input) {
     return input.map().member(node.id()).filter(m -> !m.standing().isGone()).isPresent()
         || input.reports().of(node.id()).isPresent()

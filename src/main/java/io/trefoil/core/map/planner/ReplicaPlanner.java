@@ -117,9 +117,8 @@ final class ReplicaPlanner {
       return set;
     }
 
-    /// Whether a partition still waits for what a voter has that it went on without. It does not if
-    /// the voter is lost, if it returned without a copy, or if it votes again and all copies are
-    /// equal.
+    /// Whether a forced partition still waits for the copy of an absent voter. It does not if the
+    /// voter is lost, if it returned without a copy, or if it votes again and all copies are equal.
     private boolean isAwaited(int partition, ReplicaSet set, Absent absent) {
       NodeId node = absent.node();
       if (standings.getOrDefault(node, Standing.LOST) == Standing.LOST) {
@@ -151,12 +150,12 @@ final class ReplicaPlanner {
           .findFirst();
     }
 
-    /// Those that go on as survivors, because damaged copies keep the others from a quorum.
+    /// The nodes that go on as survivors when damaged copies prevent a quorum.
     ///
-    /// If exactly half of the old voters have sound copies, these do: each earlier quorum contained
-    /// one of them. They cannot prove that they have everything, because to compare their copies
-    /// with a majority, they would need a damaged one. If all old voters have damaged copies, their
-    /// successors do.
+    /// If exactly half of the old voters have sound copies, these voters go on: each earlier quorum
+    /// contained one of them. They cannot prove that they have everything, because to compare their
+    /// copies with a majority, they would need a damaged one. If all old voters have damaged
+    /// copies, their successors go on.
     private List<NodeId> soundInstead(int partition, ReplicaSet set) {
       var sound = set.old().stream().filter(node -> !isDamaged(node, partition, set)).toList();
       if (sound.isEmpty()) {
@@ -252,10 +251,10 @@ final class ReplicaPlanner {
               node -> standings.get(node) == Standing.LOST || isDamaged(node, partition, set));
     }
 
-    /// Those that go on if no old voter can. These are the new voters, if every majority of them
-    /// has a complete copy: what was written since is on one of them, too. So none of them may be
-    /// away for a moment only (!). Else they are the voters that the partition went on without, and
-    /// that are back with their copies.
+    /// The nodes that go on if no old voter can. These are the new voters, if every majority of
+    /// them has a complete copy: later writes are on one of them, too. So the choice waits while
+    /// one of them is away for a short time (!). Otherwise they are the absent voters that have
+    /// returned with their copies.
     private List<NodeId> successors(int partition, ReplicaSet set) {
       var joined =
           set.target().stream()
@@ -285,8 +284,9 @@ final class ReplicaPlanner {
       return !standings.get(node).isGone() && !isDamaged(node, partition, set);
     }
 
-    /// The members that may return with a sound copy. A new voter that is still copying is none of
-    /// them (!): if the survivor were lost, too, the partition would go on with next to nothing.
+    /// The members that may return with a sound copy. A new voter that is still copying does not
+    /// count (!): if the survivor were lost, too, the partition would go on with an almost empty
+    /// copy.
     private List<NodeId> notLost(int partition, ReplicaSet set) {
       return standings.keySet().stream()
           .filter(node -> rules.contains(Rule.REUNITE) && standings.get(node) != Standing.LOST)
@@ -317,9 +317,8 @@ final class ReplicaPlanner {
       return TargetSets.filled(wanted(partition, set), keep, size);
     }
 
-    /// The nodes that the ring gives. A voter that returned to a partition that went on without it
-    /// takes the place of one of them, until the others have what it holds. That also holds for one
-    /// that is leaving.
+    /// The nodes that the ring gives. An absent voter that has returned takes the place of one of
+    /// them, until the others have copied its data. It does so even if it is leaving.
     private List<NodeId> wanted(int partition, ReplicaSet set) {
       var nodes = new ArrayList<>(wanted.get(partition));
       for (var absent : set.absent()) {

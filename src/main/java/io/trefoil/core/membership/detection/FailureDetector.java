@@ -58,10 +58,10 @@ public final class FailureDetector {
     }
   }
 
-  /// The number of the period that begins now. All nodes count the same ones, by the wall clock. A
-  /// node in trouble has longer periods, and counts these. Otherwise each of them could have as
-  /// many of the usual ones as there are other members, and the node would always probe the same
-  /// one.
+  /// The number of the period that begins now. All nodes compute the same number from the wall
+  /// clock. A node with a health score above 0 has longer periods, and adds one for each instead.
+  /// Otherwise its number could rise by the number of other members each time, and the node would
+  /// always probe the same member.
   private long periodAfter(long last, long wallMillis) {
     return context.health.score() > 0
         ? last + 1

@@ -202,8 +202,8 @@ public final class ClaimRules {
     context.gossip.add(context.ownClaim.claim());
   }
 
-  /// The first claim about a subject, or a stronger one. That an unknown member is gone, or that a
-  /// member is gone in another way, is no news.
+  /// Applies the first claim about a subject, or a stronger one. A claim that a member is gone is
+  /// not checked with the subject if that member is unknown or already gone.
   private void applyStronger(
       Claim held, Claim heard, ClaimSource claimSource, MembershipTurn turn) {
     boolean isGone = held == null || MemberTable.isGone(held.state());
@@ -222,8 +222,8 @@ public final class ClaimRules {
   ///
   /// A member that is there can refute a suspicion, so that is believed at once. A suspect had its
   /// time to refute, so gossip about its death is believed too. Any other death may be left over
-  /// from a split. Nobody can refute the claim that a later process has taken its place, and a
-  /// member that is held to be away for long may not hear of it.
+  /// from a split. A member cannot refute the claim that a later process has replaced it. And a
+  /// member that is believed to be away for long may never hear that claim.
   private boolean isConfirmed(Claim held, Claim heard, ClaimSource claimSource) {
     boolean isDeath = held != null && heard.state() == MemberState.DEAD;
     if (claimSource == ClaimSource.SUBJECT

@@ -56,8 +56,8 @@ final class AcceptEvidence {
   /// found the record at one voter and completed it, in any epoch since it was sent. So this is
   /// proven only if the voters that accepted none block every quorum of all these epochs. Their
   /// memory must reach back to the first attempt, also if their clocks are faster than this one.
-  /// All of them have promised a higher ballot since, in this epoch, and the record to build on is
-  /// another.
+  /// All of them have promised a higher ballot since, in this epoch, and the operation now builds
+  /// on a different record.
   boolean isNever(Attempt attempt, Now now) {
     long elapsed = Now.longestElsewhere(now.nanosSince(attempt.at())) / 1_000_000;
     List<NodeId> without = new ArrayList<>(promises.size());

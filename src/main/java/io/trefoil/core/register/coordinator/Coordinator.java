@@ -117,7 +117,7 @@ public final class Coordinator {
   /// operation.
   ///
   /// @param waitedMillis how long the message may have waited while this process stood still. Just
-  ///   after that, the clock may not know it yet
+  ///   after such a pause, the clock may not show it yet
   public void delegated(Peer from, Delegate delegate, long waitedMillis, RegisterTurn turn) {
     if (delegate.run() != clock.run() || !directory.mayCoordinate()) {
       return;
@@ -170,9 +170,9 @@ public final class Coordinator {
     change.runQueued(turn);
   }
 
-  /// Writes the record of a register here over an older one, unless the key was written since its
-  /// partition went on without this node. If the value has expired, the key is deleted. It may be
-  /// called again before it has ended.
+  /// Writes this node's newer record over an older one, unless the key was written since its
+  /// partition went on without this node. If the value has expired, the key is deleted. This method
+  /// may be called again while that write is under way.
   public void restore(Key key, Register newer, RegisterTurn turn) {
     Record record = newer.record().orElseThrow();
     long wallMillis = clock.wallMillis(turn.now());

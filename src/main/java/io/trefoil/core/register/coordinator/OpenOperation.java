@@ -70,8 +70,9 @@ final class OpenOperation {
   Ballot ballot = Ballot.ZERO;
   Ballot floor = Ballot.ZERO;
 
-  /// Whether the ballot is far ahead of the clock, because voters that are needed for a quorum have
-  /// promised one that is. Then all voters must follow, as they follow a repair.
+  /// Whether the ballot is far ahead of the clock. That happens if voters that are needed for a
+  /// quorum have promised such a ballot. All voters must then allow the ballot, as they do for a
+  /// repair.
   boolean isFarAhead;
 
   Optional<Version> version = Optional.empty();

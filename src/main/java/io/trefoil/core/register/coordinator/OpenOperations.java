@@ -190,8 +190,8 @@ final class OpenOperations {
     }
   }
 
-  /// Every question of an operation goes out here, and none once its client's time is over. A node
-  /// that was frozen thus carries nothing on that its client has given up (!).
+  /// Sends every question of an operation, but none after the client's time is over. So a node that
+  /// was frozen does not continue an operation that its client has given up (!).
   private void send(OpenOperation operation, List<NodeId> to, RegisterTurn turn) {
     boolean late = operation.isOver(turn.now()) && rules.contains(Rule.STOP_AT_DEADLINE);
     if (to.isEmpty() || late) {
@@ -223,8 +223,8 @@ final class OpenOperations {
     wake(operation, after, turn);
   }
 
-  /// A quorum accepted, but the client waits for every voter. The next operation on the key need
-  /// not.
+  /// A quorum accepted, but the client waits for every voter. The next operation on the key may
+  /// begin already.
   void awaitAll(OpenOperation operation) {
     queue.leave(operation);
     operation.phase = new Phase.AwaitingAll(operation.phase);

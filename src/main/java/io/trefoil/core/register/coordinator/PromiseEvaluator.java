@@ -111,7 +111,8 @@ final class PromiseEvaluator {
     return resolved().orElseGet(this::evaluate);
   }
 
-  /// What a repair replaces is older than the change of the voters, so its writer asks no more.
+  /// Reads and repairs need not build on a chosen record. A record that a repair replaces is older
+  /// than the change of the voters, so its writer no longer asks about it.
   private boolean mustBuildOnChosen() {
     return !operation.isRead() && !operation.isRepair() && rules.contains(Rule.BUILD_ON_CHOSEN);
   }
@@ -146,7 +147,8 @@ final class PromiseEvaluator {
     return evaluate();
   }
 
-  /// A refusal then showed a record of which only the version is known now.
+  /// The outcome in an entry of the log. For a refusal, the log has only the version of the record
+  /// that was checked.
   private Outcome outcomeOf(Entry entry) {
     return entry
         .refusal()
@@ -189,8 +191,9 @@ final class PromiseEvaluator {
         .orElseGet(() -> condition.holdsFor(current, wallMillis));
   }
 
-  /// Whether an earlier record may be written again. Whatever was written since the partition was
-  /// forced is later, also a tombstone: it may be that of the record that was written again.
+  /// Whether an earlier record may be written again. Every record that was written since the
+  /// partition was forced counts as later. So does a tombstone: it may have deleted the earlier
+  /// record after that was written again.
   private boolean isNewer(Record earlier) {
     Version present = ground().version();
     return present.ballot().epoch() < operation.tally.voters().forced()

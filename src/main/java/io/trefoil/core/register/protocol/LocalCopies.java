@@ -16,9 +16,9 @@ public interface LocalCopies extends CopyDamage {
   /// tombstone keeps it out. What is not installed when it ends is given up.
   void copying(int partition, boolean isCopying);
 
-  /// Installs registers of another voter of the partition's present epoch. Of each register the
-  /// higher accepted ballot stays, and the higher promise. A record that a promise of one of the
-  /// two keeps out is repaired by the register protocol.
+  /// Installs registers of another voter of the partition's present epoch. For each register, the
+  /// higher accepted ballot and the higher promise are kept. If a promise of either voter forbids a
+  /// record, the register protocol repairs the key.
   ///
   /// @param entries registers of that partition as they are copied in this epoch, tombstones
   ///   included

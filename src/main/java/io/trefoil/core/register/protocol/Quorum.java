@@ -21,8 +21,8 @@ public final class Quorum {
     return isMet(set, set.all().stream().filter(n -> !nodes.contains(n)).toList());
   }
 
-  /// Whether no quorum can do without all of these, and none will as long as all of them vote. The
-  /// target of a move may still be replaced by another, so only the old voters count.
+  /// Whether every quorum contains at least one of these nodes, now and for as long as all of them
+  /// vote. The target of a move may still be replaced by another, so only the old voters count.
   public static boolean isBlocked(ReplicaSet set, Collection<NodeId> nodes) {
     return isMajority(set.old(), nodes);
   }

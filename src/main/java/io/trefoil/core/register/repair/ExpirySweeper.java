@@ -40,8 +40,8 @@ public final class ExpirySweeper {
   /// How much longer each next voter waits.
   private static final Duration PATIENCE_PER_RANK = Duration.ofSeconds(30);
 
-  /// How long a round pauses after it has reached the last expired key. Before that, what it asked
-  /// for has been done.
+  /// How long a round pauses after it has reached the last expired key. The removals that the round
+  /// began should be finished within this time.
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /// How many keys are asked about in one step, and the time between two steps. More at once would
@@ -151,9 +151,9 @@ public final class ExpirySweeper {
     return new Expiry(stored.register().record().orElseThrow().expiresAtMillis(), stored.key());
   }
 
-  /// What was accepted by earlier voters, or below a promise, is first accepted again. If a voter
-  /// is down, nothing can be forgotten. Then the value is accepted again once, which tells the
-  /// watchers that it has expired.
+  /// Removes an expired value. If it was accepted in an earlier epoch, or a higher ballot was
+  /// promised since, it is first accepted again. If a voter is down, nothing can be forgotten. Then
+  /// the value is accepted again once, which tells the watchers that it has expired.
   private void remove(Expired expired, RegisterTurn turn) {
     Key key = expired.expiry.key();
     boolean isOfToday =

@@ -214,7 +214,8 @@ public final class PartitionCopies {
         newLog ? theirs.log() : ours.log());
   }
 
-  /// Whether one of the two promised to accept no more what is new to it.
+  /// Whether a promise in one of the two registers forbids the newer record or log of the merged
+  /// one.
   private static boolean isPromisedAway(Register one, Register merged) {
     boolean newRecord = merged.accepted().above(one.accepted());
     boolean newLog = merged.log().ballot().above(one.log().ballot());
@@ -222,8 +223,8 @@ public final class PartitionCopies {
         || newLog && one.promised().above(merged.log().ballot());
   }
 
-  /// Whether record or log are from before the last change of the voters. What was accepted since
-  /// then is a matter of the promises that each voter made itself.
+  /// Whether the record or the log is from before the last change of the voters. For anything
+  /// accepted since then, only each voter's own promises count.
   private boolean isOfEarlierVoters(Register merged, int partition) {
     long epoch = merged.log().ballot().epoch();
     return directory.replicaSet(partition).filter(set -> epoch < set.epoch()).isPresent();

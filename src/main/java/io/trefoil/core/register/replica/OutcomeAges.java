@@ -15,8 +15,8 @@ import java.util.Map;
 /// restart the replica counts from the beginning, and keeps old outcomes longer than needed.
 public final class OutcomeAges {
 
-  /// How many retention times an outcome is known after which it is forgotten here too. Meanwhile
-  /// it does not count as new when another replica still has it.
+  /// After this many retention times the age of an outcome is forgotten, too. Until then the
+  /// outcome does not count as new when it comes from another replica.
   private static final int MEMORY = 3;
 
   /// About what the age of one outcome takes.

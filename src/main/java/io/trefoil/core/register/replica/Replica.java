@@ -218,10 +218,9 @@ public final class Replica {
     return ask instanceof Accept accept && accept.record().visibleAt(clock.wallMillis(now));
   }
 
-  /// Whether a tombstone or an expired value may be forgotten, if the voters that all held it are
-  /// the voters of today: it is still the newest state here, and no higher ballot was promised.
-  /// While the partition waits for a voter that it went on without, the tombstone keeps that
-  /// voter's value out.
+  /// Whether a tombstone or an expired value that all present voters hold may be forgotten. It must
+  /// still be the newest state here, and no higher ballot may have been promised. It is kept while
+  /// the partition waits for an absent voter, so that the value of that voter does not return.
   private boolean isForgettable(Entry entry, Ballot ballot, Now now) {
     Register register = entry.latest;
     return register.accepted().equals(ballot)

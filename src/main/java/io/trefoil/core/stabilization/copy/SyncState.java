@@ -83,10 +83,10 @@ public final class SyncState {
     return complete;
   }
 
-  /// Whether this copy must have everything. A departing one need not if the old voters can lose
-  /// any one of them: of three, two are left, and one of these has each chosen record. But two old
-  /// voters are left after one of three was damaged. If another one is damaged, the last must have
-  /// everything (!).
+  /// Whether this copy must have everything. A departing voter need not be complete if the old
+  /// voters can lose any one of them. If one of three is lost, one of the other two has each chosen
+  /// record. But after one of three was damaged, there are only two old voters. If one of these is
+  /// damaged too, the last one must have everything (!).
   private boolean isNeeded() {
     return set.target().contains(self) || set.old().size() % 2 == 0;
   }

@@ -97,7 +97,7 @@ public final class SyncTable {
   }
 
   /// Whether a copy was complete at some time since this node entered the replica set, as far as
-  /// this run knows. From then on, whatever is missing and comes later is news.
+  /// this run knows. From then on, any record that the copy gets counts as a new change.
   public boolean wasComplete(int partition) {
     return find(partition).filter(this::wasComplete).isPresent();
   }

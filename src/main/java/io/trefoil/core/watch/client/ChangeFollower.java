@@ -45,8 +45,8 @@ public final class ChangeFollower {
 
   private static final Duration COVERAGE = Duration.ofMillis(100);
 
-  /// How long it may take until all changes can be followed. Later this node begins anew: a gap at
-  /// the beginning never closes.
+  /// How long it may take until all changes can be followed. After this time the node starts again,
+  /// because a gap at the beginning never closes.
   private static final Duration COVERED_WITHIN = Duration.ofSeconds(1);
 
   /// How long voters may be silent before the watchers of their keys are told that there is no
@@ -74,7 +74,7 @@ public final class ChangeFollower {
 
   private long begunNanos;
 
-  /// When it is looked again whether all changes can be followed.
+  /// The time of the next check whether all changes can be followed.
   private long coverageNanos;
 
   private boolean isReady;
@@ -282,7 +282,7 @@ public final class ChangeFollower {
     Origin origin = isResumed ? Origin.of(from, feeds.values()) : here();
     numbers.forEach(number -> admit(number, keys, origin));
     boolean isBehind = isResumed && !missed.isEmpty();
-    // Until they have got what they missed, the watchers are where they were.
+    // The watchers keep their old position until they have received the changes that they missed.
     String begin = isBehind ? from.toString() : position(origin);
     turn.announce(new Event.WatchBegan(numbers, isResumed, begin));
     if (isBehind) {
@@ -291,8 +291,8 @@ public final class ChangeFollower {
   }
 
   /// Whether this node has not yet seen all that the watcher has. A node that has died will never
-  /// tell the rest of its log. What the watcher knows from there, another voter has reported, too,
-  /// so it is enough if all of that is decided.
+  /// tell the rest of its log. But another voter has also reported every change that the watcher
+  /// knows from that log. So it is enough if all these changes are decided.
   private boolean isBehind(WatchPosition from, WatchedKeys keys) {
     Predicate<Feed> isBehind =
         feed -> Optional.ofNullable(from.marks().get(feed.node)).filter(feed::isBehind).isPresent();
@@ -354,7 +354,8 @@ public final class ChangeFollower {
       var lost = watchers.take((keys, _) -> !coverage.isQuorum(keys, isHeard));
       fail(List.copyOf(lost.keySet()), turn);
     }
-    // Earlier, a new beginning would not help: the copies may still get what no log shows.
+    // A new beginning helps only when the copies are complete. Until then they may still get
+    // records that no log shows.
     if (feeds.values().stream().filter(isHeard).allMatch(Feed::isComplete)) {
       require(coverage.isSure(), turn);
     }

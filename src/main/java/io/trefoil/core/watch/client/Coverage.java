@@ -35,8 +35,8 @@ final class Coverage {
         (partition, origin) -> voters(partition, origin, Feed::covers).findAny().isPresent());
   }
 
-  /// Whether there are so many such voters that every quorum has one of them. Only then nothing is
-  /// missed for ever.
+  /// Whether there are so many such voters that every quorum has one of them. Otherwise a change
+  /// could be missed for ever.
   BiPredicate<WatchedKeys, Origin> isSure() {
     return everywhere(
         (partition, origin) -> areEnough(partition, voters(partition, origin, Feed::covers)));

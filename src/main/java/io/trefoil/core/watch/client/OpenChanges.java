@@ -178,9 +178,9 @@ final class OpenChanges {
     return Optional.of(new Chosen(held, places));
   }
 
-  /// Under a ballot of an earlier epoch, other voters were needed. While a partition moved, a
-  /// majority of the new voters was not enough. Such a key is written again if a watcher may have
-  /// missed its change.
+  /// Whether these voters are a quorum for a change. A ballot of an earlier epoch does not count,
+  /// because it needed other voters. While a partition moved, a majority of the new voters was not
+  /// enough. Such a key is written again if a watcher may have missed its change.
   private boolean isQuorum(HeldKey held, Set<NodeId> reporters) {
     ReplicaSet set = set(held.key());
     return !rules.contains(Rule.TELL_WHAT_IS_CHOSEN)

@@ -10,8 +10,9 @@ import java.util.TreeSet;
 /// Where a watcher comes from: since when it misses nothing, and in which logs.
 ///
 /// @param epoch the map's epoch at that time
-/// @param lacking the nodes whose logs here do not go on from there, mostly because they were
-///   restarted. A change of their last run may be missing in their logs and to the watcher
+/// @param lacking the nodes whose logs, as this node follows them, do not continue from the
+///   watcher's position, mostly because they were restarted. Their logs and the watcher may both
+///   lack a change of their last run
 record Origin(long epoch, Set<NodeId> lacking) {
 
   /// The origin of a watcher that comes from another node.

@@ -102,9 +102,10 @@ final class PublishedChanges {
         .toList();
   }
 
-  /// A watcher has seen what most voters had reported to its node, if the node had followed the log
-  /// of at least one of them without a gap. With a gap it may have missed just this change. If most
-  /// reports came later, it may have ignored the change, or told an older one of the key since.
+  /// Whether a watcher has seen a change. It has if most voters had reported the change to its
+  /// node, and the node had followed the log of at least one of them without a gap. With a gap, the
+  /// node may have missed this change. If most reports came later, the node may have ignored the
+  /// change, or told an older change of the key since.
   ///
   /// @param places where the change is in the voters' logs
   static boolean isSeen(Map<NodeId, Place> places, WatchPosition position) {
