@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Evaluates an operation by a quorum of promises: a pure function, the heart of the protocol.
+/// Evaluates an operation by a quorum of promises. It is a pure function.
 ///
 /// An operation with an Idempotency-Key is looked up in the key's log (docs/decisions/0026). If it
 /// is there, that is its outcome. If not, it never happened: a log that was chosen is known to

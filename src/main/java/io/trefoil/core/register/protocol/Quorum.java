@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 
 /// Vote arithmetic: a quorum is a majority of the old set and a majority of the target set, which
-/// are the same nodes while the partition is stable. Any two quorums of one epoch share a voter.
+/// are the same nodes unless the partition moves. Any two quorums of one epoch share a voter.
 public final class Quorum {
 
   private Quorum() {}
