@@ -476,6 +476,8 @@
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             <maven.home>${maven.home}</maven.home>
+            <!-- The logs of the nodes stay after a failure. -->
+            <junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
             <native.image.path>${trefoil.executable}</native.image.path>
             <!-- Quarkus reads the node's port there, and would read that of the other process in a file for both. -->
             <quarkus.log.file.path>${project.build.directory}/quarkus-${surefire.forkNumber}.log</quarkus.log.file.path>

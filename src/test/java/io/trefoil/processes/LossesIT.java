@@ -264,8 +264,9 @@ class LossesIT {
   private static long reportedKeys() {
     return observer
         .view(1)
-        .map(view -> view.path("members").valueStream().mapToLong(m -> m.path("keys").asLong()))
-        .orElseThrow()
+        .path("members")
+        .valueStream()
+        .mapToLong(m -> m.path("keys").asLong())
         .sum();
   }
 

@@ -207,7 +207,10 @@ class NetworkSplitIT {
   }
 
   private static void assertNotCondemned(int asked, int of) {
-    JsonNode member = observer.member(asked, "node-" + of).orElseThrow();
+    JsonNode member =
+        observer
+            .member(asked, "node-" + of)
+            .orElseThrow(() -> new AssertionError("node " + asked + " does not list node " + of));
     String seen = "node " + asked + " says " + member;
     assertTrue(List.of("alive", "suspect").contains(member.path("state").asText()), seen);
     assertEquals("active", member.path("standing").asText(), seen);
@@ -233,7 +236,7 @@ class NetworkSplitIT {
 
   /// The partitions with at least two voters among these nodes.
   private static List<Integer> partitionsWithMajorityIn(List<Integer> nodes) {
-    JsonNode ring = observer.ring(1).orElseThrow();
+    JsonNode ring = observer.ring(1);
     List<Integer> found = new ArrayList<>();
     for (int partition = 0; partition < ring.path("voters").size(); partition++) {
       long voters =
@@ -286,7 +289,7 @@ class NetworkSplitIT {
     assertEquals(List.of(), majority.stop());
     assertEquals(List.of(), minority.stop());
     for (int node : ALL) {
-      assertEquals(0, observer.view(node).orElseThrow().at("/partitions/forced").asInt(-1));
+      assertEquals(0, observer.view(node).at("/partitions/forced").asInt(-1));
       String endpoint = cluster.endpoints(List.of(node));
       assertEquals(List.of(), majority.readAllThrough(endpoint), endpoint);
       assertEquals(List.of(), minority.readAllThrough(endpoint), endpoint);

@@ -128,7 +128,7 @@ class RestartsIT {
 
     cluster.kill(List.of(2, 3));
     Awaitility.await().atMost(SOON).until(() -> captured.run(force) == 0);
-    JsonNode view = observer.view(1).orElseThrow();
+    JsonNode view = observer.view(1);
     assertTrue(view.path("forcedEpoch").asLong() > 0, view.toString());
     assertEquals(1, view.path("council").size(), view.toString());
     assertTrue(cluster.log(1).contains("Forced recovery: an operator made cluster map"));
@@ -156,7 +156,7 @@ class RestartsIT {
   }
 
   private static long epoch(int asked) {
-    return observer.view(asked).orElseThrow().path("epoch").asLong();
+    return observer.view(asked).path("epoch").asLong();
   }
 
   /// How often a node has logged that it may not vote.

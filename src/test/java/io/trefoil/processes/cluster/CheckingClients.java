@@ -108,7 +108,13 @@ public final class CheckingClients implements AutoCloseable {
   }
 
   /// Lets the clients work until [#stop].
+  ///
+  /// @throws IllegalStateException if they are working already, because an earlier test has failed.
+  ///   Two threads would then use each key, and right values would look wrong
   public void start() {
+    if (running) {
+      throw new IllegalStateException("the clients were not stopped: see the test before");
+    }
     running = true;
     each(
         client -> {

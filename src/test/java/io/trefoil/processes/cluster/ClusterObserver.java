@@ -1,5 +1,7 @@
 package io.trefoil.processes.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
@@ -34,20 +36,21 @@ public final class ClusterObserver {
     this.endpoint = endpoint;
   }
 
-  /// The cluster as a node sees it; empty if the node does not answer.
-  public Optional<JsonNode> view(int node) {
+  /// The cluster as a node sees it. Waits until the node answers.
+  public JsonNode view(int node) {
     return json("cluster", node);
   }
 
-  /// The ring as a node sees it; empty if the node does not answer.
-  public Optional<JsonNode> ring(int node) {
+  /// The ring as a node sees it. Waits until the node answers.
+  public JsonNode ring(int node) {
     return json("ring", node);
   }
 
-  /// One member as a node sees it; empty if the node does not know it or does not answer.
+  /// One member as a node sees it; empty if the node does not know it.
   public Optional<JsonNode> member(int node, String name) {
-    return view(node).stream()
-        .flatMap(view -> view.path("members").valueStream())
+    return view(node)
+        .path("members")
+        .valueStream()
         .filter(member -> member.path("name").asText().equals(name))
         .filter(member -> !member.path("standing").isNull())
         .findFirst();
@@ -108,11 +111,11 @@ public final class ClusterObserver {
   private boolean agreed(List<Integer> nodes) {
     TreeSet<Long> epochs = new TreeSet<>();
     for (int node : nodes) {
-      Optional<JsonNode> view = view(node).filter(it -> it.path("stable").asBoolean());
-      if (view.isEmpty() || !active(view.get()).equals(names(nodes))) {
+      JsonNode view = view(node);
+      if (!view.path("stable").asBoolean() || !active(view).equals(names(nodes))) {
         return false;
       }
-      epochs.add(view.get().path("epoch").asLong());
+      epochs.add(view.path("epoch").asLong());
     }
     return epochs.size() == 1;
   }
@@ -130,14 +133,13 @@ public final class ClusterObserver {
     return new TreeSet<>(nodes.stream().map(node -> "node-" + node).toList());
   }
 
-  private Optional<JsonNode> json(String command, int node) {
+  private JsonNode json(String command, int node) {
     TestConsole captured = new TestConsole();
     String timeout = "--timeout=" + ANSWER.toSeconds();
-    if (captured.run(command, "--json", timeout, "-e", endpoint.apply(node)) != 0) {
-      return Optional.empty();
-    }
+    int code = Patient.run(captured, command, "--json", timeout, "-e", endpoint.apply(node));
+    assertEquals(0, code, () -> "node " + node + ": " + captured.out() + captured.err());
     try {
-      return Optional.of(new ObjectMapper().readTree(captured.out()));
+      return new ObjectMapper().readTree(captured.out());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
