@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +35,11 @@ class SmallHeapIT {
   private static final int LARGE = 100;
   private static final int CLIENTS = 12;
 
-  /// The node may refuse reads while it has no memory.
-  private static final Set<Integer> STATUSES = Set.of(200, 429);
+  /// Stands for the status of an answer that the node did not send to its end.
+  private static final int CUT_OFF = 0;
+
+  /// While it has no memory, the node may refuse reads, and give up answers that are read slowly.
+  private static final Set<Integer> STATUSES = Set.of(200, 429, CUT_OFF);
 
   @TempDir private Path folder;
 
@@ -61,6 +65,8 @@ class SmallHeapIT {
       for (Future<List<Integer>> read : clients.invokeAll(Collections.nCopies(CLIENTS, reader))) {
         assertTrue(STATUSES.containsAll(read.get()), () -> "answers: " + read.resultNow());
       }
+      // An answer is also cut off if the node ends. Then this request throws.
+      Awaitility.await().until(() -> read(http, batch) == 200);
       assertTrue(cluster.process(1).isAlive());
     }
   }
@@ -102,6 +108,8 @@ class SmallHeapIT {
       while (body.skip(1 << 20) > 0) {
         // The next part.
       }
+    } catch (IOException _) {
+      return CUT_OFF;
     }
     return response.statusCode();
   }
