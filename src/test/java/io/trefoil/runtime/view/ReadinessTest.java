@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import org.awaitility.core.ConditionTimeoutException;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
 import org.junit.jupiter.api.Test;
@@ -31,16 +30,8 @@ class ReadinessTest {
   /// Longer than the lease, and longer than it takes to declare a silent node dead.
   private static final Duration LONG = Duration.ofSeconds(13);
 
-  /// A node that stalls is rightly unready, so the test may need several clusters. A defect shows
-  /// in all of them.
   @Test
-  void anotherNodesEndMakesNobodyUnready(@TempDir Path folder) {
-    for (int attempt = 1; !othersStayReady(folder); attempt++) {
-      assertTrue(attempt < 3, "a or b became unready in three clusters");
-    }
-  }
-
-  private static boolean othersStayReady(Path folder) {
+  void anotherNodesEndMakesNobodyUnready(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       cluster.stop("c");
@@ -49,9 +40,6 @@ class ReadinessTest {
           .during(LONG)
           .atMost(LONG.plusSeconds(5))
           .until(() -> check(cluster, "a") == Status.UP && check(cluster, "b") == Status.UP);
-      return true;
-    } catch (ConditionTimeoutException _) {
-      return false;
     }
   }
 
