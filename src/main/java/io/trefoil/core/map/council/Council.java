@@ -10,6 +10,7 @@ import io.trefoil.core.map.planner.CopyReports;
 import io.trefoil.core.map.planner.LivenessSnapshot;
 import io.trefoil.core.map.planner.LivenessTracker;
 import io.trefoil.core.map.planner.MapPlanner;
+import io.trefoil.core.map.planner.MapPlanner.Absence;
 import io.trefoil.core.map.planner.PendingOrders;
 import io.trefoil.core.map.planner.PlannerInput;
 import io.trefoil.core.map.planner.ReplicationAudit;
@@ -80,7 +81,10 @@ public final class Council {
   private LivenessSnapshot snapshot = new LivenessSnapshot(new TreeMap<>());
   private ReplicationHealth health = ReplicationHealth.NONE;
   private Optional<AuditInput> lastAudit = Optional.empty();
-  private boolean nothingDue;
+
+  /// The absences with which no change was due; empty if the audit's input has changed since.
+  private Optional<List<Absence>> nothingDueWith = Optional.empty();
+
   private long inForceNanos;
 
   /// Since when this node has been on the council.
@@ -94,7 +98,7 @@ public final class Council {
   /// none.
   private Optional<Long> finishNanos = Optional.empty();
 
-  /// Everything that an audit depends on, and the next map while all nodes are alive.
+  /// Everything that an audit depends on, and the next map apart from time.
   ///
   /// @param alive the members that are alive
   /// @param silent the members that have not reported for the length of a lease
@@ -398,19 +402,21 @@ public final class Council {
       lastAudit = now;
       var wanted = targets.of(inForce, inForce.members());
       health = new ReplicationAudit(inForce, snapshot, reports, silent, wanted).summary();
-      nothingDue = false;
+      nothingDueWith = Optional.empty();
     }
   }
 
   /// The next map, if a change is due. The steward's rules look through the whole map, which takes
-  /// long for a large one. So they are skipped if all nodes are alive and nothing has changed since
-  /// they last found nothing.
+  /// long for a large one. So they are skipped if nothing has changed since they last found
+  /// nothing.
   private Optional<ClusterMap> nextMap(ClusterMap inForce, MapTurn turn) {
-    if (nothingDue) {
+    var input = plannerInput(inForce, turn.nanos());
+    var absences = Optional.of(steward.absences(input));
+    if (absences.equals(nothingDueWith)) {
       return Optional.empty();
     }
-    var next = steward.next(plannerInput(inForce, turn.nanos()));
-    nothingDue = next.isEmpty() && snapshot.areAllAlive();
+    var next = steward.next(input);
+    nothingDueWith = absences.filter(_ -> next.isEmpty());
     boolean isGathered = turn.nanos() - inForceNanos >= GATHERING.toNanos();
     return next.filter(map -> isGathered || !isOneStepOfMany(inForce, map));
   }

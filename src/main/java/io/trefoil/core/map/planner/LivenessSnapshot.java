@@ -32,11 +32,6 @@ public final class LivenessSnapshot {
         .toList();
   }
 
-  /// Whether all nodes are alive. Then no change becomes due only because time passes.
-  public boolean areAllAlive() {
-    return byId.values().stream().allMatch(s -> s.presence() == Presence.ALIVE);
-  }
-
   public boolean isAlive(NodeId node) {
     return is(node, Presence.ALIVE);
   }

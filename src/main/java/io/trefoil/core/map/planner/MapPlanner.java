@@ -2,7 +2,12 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Liveness;
+import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.model.NodeId;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +24,17 @@ public final class MapPlanner {
   private final CouncilPlanner councilPlanner;
   private final ReplicaPlanner replicaPlanner;
 
+  /// Every time for which a rule asks whether a node has been away that long.
+  private final List<Duration> delays;
+
+  /// What the rules can know about a node that is away or evicted.
+  ///
+  /// @param delaysPassed how many of the policy's delays it has been away for
+  /// @param isSilent whether it certainly holds no lease
+  public record Absence(NodeId node, Presence presence, long delaysPassed, boolean isSilent) {}
+
   public MapPlanner(MapPolicy policy, TargetSets targets, Set<Rule> rules) {
+    delays = List.of(policy.seatDelay(), policy.evictionDelay(), policy.survivorAfter());
     memberPlanner = new MemberPlanner(policy, rules);
     councilPlanner = new CouncilPlanner(policy);
     replicaPlanner = new ReplicaPlanner(policy, targets, rules);
@@ -37,5 +52,23 @@ public final class MapPlanner {
             && council.equals(map.council())
             && sets.equals(map.replicaSets());
     return same ? Optional.empty() : Optional.of(map.next(members, council, sets));
+  }
+
+  /// The part of the input that changes only because time passes. While it stays the same, time
+  /// makes no change due. It takes no look at the partitions.
+  public List<Absence> absences(PlannerInput input) {
+    return input.snapshot().all().stream()
+        .filter(node -> node.presence() != Presence.ALIVE || isGone(node, input.map()))
+        .map(node -> absence(node.member().id(), node.presence(), input))
+        .toList();
+  }
+
+  private static boolean isGone(Liveness node, ClusterMap map) {
+    return map.member(node.member().id()).filter(known -> known.standing().isGone()).isPresent();
+  }
+
+  private Absence absence(NodeId node, Presence presence, PlannerInput input) {
+    long passed = delays.stream().filter(delay -> input.snapshot().isAwayFor(node, delay)).count();
+    return new Absence(node, presence, passed, input.silent().test(List.of(node)));
   }
 }

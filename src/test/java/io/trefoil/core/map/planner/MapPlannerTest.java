@@ -55,6 +55,31 @@ final class MapPlannerTest {
     assertEquals(Optional.empty(), next());
   }
 
+  /// The steward plans again only if the absences change.
+  @Test
+  void theAbsencesChangeWheneverTimeMakesAChangeDue() {
+    found(7);
+    silent = false;
+    var due = new ArrayList<Integer>();
+    var changed = new ArrayList<Integer>();
+    for (int second = 1; second <= 700; second++) {
+      var before = planner().absences(input());
+      for (int node = 1; node <= 3; node++) {
+        dead(node, Duration.ofSeconds(second));
+      }
+      silent = second >= 650;
+      if (!planner().absences(input()).equals(before)) {
+        changed.add(second);
+      }
+      if (next().isPresent()) {
+        due.add(second);
+        settle();
+      }
+    }
+    assertEquals(List.of(5, 30, 650), due);
+    assertEquals(List.of(1, 5, 30, 600, 650), changed);
+  }
+
   @Test
   void aJoinerIsAddedAndGetsItsShare() {
     found(3);
@@ -845,11 +870,17 @@ final class MapPlannerTest {
   }
 
   private Optional<ClusterMap> next() {
+    return planner().next(input());
+  }
+
+  private MapPlanner planner() {
+    return new MapPlanner(policy, new TargetSets(), Rule.ALL);
+  }
+
+  private PlannerInput input() {
     var snapshot = new LivenessTracker().observe(map, seen.liveness(new Now(0, 0)), new Now(0, 0));
-    return new MapPlanner(policy, new TargetSets(), Rule.ALL)
-        .next(
-            new PlannerInput(
-                map, snapshot, reports, _ -> silent, outdated::contains, Map.copyOf(orders)));
+    return new PlannerInput(
+        map, snapshot, reports, _ -> silent, outdated::contains, Map.copyOf(orders));
   }
 
   private void step() {
