@@ -12,10 +12,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// The sync states of all partitions that this node votes for.
 public final class SyncTable {
@@ -24,7 +22,7 @@ public final class SyncTable {
   private final ClusterDirectory directory;
   private final LocalCopies local;
   private final Set<Rule> rules;
-  private final NavigableMap<Integer, SyncState> copies = new TreeMap<>();
+  private final Map<Integer, SyncState> copies = new LinkedHashMap<>();
 
   /// The partitions of [#copies].
   private final BitSet voted = new BitSet();
@@ -64,9 +62,8 @@ public final class SyncTable {
 
   /// The first partition after a given one, or the first of all; empty if there is none.
   public Optional<SyncState> following(int partition) {
-    return Optional.ofNullable(copies.higherEntry(partition))
-        .or(() -> Optional.ofNullable(copies.firstEntry()))
-        .map(Map.Entry::getValue);
+    int next = voted.nextSetBit(partition + 1);
+    return find(next >= 0 ? next : voted.nextSetBit(0));
   }
 
   /// Follows the current map. Where the voters have changed, the state starts again from nothing.
