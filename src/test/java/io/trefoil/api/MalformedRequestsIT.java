@@ -3,7 +3,6 @@ package io.trefoil.api;
 import static io.restassured.RestAssured.get;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusIntegrationTest;
@@ -123,7 +122,7 @@ class MalformedRequestsIT {
       assertEquals(problem, answer.problem());
       assertEquals("close", answer.headers().get("connection"));
       assertTrue(answer.headers().containsKey("date"));
-      assertThrows(IOException.class, http::receive);
+      assertTrue(http.isAtEnd());
     }
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -77,9 +78,15 @@ public final class RawHttp implements AutoCloseable {
     return new Answer(status, headers, bodiless ? new byte[0] : in.readNBytes(length));
   }
 
-  /// Waits for more, and tells whether the server closed the connection instead.
+  /// Waits for more, and tells whether the server closed or reset the connection instead.
+  ///
+  /// @throws java.net.SocketTimeoutException if it did neither
   public boolean isAtEnd() throws IOException {
-    return in.read() < 0;
+    try {
+      return in.read() < 0;
+    } catch (SocketException _) {
+      return true;
+    }
   }
 
   private String line() throws IOException {

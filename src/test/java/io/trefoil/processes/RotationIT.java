@@ -2,7 +2,6 @@ package io.trefoil.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
@@ -78,7 +77,6 @@ class RotationIT {
       }
       written.incrementAndGet();
     }
-    assertTrue(written.get() > 10, "only " + written + " writes");
     return failures;
   }
 

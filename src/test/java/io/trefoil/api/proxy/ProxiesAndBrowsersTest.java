@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -44,7 +43,7 @@ class ProxiesAndBrowsersTest extends ApiTest {
       assertEquals(400, answer.status());
       assertEquals("bad-request", answer.problem());
       assertEquals("close", answer.headers().get("connection"));
-      assertThrows(IOException.class, http::receive);
+      assertTrue(http.isAtEnd());
     }
     assertTrue(node.requests().isEmpty());
   }
@@ -118,7 +117,7 @@ class ProxiesAndBrowsersTest extends ApiTest {
       RawHttp.Answer answer = http.receive();
       assertEquals("value-too-large", answer.problem());
       assertEquals("close", answer.headers().get("connection"));
-      assertThrows(IOException.class, http::receive);
+      assertTrue(http.isAtEnd());
     }
   }
 
