@@ -29,7 +29,11 @@ from compare import TREFOIL, Trefoil, TICKS, cpu_seconds
 
 HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
+# The heap and the collector of 'trefoil local'. Compilers keep their threads, so that their time can be subtracted.
+JAVA_OPTS = ("-Xmx256m -XX:+UseSerialGC -XX:NewRatio=7 -XX:+UseTransparentHugePages"
+             " -XX:-UseDynamicNumberOfCompilerThreads")
 READ_AGAIN_SECONDS = 2.5
+FLOOD_CONNECTIONS = 1000
 READS = {"PUT": 0, "GET": 100}
 # Milliseconds between two requests of each of the 48 connections.
 PAUSES = {"full": 0, "paced": 15}
@@ -56,7 +60,7 @@ end
 class Secured(Trefoil):
     """Three processes of 'trefoil serve' with tokens, a certificate and a key."""
 
-    environment = {**os.environ, "JAVA_OPTS": "-Xmx256m -XX:+UseSerialGC -XX:-UseDynamicNumberOfCompilerThreads"}
+    environment = {**os.environ, "JAVA_OPTS": JAVA_OPTS}
 
     def __init__(self, folder):
         super().__init__(folder)
@@ -206,26 +210,26 @@ def single_client(cluster, seconds):
     return millis[len(millis) // 2], millis[len(millis) * 99 // 100], millis[-1], failed
 
 
-def print_flood(cluster, label, seconds):
-    """One client with a token, alone and beside one without a token that has 1,000 connections. Medians of five."""
+def print_flood(cluster, label, connections, seconds):
+    """One client with a token, alone and beside one without a token that never pauses. Medians of five."""
     rounds = []
     for _ in range(5):
         *alone, _ = single_client(cluster, seconds)
-        flood = cluster.load(HTTP[:1], 1000, 50, seconds + 4)
+        flood = cluster.load(HTTP[:1], connections, 50, seconds + 4)
         time.sleep(3)
         *beside, failed = single_client(cluster, seconds)
         rounds.append((failed, results(flood)[0] / (seconds + 4), *alone, *beside))
         time.sleep(1)
     failed, *others = zip(*rounds)
     cells = "{:,.0f}/s | {:.1f}, {:.1f}, {:.0f} | {:.1f}, {:.1f}, {:.0f}".format(*map(statistics.median, others))
-    print(f"| {label} | {cells} | {sum(failed):.0f} |", flush=True)
+    print(f"| {label} | {connections:,} | {cells} | {sum(failed):.0f} |", flush=True)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
     parser.add_argument("--turns", type=int, default=18, help="for how many seconds each cost is measured")
     parser.add_argument("--seconds", type=int, default=5, help="the length of each flood")
-    parser.add_argument("--warm-up", type=int, default=120, help="seconds of load after a start, for Java's compilers")
+    parser.add_argument("--warm-up", type=int, default=60, help="seconds of load after a start, for Java's compilers")
     parser.add_argument("--limit", type=int, default=500, help="the operations per second that a flood gets")
     options = parser.parse_args()
     for program in ("wrk", "openssl"):
@@ -238,15 +242,18 @@ def main():
             cluster.start()
             output(TREFOIL, "bench", "--fill", "--clients", "8", "--endpoints", ",".join(cluster.endpoints))
             print_costs(cluster, options)
-            print("\n| limit for each client | the flood gets | the other alone: p50, p99, longest ms "
-                  "| beside the flood | its failed requests |\n| --- | --- | --- | --- | --- |")
-            print_flood(cluster, "none", options.seconds)
+            print("\n| limit for each client | connections | the flood gets | the other alone: p50, p99, longest ms "
+                  "| beside the flood | its failed requests |\n| --- | --- | --- | --- | --- | --- |")
+            print_flood(cluster, "none", FLOOD_CONNECTIONS, options.seconds)
             cluster.stop()
             cluster.settings = [f"trefoil.limits.operations-per-second={options.limit}"]
             cluster.start()
-            results(cluster.load(HTTP[:1], 1000, 50, options.warm_up)
-                    + cluster.load(HTTP[:1], 1, 50, options.warm_up, has_token=True))
-            print_flood(cluster, f"{options.limit:,}/s", options.seconds)
+            # Each node has its own limit. The compilers need as many requests as possible.
+            results(cluster.load(HTTP, FLOOD_CONNECTIONS // 3, 50, options.warm_up)
+                    + cluster.load(HTTP, 4, 50, options.warm_up, has_token=True))
+            # With two connections it is no flood, but a client that uses all that it may.
+            for connections in (FLOOD_CONNECTIONS, 2):
+                print_flood(cluster, f"{options.limit:,}/s", connections, options.seconds)
         finally:
             cluster.stop(signal.SIGKILL)
 
