@@ -40,6 +40,7 @@
 
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
+    <resources-plugin.version>3.4.0</resources-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
     <cyclonedx-plugin.version>2.9.2</cyclonedx-plugin.version>
     <spotless-plugin.version>3.8.0</spotless-plugin.version>
@@ -359,6 +360,30 @@
         </executions>
       </plugin>
 
+      <!-- The options of Java for a node lie next to the jar, as they do in the image. -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>${resources-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>copy-java-flags</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <skip>${trefoil.without-jars}</skip>
+              <outputDirectory>${project.build.directory}/quarkus-app</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/main/jib/work</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -394,7 +419,7 @@
               <executable>${java.home}/bin/java</executable>
               <quietLogs>true</quietLogs>
               <outputFile>${project.build.directory}/rehearsal.log</outputFile>
-              <commandlineArgs>${trefoil.jvm-flags} -XX:+UseSerialGC -XX:AOTCacheOutput=${project.build.directory}/quarkus-app/app.aot -jar ${project.build.directory}/quarkus-app/quarkus-run.jar rehearse --data ${project.build.directory}/rehearsed</commandlineArgs>
+              <commandlineArgs>${trefoil.jvm-flags} -XX:Flags=${project.build.directory}/quarkus-app/java.flags -XX:+UseSerialGC -XX:AOTCacheOutput=${project.build.directory}/quarkus-app/app.aot -jar ${project.build.directory}/quarkus-app/quarkus-run.jar rehearse --data ${project.build.directory}/rehearsed</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -74,14 +74,12 @@ class ImageIT {
   }
 
   @Test
-  void halfOfTheMemoryIsHeapAndARunWithoutEnoughOfItEnds() {
+  void halfOfTheMemoryIsHeapAndARunWithoutEnoughOfItEnds() throws IOException {
     assertTrue(image.texts("Entrypoint").contains("-XX:MaxRAMPercentage=50"));
-    assertTrue(image.texts("Entrypoint").contains("-XX:+ExitOnOutOfMemoryError"));
+    assertTrue(image.texts("Entrypoint").contains("-XX:Flags=java.flags"));
     assertTrue(
-        image
-            .texts("Entrypoint")
-            .contains(
-                "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01"));
+        Files.readAllLines(image.root().resolve("work/java.flags"))
+            .contains("+ExitOnOutOfMemoryError"));
   }
 
   @Test

@@ -15,22 +15,28 @@ import java.util.stream.Collectors;
 /// @param hasFastAes whether that process uses the processor's instructions for AES
 public record NodeCommandLine(List<String> command, boolean hasFastAes) {
 
-  /// Options for Java. RocksDB needs native access, and protobuf needs memory access. The serial
-  /// collector uses the least memory with a small heap. A process without memory ends at once, so
-  /// that others can take over its work. Encryption is compiled early (docs/decisions/0042).
+  /// Options for Java, in addition to those in [#FLAGS]. RocksDB needs native access, and protobuf
+  /// needs memory access. The serial collector uses the least memory with a small heap. An eighth
+  /// of the heap is for new objects: with more, a node is larger and its pauses are longer.
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseSerialGC",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-XX:CompileCommand=quiet",
-          "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01",
+          "-XX:NewRatio=7",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
-  /// With fewer than two processors per node, only Java's quick compiler is used. The other
-  /// compiler would take half of the CPU time in the first minutes. In exchange, the code is a
-  /// sixth slower later (docs/decisions/0015).
+  /// Large pages save a tenth of the CPU time. Java knows them only on Linux, and would warn where
+  /// they are switched off.
+  private static final List<String> LINUX_FLAGS =
+      List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
+
+  /// With fewer than two processors per node, only Java's quick compiler is used. The nodes then
+  /// start sooner, and are faster in their first half minute of load. Later they are a quarter
+  /// slower (docs/decisions/0043).
   private static final String ONLY_QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+  /// The file next to the jar that has the options of Java for every node.
+  private static final String FLAGS = "java.flags";
 
   private static final String AOT_CACHE = "app.aot";
 
@@ -50,7 +56,11 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
       Path jar = jar(System.getProperty("java.class.path"));
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("-Xmx" + heap);
+      command.add("-XX:Flags=" + jar.resolveSibling(FLAGS));
       command.addAll(JVM_FLAGS);
+      if (System.getProperty("os.name").equals("Linux")) {
+        command.addAll(LINUX_FLAGS);
+      }
       hasFastAes = Runtime.getRuntime().availableProcessors() >= 2 * nodes;
       if (!hasFastAes) {
         command.add(ONLY_QUICK_COMPILER);
