@@ -10,7 +10,7 @@ import io.trefoil.core.map.planner.CopyReports;
 import io.trefoil.core.map.planner.LivenessSnapshot;
 import io.trefoil.core.map.planner.LivenessTracker;
 import io.trefoil.core.map.planner.MapPlanner;
-import io.trefoil.core.map.planner.MapPlanner.Absence;
+import io.trefoil.core.map.planner.MapPlanner.Absences;
 import io.trefoil.core.map.planner.PendingOrders;
 import io.trefoil.core.map.planner.PlannerInput;
 import io.trefoil.core.map.planner.ReplicationAudit;
@@ -83,7 +83,7 @@ public final class Council {
   private Optional<AuditInput> lastAudit = Optional.empty();
 
   /// The absences with which no change was due; empty if the audit's input has changed since.
-  private Optional<List<Absence>> nothingDueWith = Optional.empty();
+  private Optional<Absences> nothingDueWith = Optional.empty();
 
   private long inForceNanos;
 

@@ -33,6 +33,11 @@ public final class MapPlanner {
   /// @param isSilent whether it certainly holds no lease
   public record Absence(NodeId node, Presence presence, long delaysPassed, boolean isSilent) {}
 
+  /// The part of the input that changes only because time passes.
+  ///
+  /// @param haveEarlierLeasesEnded whether all leases of earlier councils and starts have ended
+  public record Absences(List<Absence> nodes, boolean haveEarlierLeasesEnded) {}
+
   public MapPlanner(MapPolicy policy, TargetSets targets, Set<Rule> rules) {
     delays = List.of(policy.seatDelay(), policy.evictionDelay(), policy.survivorAfter());
     memberPlanner = new MemberPlanner(policy, rules);
@@ -54,13 +59,14 @@ public final class MapPlanner {
     return same ? Optional.empty() : Optional.of(map.next(members, council, sets));
   }
 
-  /// The part of the input that changes only because time passes. While it stays the same, time
-  /// makes no change due. It takes no look at the partitions.
-  public List<Absence> absences(PlannerInput input) {
-    return input.snapshot().all().stream()
-        .filter(node -> node.presence() != Presence.ALIVE || isGone(node, input.map()))
-        .map(node -> absence(node.member().id(), node.presence(), input))
-        .toList();
+  /// While the result stays the same, time makes no change due. No partition is looked at.
+  public Absences absences(PlannerInput input) {
+    var nodes =
+        input.snapshot().all().stream()
+            .filter(node -> node.presence() != Presence.ALIVE || isGone(node, input.map()))
+            .map(node -> absence(node.member().id(), node.presence(), input))
+            .toList();
+    return new Absences(nodes, input.silent().test(List.of()));
   }
 
   private static boolean isGone(Liveness node, ClusterMap map) {

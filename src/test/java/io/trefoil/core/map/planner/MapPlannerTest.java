@@ -2,6 +2,7 @@ package io.trefoil.core.map.planner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Now;
@@ -78,6 +79,16 @@ final class MapPlannerTest {
     }
     assertEquals(List.of(5, 30, 650), due);
     assertEquals(List.of(1, 5, 30, 600, 650), changed);
+  }
+
+  /// A partition can wait for that alone, if its lost voters have damaged copies.
+  @Test
+  void theAbsencesChangeWhenTheLeasesOfAnEarlierCouncilEnd() {
+    found(3);
+    silent = false;
+    var before = planner().absences(input());
+    silent = true;
+    assertNotEquals(before, planner().absences(input()));
   }
 
   @Test
