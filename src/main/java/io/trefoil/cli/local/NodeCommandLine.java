@@ -1,6 +1,8 @@
 package io.trefoil.cli.local;
 
 import io.quarkus.runtime.ImageMode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,8 +33,8 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
       List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
 
   /// With fewer than two processors per node, only Java's quick compiler is used. The nodes then
-  /// start sooner, and are faster in their first half minute of load. Later they are a quarter
-  /// slower (docs/decisions/0043).
+  /// start sooner, and are faster in their first seconds. Later they are a fifth slower
+  /// (docs/decisions/0043).
   private static final String ONLY_QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   /// The file next to the jar that has the options of Java for every node.
@@ -91,15 +93,20 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
     return command.stream().map(NodeCommandLine::quoted).collect(Collectors.joining(" "));
   }
 
-  /// The jar of this program: with `java -jar X`, the class path is X.
+  /// The jar of this program: with `java -jar X`, the class path is X. Links are followed, because
+  /// other files lie next to the jar.
   static Path jar(String classPath) {
-    Path jar = Path.of(classPath.isEmpty() ? "." : classPath).toAbsolutePath().normalize();
+    Path jar = Path.of(classPath);
     if (!classPath.endsWith(".jar") || !Files.isRegularFile(jar)) {
       throw new IllegalStateException(
           "only the packaged jar or the executable can start nodes; build it with './mvnw package'"
               + " and run that");
     }
-    return jar;
+    try {
+      return jar.toRealPath();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static String quoted(String word) {

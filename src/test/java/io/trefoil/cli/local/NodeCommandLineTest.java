@@ -36,7 +36,9 @@ class NodeCommandLineTest {
   @Test
   void theJarIsWhatJavaWasStartedFrom() throws IOException {
     Path jar = Files.writeString(folder.resolve("run.jar"), "");
-    assertEquals(jar, NodeCommandLine.jar(jar.toString()));
+    Path link = Files.createSymbolicLink(folder.resolve("link.jar"), jar);
+    assertEquals(jar.toRealPath(), NodeCommandLine.jar(jar.toString()));
+    assertEquals(jar.toRealPath(), NodeCommandLine.jar(link.toString()));
   }
 
   @ParameterizedTest
