@@ -29,9 +29,8 @@ from compare import TREFOIL, Trefoil, TICKS, cpu_seconds
 
 HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
-# The heap and the collector of 'trefoil local'. Compilers keep their threads, so that their time can be subtracted.
-JAVA_OPTS = ("-Xmx256m -XX:+UseSerialGC -XX:NewRatio=7 -XX:+UseTransparentHugePages"
-             " -XX:-UseDynamicNumberOfCompilerThreads")
+# Compilers keep their threads, so that their time can be subtracted.
+JAVA_OPTS = "-Xmx256m -XX:+UseSerialGC -XX:-UseDynamicNumberOfCompilerThreads"
 READ_AGAIN_SECONDS = 2.5
 FLOOD_CONNECTIONS = 1000
 READS = {"PUT": 0, "GET": 100}
