@@ -131,7 +131,8 @@ def paused_clients(cluster, pause):
         for case, method in itertools.product(("tls", "plain", "sealed"), READS):
             is_tls = case == "tls"
             clients[case, method] = cluster.load(HTTPS if is_tls else HTTP, 16, READS[method], 86_400, is_tls, pause)
-            time.sleep(2)
+            # A node closes a connection that is paused in its handshake.
+            time.sleep(6 if is_tls else 2)
             send(clients[case, method], signal.SIGSTOP)
         yield clients
         for name, paused in clients.items():

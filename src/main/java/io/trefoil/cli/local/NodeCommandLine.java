@@ -27,8 +27,8 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
-  /// Large pages save a tenth of the CPU time. Java knows them only on Linux, and would warn where
-  /// they are switched off.
+  /// Large pages save up to a tenth of the CPU time. Java knows them only on Linux, and would warn
+  /// where they are switched off.
   private static final List<String> LINUX_FLAGS =
       List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
 
