@@ -122,7 +122,7 @@ class MalformedRequestsIT {
       assertEquals(problem, answer.problem());
       assertEquals("close", answer.headers().get("connection"));
       assertTrue(answer.headers().containsKey("date"));
-      assertTrue(http.isAtEnd());
+      assertTrue(http.isAtEndOrReset());
     }
   }
 

@@ -78,12 +78,15 @@ public final class RawHttp implements AutoCloseable {
     return new Answer(status, headers, bodiless ? new byte[0] : in.readNBytes(length));
   }
 
-  /// Waits for more, and tells whether the server closed or reset the connection instead.
-  ///
-  /// @throws java.net.SocketTimeoutException if it did neither
+  /// Waits for more, and tells whether the server closed the connection instead.
   public boolean isAtEnd() throws IOException {
+    return in.read() < 0;
+  }
+
+  /// As [#isAtEnd], for a server that has not read all that was sent: it may reset the connection.
+  public boolean isAtEndOrReset() throws IOException {
     try {
-      return in.read() < 0;
+      return isAtEnd();
     } catch (SocketException _) {
       return true;
     }

@@ -77,9 +77,10 @@ class ImageIT {
   void halfOfTheMemoryIsHeapAndARunWithoutEnoughOfItEnds() throws IOException {
     assertTrue(image.texts("Entrypoint").contains("-XX:MaxRAMPercentage=50"));
     assertTrue(image.texts("Entrypoint").contains("-XX:Flags=java.flags"));
+    List<String> flags = Files.readAllLines(image.root().resolve("work/java.flags"));
+    assertTrue(flags.contains("+ExitOnOutOfMemoryError"));
     assertTrue(
-        Files.readAllLines(image.root().resolve("work/java.flags"))
-            .contains("+ExitOnOutOfMemoryError"));
+        flags.contains("CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01"));
   }
 
   @Test

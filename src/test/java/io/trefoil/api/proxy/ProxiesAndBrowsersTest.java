@@ -43,7 +43,7 @@ class ProxiesAndBrowsersTest extends ApiTest {
       assertEquals(400, answer.status());
       assertEquals("bad-request", answer.problem());
       assertEquals("close", answer.headers().get("connection"));
-      assertTrue(http.isAtEnd());
+      assertTrue(http.isAtEndOrReset());
     }
     assertTrue(node.requests().isEmpty());
   }
@@ -117,7 +117,7 @@ class ProxiesAndBrowsersTest extends ApiTest {
       RawHttp.Answer answer = http.receive();
       assertEquals("value-too-large", answer.problem());
       assertEquals("close", answer.headers().get("connection"));
-      assertTrue(http.isAtEnd());
+      assertTrue(http.isAtEndOrReset());
     }
   }
 
