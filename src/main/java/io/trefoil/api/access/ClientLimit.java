@@ -44,12 +44,8 @@ public final class ClientLimit {
         .orElseGet(() -> networkOf(from));
   }
 
-  /// Every request comes here, so an address of IPv4 is not parsed.
   private static String networkOf(SocketAddress from) {
     String address = String.valueOf(from.hostAddress());
-    if (address.indexOf(':') < 0) {
-      return address;
-    }
     try {
       return ClientNetwork.of(InetAddress.ofLiteral(address.split("%", 2)[0]));
     } catch (IllegalArgumentException _) {
