@@ -1,59 +1,50 @@
 package io.trefoil.core.register.coordinator;
 
-import io.trefoil.core.machine.Rule;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Record;
-import io.trefoil.core.model.Value;
-import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import java.util.Optional;
-import java.util.Set;
+import java.util.List;
 
 /// A put without a condition, in one round trip: the record is sent under a ballot that no replica
 /// has promised. Replicas accept it only above everything they have seen. So a quorum of accepts
 /// makes it chosen, and later than all that was chosen before. With fewer accepts the write may or
 /// may not have happened, and is resolved by a [PreparedChange].
-final class BlindWrite {
+record BlindWrite(Record record) implements Phase {
 
-  private final OpenOperations operations;
-  private final PreparedChange change;
-  private final Set<Rule> rules;
-
-  BlindWrite(OpenOperations operations, PreparedChange change, Set<Rule> rules) {
-    this.operations = operations;
-    this.change = change;
-    this.rules = rules;
+  @Override
+  public RegisterMessage question(OpenOperation operation, Now now) {
+    return new Accept(
+        operation.roundId(),
+        operation.location(),
+        operation.ballot,
+        record,
+        List.of(),
+        AcceptMode.BLIND,
+        operation.kind());
   }
 
-  /// Sends the record.
-  void begin(OpenOperation operation, Value value, RegisterTurn turn) {
-    operations.drawBallot(operation, turn.now());
-    if (rules.contains(Rule.RESOLVE_BEFORE_RETRY)) {
-      operation.attempting(operations.voters(operation), turn.now());
-    }
-    Record record =
-        new Record(operation.version.orElseThrow(), Optional.of(value), operation.expiresAtMillis);
-    operations.ask(operation, new Phase.Writing(record), turn);
-  }
-
-  /// Looks at the answers.
-  ///
-  /// @param late whether one refusal is reason enough not to wait for the others
-  void advance(OpenOperation operation, boolean late, RegisterTurn turn) {
+  /// In a late round, one refusal is reason enough not to wait for the others.
+  @Override
+  public void advance(OpenOperation operation, boolean late, Parts parts, RegisterTurn turn) {
     Tally tally = operation.tally;
     if (tally.isQuorum()) {
-      acknowledge(operations, operation, turn);
+      parts.operations().acknowledge(operation, turn);
     } else if (tally.isLost() || late && tally.isRefused()) {
-      operations.raiseFloor(operation, turn.now());
-      change.enter(operation, turn);
+      parts.operations().raiseFloor(operation, turn.now());
+      parts.change().enter(operation, turn);
     }
   }
 
-  /// A quorum accepted the operation's record. It is done, unless its client waits for all voters.
-  static void acknowledge(OpenOperations operations, OpenOperation operation, RegisterTurn turn) {
-    if (operation.request.ack() == Request.Ack.ALL && !operation.tally.isUnanimous()) {
-      operations.awaitAll(operation);
-    } else {
-      operations.finishLingering(operation, operation.done(), turn);
-    }
+  @Override
+  public void votersChanged(OpenOperation operation, Parts parts, RegisterTurn turn) {
+    parts.change().enter(operation, turn);
+  }
+
+  @Override
+  public int valueBytes() {
+    return record.valueBytes();
   }
 }

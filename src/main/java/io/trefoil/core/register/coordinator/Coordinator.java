@@ -17,7 +17,6 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.coordinator.OpenOperation.Client;
-import io.trefoil.core.register.coordinator.Phase.Purpose;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
@@ -49,9 +48,7 @@ public final class Coordinator {
   private final SettleBatcher settler;
   private final OpenOperations operations;
   private final PreparedChange change;
-  private final Reads reads;
-  private final BlindWrite blindWrite;
-  private final VoterChanges voterChanges;
+  private final Phase.Parts parts;
 
   public Coordinator(
       NodeId self,
@@ -70,9 +67,7 @@ public final class Coordinator {
         new OpenOperations(
             directory, live, clock, settler, queue, rules, settings.memoryBytes() / 2);
     this.change = new PreparedChange(self, directory, operations, live, queue, random, rules);
-    this.reads = new Reads(operations, live, change);
-    this.blindWrite = new BlindWrite(operations, change, rules);
-    this.voterChanges = new VoterChanges(operations, change);
+    this.parts = new Phase.Parts(operations, change, live);
   }
 
   /// How many operations are open, those that only wait for the last voters included.
@@ -160,7 +155,7 @@ public final class Coordinator {
       return false;
     }
     openRepair(key, turn)
-        .ifPresent(operation -> operations.ask(operation, new Phase.Checking(), turn));
+        .ifPresent(operation -> operations.ask(operation, new ReadPhase.Checking(), turn));
     return true;
   }
 
@@ -209,7 +204,14 @@ public final class Coordinator {
 
   /// A map came into force. Open operations continue with its voters.
   public void mapAdopted(RegisterTurn turn) {
-    voterChanges.mapAdopted(turn);
+    for (OpenOperation operation : operations.all()) {
+      boolean moved =
+          operation.tally != null
+              && operation.tally.voters().epoch() != operations.voters(operation).epoch();
+      if (moved && operations.isOpen(operation)) {
+        operation.phase.votersChanged(operation, parts, turn);
+      }
+    }
     change.runQueued(turn);
   }
 
@@ -241,14 +243,14 @@ public final class Coordinator {
     switch (operation.request.operation()) {
       case Operation.Get(_, var consistency) -> {
         switch (consistency) {
-          case LINEARIZABLE -> operations.ask(operation, new Phase.Reading(), turn);
-          case ONE -> operations.ask(operation, new Phase.ReadingOne(), turn);
+          case LINEARIZABLE -> operations.ask(operation, new ReadPhase.Reading(), turn);
+          case ONE -> operations.ask(operation, new ReadPhase.ReadingOne(), turn);
         }
       }
-      case Operation.Inspect _ -> operations.ask(operation, new Phase.Inspecting(), turn);
+      case Operation.Inspect _ -> operations.ask(operation, new ReadPhase.Inspecting(), turn);
       case Operation.Put(_, Value value, Condition condition) -> {
         if (mayWriteBlindly(operation, condition)) {
-          blindWrite.begin(operation, value, turn);
+          writeBlindly(operation, value, turn);
         } else {
           change.enter(operation, turn);
         }
@@ -268,9 +270,19 @@ public final class Coordinator {
         && live.areQuorum(voters);
   }
 
+  private void writeBlindly(OpenOperation operation, Value value, RegisterTurn turn) {
+    operations.drawBallot(operation, turn.now());
+    if (rules.contains(Rule.RESOLVE_BEFORE_RETRY)) {
+      operation.attempting(operations.voters(operation), turn.now());
+    }
+    Record record =
+        new Record(operation.version.orElseThrow(), Optional.of(value), operation.expiresAtMillis);
+    operations.ask(operation, new BlindWrite(record), turn);
+  }
+
   private void take(OpenOperation operation, NodeId from, Answer answer, RegisterTurn turn) {
     if (answer instanceof Delegated(_, Outcome outcome)) {
-      if (operation.phase instanceof Phase.Delegating(NodeId to, _, _) && to.equals(from)) {
+      if (operation.phase instanceof ChangePhase.Delegating(NodeId to, _, _) && to.equals(from)) {
         announce(operation, from, true, turn);
         change.delegated(operation, outcome, turn);
       }
@@ -278,7 +290,7 @@ public final class Coordinator {
       operations.answered(operation, from, turn);
       operation.tally.add(from, answer);
       announce(operation, from, operation.tally.granted().containsKey(from), turn);
-      advance(operation, false, turn);
+      operation.phase.advance(operation, false, parts, turn);
     }
   }
 
@@ -289,42 +301,6 @@ public final class Coordinator {
     }
   }
 
-  /// Looks at the answers so far.
-  ///
-  /// @param late whether the round has lasted long enough to go on without the missing ones
-  private void advance(OpenOperation operation, boolean late, RegisterTurn turn) {
-    switch (operation.phase) {
-      case Phase.Reading() -> reads.advance(operation, late, turn);
-      case Phase.ReadingOne() -> reads.advanceOne(operation, turn);
-      case Phase.Inspecting() -> reads.advanceInspection(operation, turn);
-      case Phase.Checking() -> reads.advanceCheck(operation, turn);
-      case Phase.Writing _ -> blindWrite.advance(operation, late, turn);
-      case Phase.Preparing() -> change.advancePrepare(operation, late, turn);
-      case Phase.Proposing(_, Purpose purpose) ->
-          change.advancePropose(operation, purpose, late, turn);
-      case Phase.AwaitingAll(Phase sent) -> {
-        if (operation.tally.isUnanimous()) {
-          operation.phase = sent;
-          operations.finishLingering(operation, operation.done(), turn);
-        }
-      }
-      case Phase.Lingering _ -> operations.spread(operation, turn);
-      case Phase.BackingOff() -> {
-        if (late) {
-          change.prepare(operation, turn);
-        }
-      }
-      case Phase.Delegating(NodeId to, _, _) -> {
-        if (late && operation.isRead() && !live.contains(to)) {
-          change.enter(operation, turn);
-        }
-      }
-      case Phase.Queued() -> {
-        // It asked no voter anything, and goes on when it is the first of its queue.
-      }
-    }
-  }
-
   /// The round has lasted as long as it may.
   private void repeatDue(OpenOperation operation, RegisterTurn turn) {
     if (turn.nanos() >= operation.deadlineNanos) {
@@ -332,7 +308,7 @@ public final class Coordinator {
       return;
     }
     int round = operation.round;
-    advance(operation, true, turn);
+    operation.phase.advance(operation, true, parts, turn);
     if (operations.isOpen(operation) && operation.round == round) {
       operations.askAgain(operation, turn);
     }

@@ -55,6 +55,6 @@ final class KeyQueue {
     SequencedSet<OpenOperation> queue = queues.get(operation.key());
     return queue != null
         && queue.getFirst() == operation
-        && operation.phase instanceof Phase.Queued;
+        && operation.phase instanceof ChangePhase.Queued;
   }
 }

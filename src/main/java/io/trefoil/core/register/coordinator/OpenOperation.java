@@ -58,7 +58,7 @@ final class OpenOperation {
   /// once, so every record of one version has the same expiry.
   final long expiresAtMillis;
 
-  Phase phase = new Phase.Queued();
+  Phase phase = new ChangePhase.Queued();
   Tally tally;
   int round;
   int repeats;

@@ -223,11 +223,15 @@ final class OpenOperations {
     wake(operation, after, turn);
   }
 
-  /// A quorum accepted, but the client waits for every voter. The next operation on the key may
-  /// begin already.
-  void awaitAll(OpenOperation operation) {
-    queue.leave(operation);
-    operation.phase = new Phase.AwaitingAll(operation.phase);
+  /// A quorum accepted the operation's record. It is done, unless its client waits for all voters.
+  /// In both cases the next operation on the key may begin.
+  void acknowledge(OpenOperation operation, RegisterTurn turn) {
+    if (operation.request.ack() == Request.Ack.ALL && !operation.tally.isUnanimous()) {
+      queue.leave(operation);
+      operation.phase = new Phase.AwaitingAll(operation.phase);
+    } else {
+      finishLingering(operation, operation.done(), turn);
+    }
   }
 
   /// Answers the client and ends the operation.
@@ -295,7 +299,7 @@ final class OpenOperations {
     if (operation.phase instanceof Phase.Lingering lingering) {
       lingeringBytes -= lingering.valueBytes();
       if (!operation.tally.isUnanimous()
-          && lingering.sent() instanceof Phase.Proposing(Proposal(Record record, _), _)
+          && lingering.sent() instanceof ChangePhase.Proposing(Proposal(Record record, _), _)
           && record.value().isEmpty()) {
         settler.add(
             Holders.QUORUM,

@@ -2,27 +2,36 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Record;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.register.coordinator.PromiseEvaluator.Proposal;
 import io.trefoil.core.register.protocol.Quorum;
 import io.trefoil.core.register.protocol.RegisterMessage;
-import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
-import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
-import io.trefoil.core.register.protocol.RegisterMessage.Read;
+import io.trefoil.core.register.protocol.RegisterTurn;
 import java.util.List;
 import java.util.Optional;
 
-/// The stage that an operation has reached. Each phase but [Queued] and [BackingOff] is one round
-/// trip: it knows its question, which nodes are asked, and what the client is told if the time runs
-/// out.
-sealed interface Phase {
+/// The stage that an operation has reached. Most phases are one round trip. A phase knows its
+/// question, which nodes are asked, and how it ends: by answers, by a change of voters, or at the
+/// deadline.
+///
+/// A read is a [ReadPhase], and a put without a condition is a [BlindWrite]. All other writes go
+/// through the [ChangePhase]s. [AwaitingAll] and [Lingering] follow a write that a quorum accepted.
+sealed interface Phase
+    permits ReadPhase, BlindWrite, ChangePhase, Phase.AwaitingAll, Phase.Lingering {
+
+  /// The parts of the coordinator with which a phase ends its operation, or begins the next phase.
+  record Parts(OpenOperations operations, PreparedChange change, LiveVoters live) {}
 
   /// What is asked.
   RegisterMessage question(OpenOperation operation, Now now);
+
+  /// Looks at the answers so far, and goes on if they are enough.
+  ///
+  /// @param late whether the round has lasted long enough to go on without the missing answers
+  void advance(OpenOperation operation, boolean late, Parts parts, RegisterTurn turn);
+
+  /// Continues with the new voters of the partition, so that the client does not notice the change.
+  /// A record that was sent is resolved among them: they know it if it was chosen.
+  void votersChanged(OpenOperation operation, Parts parts, RegisterTurn turn);
 
   /// The nodes that are asked first: the live voters, or all voters if the live ones are no quorum.
   default List<NodeId> recipients(Tally tally, LiveVoters live) {
@@ -64,150 +73,24 @@ sealed interface Phase {
     return false;
   }
 
-  /// A linearizable read: all voters are asked what they hold.
-  record Reading() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return read(operation, OperationKind.READ);
-    }
-  }
-
-  /// A read that any one voter may answer.
-  record ReadingOne() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return read(operation, OperationKind.READ);
-    }
-
-    @Override
-    public List<NodeId> recipients(Tally tally, LiveVoters live) {
-      return live.nearestOf(tally.voters());
-    }
-  }
-
-  /// An inspection: the client wants to see what each voter holds.
-  record Inspecting() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return read(operation, OperationKind.INSPECT);
-    }
-
-    @Override
-    public Optional<Outcome> expired(OpenOperation operation) {
-      return Optional.of(new Outcome.Inspected(operation.tally.states()));
-    }
-  }
-
-  /// The first step of a repair: do all voters hold the same?
-  record Checking() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return read(operation, OperationKind.REPAIR);
-    }
-  }
-
-  /// A blind write: an accept without a prepare.
-  record Writing(Record record) implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return accept(operation, new Proposal(record, List.of()), AcceptMode.BLIND, operation.kind());
-    }
-
-    @Override
-    public int valueBytes() {
-      return record.valueBytes();
-    }
-  }
-
-  /// Waits until the operations before it on the same key have ended at this coordinator.
-  record Queued() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      throw new IllegalStateException("a queued operation asks nothing");
-    }
-
-    @Override
-    public Outcome.Reason obstacle(OpenOperation operation) {
-      return new Outcome.Reason.Contended();
-    }
-  }
-
-  /// Paxos, first round trip.
-  record Preparing() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return new Prepare(
-          operation.roundId(), operation.location(), operation.ballot, operation.info());
-    }
-  }
-
-  /// Paxos, second round trip.
-  record Proposing(Proposal proposal, Purpose purpose) implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      OperationKind kind =
-          switch (purpose) {
-            case Purpose.Own() -> operation.kind();
-            case Purpose.Repair(), Purpose.Confirming _ -> OperationKind.REPAIR;
-          };
-      return accept(operation, proposal, AcceptMode.PREPARED, kind);
-    }
-
-    @Override
-    public int valueBytes() {
-      return proposal.record().valueBytes();
-    }
-  }
-
-  /// A short random pause after a higher ballot won.
-  record BackingOff() implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      throw new IllegalStateException("an operation that backs off asks nothing");
-    }
-
-    @Override
-    public Outcome.Reason obstacle(OpenOperation operation) {
-      return new Outcome.Reason.Contended();
-    }
-  }
-
-  /// Another coordinator runs the operation: the first live voter of the key.
-  ///
-  /// @param run the run of that voter
-  /// @param endMillis the operation's deadline, by this node's corrected clock
-  record Delegating(NodeId to, long run, long endMillis) implements Phase {
-    @Override
-    public RegisterMessage question(OpenOperation operation, Now now) {
-      return new Delegate(operation.roundId(), run, operation.rest(now), endMillis);
-    }
-
-    @Override
-    public List<NodeId> recipients(Tally tally, LiveVoters live) {
-      return List.of(to);
-    }
-
-    @Override
-    public List<NodeId> unanswered(Tally tally) {
-      return List.of(to);
-    }
-
-    @Override
-    public Outcome.Reason obstacle(OpenOperation operation) {
-      return new Outcome.Reason.NoQuorum(List.of(to));
-    }
-
-    @Override
-    public boolean isDelegated() {
-      return true;
-    }
-  }
-
   /// A quorum accepted, but the client wants every voter to, if there is time.
   record AwaitingAll(Phase sent) implements Phase {
     @Override
     public RegisterMessage question(OpenOperation operation, Now now) {
       return sent.question(operation, now);
+    }
+
+    @Override
+    public void advance(OpenOperation operation, boolean late, Parts parts, RegisterTurn turn) {
+      if (operation.tally.isUnanimous()) {
+        operation.phase = sent;
+        parts.operations().finishLingering(operation, operation.done(), turn);
+      }
+    }
+
+    @Override
+    public void votersChanged(OpenOperation operation, Parts parts, RegisterTurn turn) {
+      parts.operations().finish(operation, operation.done(), turn);
     }
 
     @Override
@@ -229,6 +112,16 @@ sealed interface Phase {
     }
 
     @Override
+    public void advance(OpenOperation operation, boolean late, Parts parts, RegisterTurn turn) {
+      parts.operations().spread(operation, turn);
+    }
+
+    @Override
+    public void votersChanged(OpenOperation operation, Parts parts, RegisterTurn turn) {
+      parts.operations().close(operation, turn);
+    }
+
+    @Override
     public int valueBytes() {
       return sent.valueBytes();
     }
@@ -242,33 +135,5 @@ sealed interface Phase {
     public boolean isClientAnswered() {
       return true;
     }
-  }
-
-  /// Why a record is proposed.
-  sealed interface Purpose {
-    /// It is the operation's own record.
-    record Own() implements Purpose {}
-
-    /// It completes an earlier write that may not be chosen yet; then this operation starts over.
-    record Repair() implements Purpose {}
-
-    /// It makes the record chosen on which this operation's outcome rests.
-    record Confirming(Outcome outcome) implements Purpose {}
-  }
-
-  private static Read read(OpenOperation operation, OperationKind kind) {
-    return new Read(operation.roundId(), operation.location(), kind);
-  }
-
-  private static Accept accept(
-      OpenOperation operation, Proposal proposal, AcceptMode acceptMode, OperationKind kind) {
-    return new Accept(
-        operation.roundId(),
-        operation.location(),
-        operation.ballot,
-        proposal.record(),
-        proposal.outcomes(),
-        acceptMode,
-        kind);
   }
 }

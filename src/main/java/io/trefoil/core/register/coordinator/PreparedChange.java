@@ -4,8 +4,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.coordinator.ChangePhase.Purpose;
 import io.trefoil.core.register.coordinator.OpenOperation.Client;
-import io.trefoil.core.register.coordinator.Phase.Purpose;
 import io.trefoil.core.register.coordinator.PromiseEvaluator.Decision;
 import io.trefoil.core.register.coordinator.PromiseEvaluator.Proposal;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -58,7 +58,7 @@ final class PreparedChange {
     if (queue.enter(operation)) {
       prepare(operation, turn);
     } else {
-      operations.pause(operation, new Phase.Queued(), operation.left(turn.now()), turn);
+      operations.pause(operation, new ChangePhase.Queued(), operation.left(turn.now()), turn);
     }
   }
 
@@ -74,27 +74,11 @@ final class PreparedChange {
   /// Asks for promises under a new ballot.
   void prepare(OpenOperation operation, RegisterTurn turn) {
     operations.drawBallot(operation, turn.now());
-    operations.ask(operation, new Phase.Preparing(), turn);
+    operations.ask(operation, new ChangePhase.Preparing(), turn);
   }
 
-  /// Looks at the promises. A repair wants those of all voters that answer.
-  ///
-  /// @param late whether to go on without those that have not answered
-  void advancePrepare(OpenOperation operation, boolean late, RegisterTurn turn) {
-    Tally tally = operation.tally;
-    if (operation.isRepair() && tally.highestBid().above(operation.ballot)) {
-      contend(operation, turn);
-    } else if (tally.isQuorum()) {
-      boolean settled = tally.isChosen(tally.highestAccepted());
-      if (settled || late || live.haveAnswered(tally)) {
-        evaluate(operation, turn);
-      }
-    } else if (tally.isLost() || late && tally.isRefused()) {
-      contend(operation, turn);
-    }
-  }
-
-  private void evaluate(OpenOperation operation, RegisterTurn turn) {
+  /// Goes on as the promises of a quorum demand.
+  void evaluate(OpenOperation operation, RegisterTurn turn) {
     long wallMillis = operations.wallMillis(turn.now());
     switch (new PromiseEvaluator(operation, rules, turn.now(), wallMillis).decide()) {
       case Decision.Finish(Proposal record) -> propose(operation, record, new Purpose.Own(), turn);
@@ -124,49 +108,33 @@ final class PreparedChange {
 
   private void propose(
       OpenOperation operation, Proposal proposal, Purpose purpose, RegisterTurn turn) {
-    operations.ask(operation, new Phase.Proposing(proposal, purpose), turn);
-  }
-
-  /// Looks at the answers to a proposal.
-  ///
-  /// @param late whether one refusal is reason enough not to wait for the others
-  void advancePropose(OpenOperation operation, Purpose purpose, boolean late, RegisterTurn turn) {
-    if (operation.tally.isQuorum()) {
-      switch (purpose) {
-        case Purpose.Own() -> BlindWrite.acknowledge(operations, operation, turn);
-        case Purpose.Repair() -> prepare(operation, turn);
-        case Purpose.Confirming(Outcome outcome) ->
-            operations.finishLingering(operation, outcome, turn);
-      }
-    } else if (operation.tally.isLost() || late && operation.tally.isRefused()) {
-      contend(operation, turn);
-    }
+    operations.ask(operation, new ChangePhase.Proposing(proposal, purpose), turn);
   }
 
   /// A higher ballot won: tries again later, or delegates.
-  private void contend(OpenOperation operation, RegisterTurn turn) {
+  void contend(OpenOperation operation, RegisterTurn turn) {
     boolean outbid = operation.tally.highestBid().above(operation.ballot);
     operations.raiseFloor(operation, turn.now());
     operation.contentions++;
-    Optional<Phase.Delegating> voter =
+    Optional<ChangePhase.Delegating> voter =
         outbid ? firstVoter(operation, turn.now()) : Optional.empty();
     if (voter.isPresent()) {
       queue.leave(operation);
       operations.ask(operation, voter.get(), turn);
     } else {
-      operations.pause(operation, new Phase.BackingOff(), pauseAtRandom(operation), turn);
+      operations.pause(operation, new ChangePhase.BackingOff(), pauseAtRandom(operation), turn);
     }
   }
 
   /// The voter that may run the operation instead of this node, if there is one.
-  private Optional<Phase.Delegating> firstVoter(OpenOperation operation, Now now) {
+  private Optional<ChangePhase.Delegating> firstVoter(OpenOperation operation, Now now) {
     if (operation.attempted || !(operation.client instanceof Client.Local)) {
       return Optional.empty();
     }
     long endMillis = operations.wallMillis(now) + operation.left(now).toMillis();
     return live.firstOf(operations.voters(operation))
         .filter(voter -> !voter.equals(self))
-        .map(voter -> new Phase.Delegating(voter, directory.runOf(voter), endMillis))
+        .map(voter -> new ChangePhase.Delegating(voter, directory.runOf(voter), endMillis))
         .filter(voter -> voter.run() > 0);
   }
 
