@@ -14,13 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /// Calls from the facade to the verticle that hosts the node, over the event bus. Objects are
-/// passed by reference, because all of them are immutable.
+/// passed by reference, because all of them are immutable. A single operation is an [OperationCall]
+/// instead.
 public sealed interface NodeCall {
-
-  /// Carry out a client's operation; the answer is an `Outcome`.
-  ///
-  /// @param parent the trace that it belongs to
-  record Execute(Request request, Context parent) implements NodeCall {}
 
   /// Describe the cluster; the answer is a [ClusterView].
   record DescribeCluster() implements NodeCall {}

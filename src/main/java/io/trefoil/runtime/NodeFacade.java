@@ -71,6 +71,7 @@ public class NodeFacade {
   private final Vertx vertx;
   private final NodeStatus status;
   private final String address;
+  private final String operationsAddress;
 
   /// A facade of this process's node.
   @Inject
@@ -85,14 +86,16 @@ public class NodeFacade {
     this.vertx = vertx;
     this.status = status;
     this.address = address;
+    this.operationsAddress = OperationCall.addressOf(address);
     ReferenceCodec.register(vertx.eventBus());
   }
 
   /// Executes an operation with this node as its coordinator. Never fails: every problem is an
   /// outcome.
   public Uni<Outcome> execute(Request request) {
-    return call(
-            new NodeCall.Execute(request, Context.current()),
+    return request(
+            operationsAddress,
+            new OperationCall(request, Context.current()),
             request.timeoutMillis() + GRACE_MILLIS,
             Outcome.class)
         .onFailure(ReplyException.class)
@@ -289,12 +292,16 @@ public class NodeFacade {
   }
 
   private <T> Uni<T> call(NodeCall call, long timeoutMillis, Class<T> answer) {
+    return request(address, call, timeoutMillis, answer);
+  }
+
+  private <T> Uni<T> request(String to, Object call, long timeoutMillis, Class<T> answer) {
     return Uni.createFrom()
         .completionStage(
             () ->
                 vertx
                     .eventBus()
-                    .request(address, call, ReferenceCodec.options(timeoutMillis))
+                    .request(to, call, ReferenceCodec.options(timeoutMillis))
                     .map(Message::body)
                     .map(answer::cast)
                     .toCompletionStage());

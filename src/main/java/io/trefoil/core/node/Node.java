@@ -32,7 +32,6 @@ import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
-import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.Token;
 import io.trefoil.core.stabilization.Stabilizer;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
@@ -72,12 +71,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final RegisterMachine registers;
   private final Stabilizer stabilizer;
   private final WatchMachine watches;
-  private final MachineAdapter<MembershipMessage, MembershipAlarm, Void> membershipAdapter;
-  private final MachineAdapter<MapMessage, MapAlarm, MapWrite> mapAdapter;
-  private final MachineAdapter<RegisterMessage, RegisterAlarm, RegisterWrite> registerAdapter;
-  private final MachineAdapter<StabilizationMessage, StabilizationAlarm, Void> stabilizationAdapter;
-  private final MachineAdapter<ListingMessage, ListingAlarm, Void> listingAdapter;
-  private final MachineAdapter<WatchMessage, WatchAlarm, Void> watchAdapter;
+  private final ListingMachine listings;
   private final ArrayDeque<Envelope> toSelf = new ArrayDeque<>();
   private Now last = new Now(0, 0);
   private final long start;
@@ -130,7 +124,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     recoveredState.damaged().forEach(registers::damage);
     var copying = StabilizationSettings.of(recoveredState.run(), settings.copies(), rules);
     this.stabilizer = new Stabilizer(self.id(), directory, registers, copying);
-    var listings = new ListingMachine(directory, registers, clock, rules);
+    this.listings = new ListingMachine(directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
             ownRun(recoveredState.run(), chance),
@@ -139,33 +133,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             stabilizer::neverComplete,
             registers::rewrite,
             rules);
-    this.membershipAdapter =
-        new MachineAdapter<>(membership, Message.OfMembership::new, Alarm.OfMembership::new);
-    this.mapAdapter =
-        new MachineAdapter<>(
-            maps, Message.OfMap::new, Alarm.OfMap::new, Write.OfMap::new, TicketOwner.MAP::outer);
-    this.registerAdapter =
-        new MachineAdapter<>(
-            registers,
-            Message.OfRegister::new,
-            Alarm.OfRegister::new,
-            Write.OfRegister::new,
-            TicketOwner.REGISTER::outer);
-    this.stabilizationAdapter =
-        new MachineAdapter<>(
-            stabilizer,
-            Message.OfStabilization::new,
-            Alarm.OfStabilization::new,
-            MachineAdapter::none,
-            TicketOwner.STABILIZATION::outer);
-    this.listingAdapter =
-        new MachineAdapter<>(
-            listings,
-            Message.OfListing::new,
-            Alarm.OfListing::new,
-            MachineAdapter::none,
-            TicketOwner.LISTING::outer);
-    this.watchAdapter = new MachineAdapter<>(watches, Message.OfWatch::new, Alarm.OfWatch::new);
   }
 
   /// The number of a run, with a random part.
@@ -251,7 +218,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   @Override
   public void on(Input<Envelope, Alarm> input, Now now, Sink<Envelope, Alarm, Write> out) {
     NodeTurn turn = new NodeTurn(now, out);
-    registers.begin(now, registerAdapter.to(turn));
+    registers.begin(now, EffectAdapter.REGISTERS.to(turn));
     last = now;
     take(input, turn);
     stabilizer.drop(maps.takeDroppable());
@@ -267,11 +234,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       for (var page = registers.takeInstalled();
           page.isPresent();
           page = registers.takeInstalled()) {
-        stabilizationAdapter.on(new Input.Persisted<>(page.get()), turn);
+        toStabilizer(new Input.Persisted<>(page.get()), turn);
       }
       for (AcceptedChange change : registers.takeChanges()) {
         if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {
-          watches.changed(change.held(), turn.now, watchAdapter.to(turn));
+          watches.changed(change.held(), turn.now, EffectAdapter.WATCHES.to(turn));
         }
       }
     } while (!toSelf.isEmpty());
@@ -283,11 +250,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Input.Fired(Alarm alarm, long late) -> fired(alarm, late, turn);
       case Input.Persisted(long ticket) -> persisted(ticket, turn);
       case Input.Fetched(long ticket, var register) ->
-          registerAdapter.on(new Input.Fetched<>(TicketOwner.inner(ticket), register), turn);
+          toRegisters(new Input.Fetched<>(TicketOwner.inner(ticket), register), turn);
       case Input.Scanned(var ticket, var stored, var last) -> scanned(ticket, stored, last, turn);
       case Input.Unreadable(long ticket, int partition) -> unreadable(ticket, partition, turn);
       case Input.Asked(long number, var request) ->
-          registerAdapter.on(new Input.Asked<>(number, request), turn);
+          toRegisters(new Input.Asked<>(number, request), turn);
       case Input.Told(Notice notice) -> told(notice, turn);
     }
   }
@@ -313,33 +280,28 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
     clock.follow(envelope.at(), turn.now);
     clock.takeSkewNews().ifPresent(skew -> turn.announce(new Event.ClockSkewed(skew)));
-    maps.heardOfEpoch(from, envelope.epoch(), turn.now, mapAdapter.to(turn));
+    maps.heardOfEpoch(from, envelope.epoch(), turn.now, EffectAdapter.MAP.to(turn));
   }
 
   private void route(Peer from, Message message, NodeTurn turn) {
     switch (message) {
-      case Message.OfMembership(var inner) ->
-          membershipAdapter.on(new Input.Heard<>(from, inner), turn);
-      case Message.OfMap(var inner) -> mapAdapter.on(new Input.Heard<>(from, inner), turn);
-      case Message.OfRegister(var inner) ->
-          registerAdapter.on(new Input.Heard<>(from, inner), turn);
-      case Message.OfStabilization(var inner) ->
-          stabilizationAdapter.on(new Input.Heard<>(from, inner), turn);
-      case Message.OfListing(var inner) -> listingAdapter.on(new Input.Heard<>(from, inner), turn);
-      case Message.OfWatch(var inner) -> watchAdapter.on(new Input.Heard<>(from, inner), turn);
+      case Message.OfMembership(var inner) -> toMembership(new Input.Heard<>(from, inner), turn);
+      case Message.OfMap(var inner) -> toMap(new Input.Heard<>(from, inner), turn);
+      case Message.OfRegister(var inner) -> toRegisters(new Input.Heard<>(from, inner), turn);
+      case Message.OfStabilization(var inner) -> toStabilizer(new Input.Heard<>(from, inner), turn);
+      case Message.OfListing(var inner) -> toListings(new Input.Heard<>(from, inner), turn);
+      case Message.OfWatch(var inner) -> toWatches(new Input.Heard<>(from, inner), turn);
     }
   }
 
   private void fired(Alarm alarm, long late, NodeTurn turn) {
     switch (alarm) {
-      case Alarm.OfMembership(var inner) ->
-          membershipAdapter.on(new Input.Fired<>(inner, late), turn);
-      case Alarm.OfMap(var inner) -> mapAdapter.on(new Input.Fired<>(inner, late), turn);
-      case Alarm.OfRegister(var inner) -> registerAdapter.on(new Input.Fired<>(inner, late), turn);
-      case Alarm.OfStabilization(var inner) ->
-          stabilizationAdapter.on(new Input.Fired<>(inner, late), turn);
-      case Alarm.OfListing(var inner) -> listingAdapter.on(new Input.Fired<>(inner, late), turn);
-      case Alarm.OfWatch(var inner) -> watchAdapter.on(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfMembership(var inner) -> toMembership(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfMap(var inner) -> toMap(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfRegister(var inner) -> toRegisters(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfStabilization(var inner) -> toStabilizer(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfListing(var inner) -> toListings(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfWatch(var inner) -> toWatches(new Input.Fired<>(inner, late), turn);
     }
   }
 
@@ -347,8 +309,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     long inner = TicketOwner.inner(ticket);
     writes += recoveredState.isSynced() && inner != MapWrite.NOBODY_WAITS ? 1 : 0;
     switch (TicketOwner.of(ticket)) {
-      case MAP -> mapAdapter.on(new Input.Persisted<>(inner), turn);
-      case REGISTER -> registerAdapter.on(new Input.Persisted<>(inner), turn);
+      case MAP -> toMap(new Input.Persisted<>(inner), turn);
+      case REGISTER -> toRegisters(new Input.Persisted<>(inner), turn);
       case STABILIZATION, LISTING -> Check.that(false, "these machines write nothing");
     }
   }
@@ -357,9 +319,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     long inner = TicketOwner.inner(ticket);
     switch (TicketOwner.of(ticket)) {
       case MAP -> Check.that(false, "the map is not read");
-      case REGISTER -> registerAdapter.on(new Input.Scanned<>(inner, stored, last), turn);
-      case STABILIZATION -> stabilizationAdapter.on(new Input.Scanned<>(inner, stored, last), turn);
-      case LISTING -> listingAdapter.on(new Input.Scanned<>(inner, stored, last), turn);
+      case REGISTER -> toRegisters(new Input.Scanned<>(inner, stored, last), turn);
+      case STABILIZATION -> toStabilizer(new Input.Scanned<>(inner, stored, last), turn);
+      case LISTING -> toListings(new Input.Scanned<>(inner, stored, last), turn);
     }
   }
 
@@ -367,23 +329,47 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     long inner = TicketOwner.inner(ticket);
     switch (TicketOwner.of(ticket)) {
       case MAP -> Check.that(false, "the map is not read");
-      case REGISTER -> registerAdapter.on(new Input.Unreadable<>(inner, partition), turn);
-      case STABILIZATION -> stabilizationAdapter.on(new Input.Unreadable<>(inner, partition), turn);
-      case LISTING -> listingAdapter.on(new Input.Unreadable<>(inner, partition), turn);
+      case REGISTER -> toRegisters(new Input.Unreadable<>(inner, partition), turn);
+      case STABILIZATION -> toStabilizer(new Input.Unreadable<>(inner, partition), turn);
+      case LISTING -> toListings(new Input.Unreadable<>(inner, partition), turn);
     }
   }
 
   private void told(Notice notice, NodeTurn turn) {
-    membershipAdapter.on(new Input.Told<>(notice), turn);
-    mapAdapter.on(new Input.Told<>(notice), turn);
-    registerAdapter.on(new Input.Told<>(notice), turn);
-    stabilizationAdapter.on(new Input.Told<>(notice), turn);
-    listingAdapter.on(new Input.Told<>(notice), turn);
-    watchAdapter.on(new Input.Told<>(notice), turn);
+    toMembership(new Input.Told<>(notice), turn);
+    toMap(new Input.Told<>(notice), turn);
+    toRegisters(new Input.Told<>(notice), turn);
+    toStabilizer(new Input.Told<>(notice), turn);
+    toListings(new Input.Told<>(notice), turn);
+    toWatches(new Input.Told<>(notice), turn);
+  }
+
+  private void toMembership(Input<MembershipMessage, MembershipAlarm> input, NodeTurn turn) {
+    membership.on(input, turn.now, EffectAdapter.MEMBERSHIP.to(turn));
+  }
+
+  private void toMap(Input<MapMessage, MapAlarm> input, NodeTurn turn) {
+    maps.on(input, turn.now, EffectAdapter.MAP.to(turn));
+  }
+
+  private void toRegisters(Input<RegisterMessage, RegisterAlarm> input, NodeTurn turn) {
+    registers.on(input, turn.now, EffectAdapter.REGISTERS.to(turn));
+  }
+
+  private void toStabilizer(Input<StabilizationMessage, StabilizationAlarm> input, NodeTurn turn) {
+    stabilizer.on(input, turn.now, EffectAdapter.STABILIZER.to(turn));
+  }
+
+  private void toListings(Input<ListingMessage, ListingAlarm> input, NodeTurn turn) {
+    listings.on(input, turn.now, EffectAdapter.LISTINGS.to(turn));
+  }
+
+  private void toWatches(Input<WatchMessage, WatchAlarm> input, NodeTurn turn) {
+    watches.on(input, turn.now, EffectAdapter.WATCHES.to(turn));
   }
 
   /// The handling of one input.
-  private final class NodeTurn implements MachineAdapter.Outlet {
+  private final class NodeTurn implements EffectAdapter.Outlet {
 
     private final Now now;
     private final Sink<Envelope, Alarm, Write> out;
@@ -391,11 +377,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     NodeTurn(Now now, Sink<Envelope, Alarm, Write> out) {
       this.now = now;
       this.out = out;
-    }
-
-    @Override
-    public Now now() {
-      return now;
     }
 
     @Override
@@ -412,11 +393,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
                 map ->
                     membership.joined(
                         map.clusterId(), map.members().stream().map(MapMember::address).toList()));
-        membershipAdapter.on(new Input.Told<>(notice), this);
-        registerAdapter.on(new Input.Told<>(notice), this);
-        stabilizationAdapter.on(new Input.Told<>(notice), this);
-        listingAdapter.on(new Input.Told<>(notice), this);
-        watchAdapter.on(new Input.Told<>(notice), this);
+        toMembership(new Input.Told<>(notice), this);
+        toRegisters(new Input.Told<>(notice), this);
+        toStabilizer(new Input.Told<>(notice), this);
+        toListings(new Input.Told<>(notice), this);
+        toWatches(new Input.Told<>(notice), this);
       }
       out.emit(new Effect.Announce<>(event));
     }

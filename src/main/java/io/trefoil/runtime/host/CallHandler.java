@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/// Answers the facade's calls, on the node's event loop.
+/// Answers the facade's [NodeCall]s, on the node's event loop.
 final class CallHandler {
 
   private static final Logger LOG = Logger.getLogger(CallHandler.class);
@@ -93,8 +93,6 @@ final class CallHandler {
   void handle(Message<NodeCall> call) {
     Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
     switch (call.body()) {
-      case NodeCall.Execute(Request request, Context parent) ->
-          host.execute(request, parent, answer::accept);
       case NodeCall.DescribeCluster() -> {
         viewers.add(answer);
         if (viewers.size() == 1) {

@@ -16,9 +16,12 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.OperationCall;
+import io.trefoil.runtime.ReferenceCodec;
 import io.trefoil.storage.commit.CommitLoop;
 import io.trefoil.storage.commit.StoreListener;
 import io.trefoil.transport.message.PacketListener;
+import io.vertx.core.eventbus.Message;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -70,6 +73,14 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
   /// Gives the node a notice.
   void deliver(Notice notice) {
     handle(new Input.Told<>(notice));
+  }
+
+  /// Gives the node an operation from the event bus, and replies with its outcome.
+  void execute(Message<OperationCall> call) {
+    execute(
+        call.body().request(),
+        call.body().parent(),
+        outcome -> call.reply(outcome, ReferenceCodec.options()));
   }
 
   /// Gives the node a request that belongs to no trace.

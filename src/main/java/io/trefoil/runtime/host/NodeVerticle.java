@@ -11,6 +11,7 @@ import io.trefoil.core.node.Node;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.runtime.CommandTracker;
 import io.trefoil.runtime.NodeCall;
+import io.trefoil.runtime.OperationCall;
 import io.trefoil.runtime.ReferenceCodec;
 import io.trefoil.runtime.observe.ForcedRecoveryReporter;
 import io.trefoil.runtime.observe.LogLimit;
@@ -77,6 +78,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private WatchHub watches;
   private CallHandler callHandler;
   private MessageConsumer<NodeCall> calls;
+  private MessageConsumer<OperationCall> operations;
 
   /// A node that is started when this is deployed.
   public NodeVerticle(NodeConfiguration configuration, NodeServices services) {
@@ -95,7 +97,7 @@ public final class NodeVerticle extends AbstractVerticle {
 
   @Override
   public void stop(Promise<Void> stopped) {
-    Future<Void> unregistered = calls.unregister();
+    Future<?> unregistered = Future.join(operations.unregister(), calls.unregister());
     callHandler.announceDeparture();
     watches.close();
     ticker.stop();
@@ -177,6 +179,8 @@ public final class NodeVerticle extends AbstractVerticle {
     callHandler =
         new CallHandler(vertx, configuration.node().cluster(), node, host, commands, watches);
     calls = vertx.eventBus().localConsumer(services.address(), callHandler::handle);
+    operations =
+        vertx.eventBus().localConsumer(OperationCall.addressOf(services.address()), host::execute);
     transport.start(host);
     host.deliver(new Notice.Started());
     List<Address> seeds = settings.seeds();

@@ -1,47 +1,78 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.listing.protocol.ListingAlarm;
+import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
-import io.trefoil.core.machine.Input;
-import io.trefoil.core.machine.Machine;
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
+import io.trefoil.core.map.protocol.MapAlarm;
+import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MapWrite;
+import io.trefoil.core.membership.protocol.MembershipAlarm;
+import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage;
+import io.trefoil.core.watch.protocol.WatchAlarm;
+import io.trefoil.core.watch.protocol.WatchMessage;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Connects one machine with its node: turns the machine's effects into effects of the node.
+/// Turns the effects of one machine into effects of its node.
 ///
 /// @param <M> the machine's messages
 /// @param <A> its alarms
 /// @param <W> what it writes to disk
-/// @param machine the machine
 /// @param messages makes the node's message of the machine's
 /// @param alarms makes the node's alarm of the machine's
 /// @param writes makes the node's write of the machine's
 /// @param tickets makes the node's disk ticket of the machine's
-record MachineAdapter<M, A, W>(
-    Machine<M, A, W> machine,
+record EffectAdapter<M, A, W>(
     Function<M, Message> messages,
     Function<A, Alarm> alarms,
     Function<W, Write> writes,
     UnaryOperator<Long> tickets) {
 
+  static final EffectAdapter<MembershipMessage, MembershipAlarm, Void> MEMBERSHIP =
+      new EffectAdapter<>(Message.OfMembership::new, Alarm.OfMembership::new);
+  static final EffectAdapter<MapMessage, MapAlarm, MapWrite> MAP =
+      new EffectAdapter<>(
+          Message.OfMap::new, Alarm.OfMap::new, Write.OfMap::new, TicketOwner.MAP::outer);
+  static final EffectAdapter<RegisterMessage, RegisterAlarm, RegisterWrite> REGISTERS =
+      new EffectAdapter<>(
+          Message.OfRegister::new,
+          Alarm.OfRegister::new,
+          Write.OfRegister::new,
+          TicketOwner.REGISTER::outer);
+  static final EffectAdapter<StabilizationMessage, StabilizationAlarm, Void> STABILIZER =
+      new EffectAdapter<>(
+          Message.OfStabilization::new,
+          Alarm.OfStabilization::new,
+          EffectAdapter::none,
+          TicketOwner.STABILIZATION::outer);
+  static final EffectAdapter<ListingMessage, ListingAlarm, Void> LISTINGS =
+      new EffectAdapter<>(
+          Message.OfListing::new,
+          Alarm.OfListing::new,
+          EffectAdapter::none,
+          TicketOwner.LISTING::outer);
+  static final EffectAdapter<WatchMessage, WatchAlarm, Void> WATCHES =
+      new EffectAdapter<>(Message.OfWatch::new, Alarm.OfWatch::new);
+
   /// For a machine that writes nothing and reads nothing.
-  MachineAdapter(
-      Machine<M, A, W> machine, Function<M, Message> messages, Function<A, Alarm> alarms) {
-    this(machine, messages, alarms, MachineAdapter::none, MachineAdapter::none);
+  private EffectAdapter(Function<M, Message> messages, Function<A, Alarm> alarms) {
+    this(messages, alarms, EffectAdapter::none, EffectAdapter::none);
   }
 
   /// The handling of one input by the node.
   interface Outlet {
-
-    /// When the input came.
-    Now now();
 
     void send(Peer to, Message message);
 
@@ -52,13 +83,8 @@ record MachineAdapter<M, A, W>(
   }
 
   /// Of a machine that writes nothing and reads nothing.
-  static <T> T none(Object what) {
+  private static <T> T none(Object what) {
     throw new IllegalStateException("this machine has no disk: " + what);
-  }
-
-  /// Gives the machine an input.
-  void on(Input<M, A> input, Outlet outlet) {
-    machine.on(input, outlet.now(), to(outlet));
   }
 
   /// Where the machine's effects go.
