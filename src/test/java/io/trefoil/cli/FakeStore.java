@@ -195,8 +195,8 @@ public final class FakeStore implements AutoCloseable {
     StringBuilder text = new StringBuilder(exchange.getRequestMethod());
     text.append(' ').append(exchange.getRequestURI());
     for (String name : List.of("If-Match", "If-None-Match", "Content-Type", "Trefoil-Timeout")) {
-      String value = exchange.getRequestHeaders().getFirst(name);
-      text.append(value == null ? "" : " " + name + "=" + value);
+      List<String> sent = exchange.getRequestHeaders().get(name);
+      text.append(sent == null ? "" : " " + name + "=" + String.join(",", sent));
     }
     return text.toString();
   }

@@ -182,6 +182,31 @@ class KeyCommandsTest {
     assertEquals(List.of("GET /v1/kv?count=true Trefoil-Timeout=60s"), store.requests());
   }
 
+  @ParameterizedTest
+  @CsvSource({"put a 1, 60, 59s", "get a, 60, 59s", "delete a, 60, 59s", "get a, 300, 60s"})
+  void aTimeoutThatIsGivenRaisesTheDeadlineOfTheNode(String line, int timeout, String deadline) {
+    store.values().put("/v1/kv/a", NO_TEXT);
+    assertEquals(0, run((line + " --timeout=" + timeout).split(" ")), captured.err());
+    String request = store.requests().getFirst();
+    assertTrue(request.endsWith(" Trefoil-Timeout=" + deadline), request);
+  }
+
+  @Test
+  void withoutATimeoutTheNodeKeepsItsDeadline() {
+    store.values().put("/v1/kv/a", NO_TEXT);
+    assertEquals(0, run("get", "a"), captured.err());
+    assertEquals(List.of("GET /v1/kv/a"), store.requests());
+  }
+
+  /// A node refuses a request that has the header twice.
+  @Test
+  void aDeadlineOfTheHeaderFileStays(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("headers"), "trefoil-timeout: 7s");
+    store.values().put("/v1/kv/a", NO_TEXT);
+    assertEquals(0, run("get", "a", "--timeout=60", "--header-file=" + file), captured.err());
+    assertEquals(List.of("GET /v1/kv/a Trefoil-Timeout=7s"), store.requests());
+  }
+
   @Test
   void deleteSaysWhatItDid() {
     store.values().put("/v1/kv/a/b", NO_TEXT);

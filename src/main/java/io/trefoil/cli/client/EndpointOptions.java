@@ -3,6 +3,7 @@ package io.trefoil.cli.client;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.EnvironmentCheck;
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -19,6 +22,9 @@ import picocli.CommandLine.TypeConversionException;
 public final class EndpointOptions {
 
   private static final String DEFAULT = "http://localhost:8080";
+  private static final int DEFAULT_TIMEOUT_SECONDS = 10;
+  private static final String DEADLINE = "Trefoil-Timeout";
+  private static final int LONGEST_DEADLINE_SECONDS = 60;
 
   @Option(
       names = {"-e", "--endpoint", "--endpoints"},
@@ -34,9 +40,9 @@ public final class EndpointOptions {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      defaultValue = "10",
-      description = "How long to wait for an answer from one node. Default: ${DEFAULT-VALUE}.")
-  private int timeoutSeconds;
+      description =
+          "How long to wait for an answer from one node. Default: " + DEFAULT_TIMEOUT_SECONDS + ".")
+  private Integer timeoutSeconds;
 
   @Option(
       names = "--token-file",
@@ -147,8 +153,9 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if the timeout is less than a second
   public Duration timeout() {
-    OptionCheck.atLeast("--timeout", timeoutSeconds, 1);
-    return Duration.ofSeconds(timeoutSeconds);
+    int seconds = Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
+    OptionCheck.atLeast("--timeout", seconds, 1);
+    return Duration.ofSeconds(seconds);
   }
 
   /// A client for these nodes. The caller closes it.
@@ -163,9 +170,12 @@ public final class EndpointOptions {
   /// @param nodeWaits how long the node waits, in addition to the timeout
   /// @throws CommandFailedException if the timeout is less than a second
   public StoreClient client(Duration nodeWaits) {
-    Duration timeout = timeout().plus(nodeWaits);
+    return client(timeout().plus(nodeWaits), UnaryOperator.identity());
+  }
+
+  private StoreClient client(Duration timeout, UnaryOperator<List<String>> moreHeaders) {
     tls().ifPresent(ClientTls::install);
-    return new StoreClient(endpoints(), timeout, headers());
+    return new StoreClient(endpoints(), timeout, moreHeaders.apply(headers()));
   }
 
   /// A reader for the events of these nodes. The caller closes it.
@@ -180,7 +190,29 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if no node carried out the request
   public Answer.Done send(HttpCall call) {
-    try (StoreClient client = client()) {
+    return send(call, UnaryOperator.identity());
+  }
+
+  /// The same for an operation on one key. If `--timeout` is given, it raises the node's deadline.
+  ///
+  /// @throws CommandFailedException if no node carried out the request
+  public Answer.Done sendOperation(HttpCall call) {
+    return timeoutSeconds == null ? send(call) : send(call, this::withDeadline);
+  }
+
+  /// Adds a deadline that is a second before the timeout, so that the node's answer arrives: it
+  /// tells whether nothing was done. A deadline of the header file stays.
+  private List<String> withDeadline(List<String> headers) {
+    long seconds = Math.min(timeout().toSeconds() - 1, LONGEST_DEADLINE_SECONDS);
+    if (seconds * 1_000 <= Request.DEFAULT_TIMEOUT_MILLIS
+        || headers.stream().anyMatch(DEADLINE::equalsIgnoreCase)) {
+      return headers;
+    }
+    return Stream.concat(headers.stream(), Stream.of(DEADLINE, seconds + "s")).toList();
+  }
+
+  private Answer.Done send(HttpCall call, UnaryOperator<List<String>> moreHeaders) {
+    try (StoreClient client = client(timeout(), moreHeaders)) {
       return client.send(call).orThrow();
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());

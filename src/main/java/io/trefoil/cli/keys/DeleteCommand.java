@@ -51,8 +51,8 @@ public final class DeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     HttpCall call = HttpCall.delete(KeyPath.of("/v1/kv", key));
-    Answer.Done done =
-        nodes.send(ifMatch == null ? call : call.with("If-Match", EntityTag.quoted(ifMatch)));
+    HttpCall request = ifMatch == null ? call : call.with("If-Match", EntityTag.quoted(ifMatch));
+    Answer.Done done = nodes.sendOperation(request);
     if (output.json()) {
       console.json(done.summary(key));
     } else {

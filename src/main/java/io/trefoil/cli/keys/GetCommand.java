@@ -69,7 +69,7 @@ public final class GetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Answer.Done done = nodes.send(HttpCall.get(path()));
+    Answer.Done done = nodes.sendOperation(HttpCall.get(path()));
     if (output.json()) {
       console.json(done.withValue(key));
     } else {

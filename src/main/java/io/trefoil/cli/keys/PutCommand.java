@@ -102,7 +102,7 @@ public final class PutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Answer.Done done = nodes.send(request());
+    Answer.Done done = nodes.sendOperation(request());
     boolean created = done.status() == CREATED;
     if (output.json()) {
       ObjectNode json = done.summary(key).put("created", created);
