@@ -14,6 +14,15 @@ public final class WaitLimit implements LauncherSessionListener, QuarkusTestBefo
   /// Long enough for a machine that runs several builds at once.
   public static final Duration LONGEST = Duration.ofMinutes(5);
 
+  /// The header for the deadline of a node. The usual 2 s are too few on a busy machine.
+  public static final String HEADER = "Trefoil-Timeout";
+
+  /// The longest deadline that a node allows.
+  public static final String DEADLINE = "60s";
+
+  /// The option that gives `put`, `get` and `delete` this deadline.
+  public static final String OPTION = "--timeout=" + LONGEST.toSeconds();
+
   @Override
   public void launcherSessionOpened(LauncherSession session) {
     Awaitility.setDefaultTimeout(LONGEST);

@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.PauseLog;
 import io.trefoil.processes.cluster.SplitCluster;
 import io.trefoil.processes.cluster.SplitNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -126,7 +129,7 @@ class NetworkSplitIT {
     cluster.network().split(MAJORITY, MINORITY);
     final int underWay = minority.done();
     final long end = System.nanoTime() + SPLIT.toNanos();
-    var created = CompletableFuture.supplyAsync(() -> create(MAJORITY));
+    var created = CompletableFuture.supplyAsync(() -> create(MAJORITY, WaitLimit.OPTION));
     var createdByMinority = CompletableFuture.supplyAsync(() -> create(MINORITY));
     MINORITY.forEach(NetworkSplitIT::awaitSilence);
     assertEquals(Map.of(), createdByMinority.join(), "acknowledged by a side without quorum");
@@ -191,6 +194,8 @@ class NetworkSplitIT {
 
   /// Checks repeatedly that no node considers one of these nodes dead.
   private static void awaitTheEndOfTheSilence() {
+    Map<Integer, PauseLog> pauses = new HashMap<>();
+    OTHERS.forEach(node -> pauses.put(node, new PauseLog(() -> cluster.log(node))));
     long end = System.nanoTime() + SILENCE.toNanos();
     Awaitility.await()
         .alias("node " + MUTE + " is evicted")
@@ -199,21 +204,21 @@ class NetworkSplitIT {
         .until(
             () -> {
               for (int of : OTHERS) {
-                ALL.forEach(asked -> assertNotCondemned(asked, of));
+                ALL.forEach(asked -> assertNotCondemned(asked, of, pauses.get(of)));
               }
               return System.nanoTime() > end
                   && OTHERS.stream().allMatch(asked -> standing(asked, MUTE).equals("gone"));
             });
   }
 
-  private static void assertNotCondemned(int asked, int of) {
-    JsonNode member =
-        observer
-            .member(asked, "node-" + of)
-            .orElseThrow(() -> new AssertionError("node " + asked + " does not list node " + of));
-    String seen = "node " + asked + " says " + member;
-    assertTrue(List.of("alive", "suspect").contains(member.path("state").asText()), seen);
-    assertEquals("active", member.path("standing").asText(), seen);
+  /// Only a node that has paused may be considered dead.
+  private static void assertNotCondemned(int asked, int of, PauseLog pauses) {
+    JsonNode member = observer.member(asked, "node-" + of).orElse(MissingNode.getInstance());
+    if (!List.of("alive", "suspect").contains(member.path("state").asText())
+        || !member.path("standing").asText().equals("active")) {
+      observer.view(of);
+      pauses.assertPaused("node-%d says of node-%d: %s".formatted(asked, of, member));
+    }
   }
 
   private static String standing(int asked, int of) {
@@ -256,12 +261,15 @@ class NetworkSplitIT {
   /// Creates the same keys through each of these nodes, all at the same time.
   ///
   /// @return the acknowledged ones, with their values
-  private static Map<String, String> create(List<Integer> nodes) {
+  private static Map<String, String> create(List<Integer> nodes, String... options) {
     Map<String, String> acknowledged = new ConcurrentSkipListMap<>();
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CONTESTED; i++) {
         String at = cluster.endpoints(List.of(nodes.get(i % nodes.size())));
-        String[] put = {"put", "contested " + i, "by " + nodes, "--if-none-match", "*", "-e", at};
+        List<String> line = new ArrayList<>(List.of("put", "contested " + i, "by " + nodes));
+        line.addAll(List.of("--if-none-match", "*", "-e", at));
+        line.addAll(List.of(options));
+        String[] put = line.toArray(String[]::new);
         clients.submit(
             () -> new TestConsole().run(put) == 0 ? acknowledged.put(put[1], put[2]) : "");
       }

@@ -8,6 +8,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
+import io.trefoil.processes.cluster.PauseLog;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -100,6 +101,7 @@ class RestartsIT {
   void aFrozenNodeIsHeldDeadAndComesBackWithoutALeaseAndNobodyElseIsCondemned() throws IOException {
     final long epoch = epoch(1);
     int before = leasesLost(2);
+    final PauseLog frozen = pauses(2);
     clients.start();
     cluster.signal(2, "STOP");
     awaitTheEndOfTheFreeze();
@@ -109,6 +111,7 @@ class RestartsIT {
         .alias("node-2 says that its lease has ended")
         .atMost(SOON)
         .until(() -> leasesLost(2) > before);
+    frozen.assertPaused("node-2 was frozen");
     observer.awaitStable(ALL);
     clients.awaitProgress();
     assertEquals(List.of(), clients.stop());
@@ -139,16 +142,31 @@ class RestartsIT {
 
   /// Checks repeatedly that the nodes that are not frozen do not consider each other dead.
   private static void awaitTheEndOfTheFreeze() {
+    PauseLog first = pauses(1);
+    PauseLog third = pauses(3);
     long end = System.nanoTime() + FREEZE.toNanos();
     Awaitility.await()
         .atMost(FREEZE.plus(SOON))
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> {
-              assertTrue(List.of("alive", "suspect").contains(state(1, 3)));
-              assertTrue(List.of("alive", "suspect").contains(state(3, 1)));
+              assertNotCondemned(1, 3, third);
+              assertNotCondemned(3, 1, first);
               return System.nanoTime() > end && state(1, 2).equals("dead");
             });
+  }
+
+  /// Only a node that has paused may be considered dead.
+  private static void assertNotCondemned(int asked, int of, PauseLog pauses) {
+    String state = state(asked, of);
+    if (!List.of("alive", "suspect").contains(state)) {
+      observer.view(of);
+      pauses.assertPaused("node-%d says that node-%d is %s".formatted(asked, of, state));
+    }
+  }
+
+  private static PauseLog pauses(int node) {
+    return new PauseLog(() -> cluster.log(node));
   }
 
   private static String state(int asked, int of) {

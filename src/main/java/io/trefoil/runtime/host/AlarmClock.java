@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
 
 /// A node's alarms on one Vert.x timer, which is set to the earliest of them. Equal alarms are the
 /// same alarm.
@@ -26,8 +27,13 @@ import java.util.function.LongSupplier;
 /// @param <A> the type of the alarms
 final class AlarmClock<A> {
 
+  private static final Logger LOG = Logger.getLogger(AlarmClock.class);
+
   /// An alarm later than this means that the process was paused.
   static final long PAUSE_NANOS = 100_000_000;
+
+  /// A pause that is longer is logged: other nodes may consider this one dead because of it.
+  private static final long LOGGED_PAUSE_NANOS = 1_000_000_000;
 
   /// How many times reading may delay a late alarm, and for how long in all.
   private static final int MOST_DEFERRALS = 50;
@@ -108,6 +114,12 @@ final class AlarmClock<A> {
   }
 
   private void wake() {
+    long lateNanos = nanos.getAsLong() - timerDue;
+    if (deferrals == 0 && lateNanos > LOGGED_PAUSE_NANOS) {
+      LOG.infof(
+          "The node did not run for %d ms. Its process was paused, or the machine is busy.",
+          lateNanos / NANOS_PER_MILLI);
+    }
     timerDue = Long.MAX_VALUE;
     if (!mustReadFirst()) {
       deferrals = 0;

@@ -1,6 +1,7 @@
 package io.trefoil.processes.cluster;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,11 @@ public final class SplitCluster implements AutoCloseable {
     List.of(settings).forEach(setting -> arguments.add("-D" + setting));
     Path log = folder.resolve(name + ".log");
     processes.add(Packaged.startNode(network.inside(node), log, arguments));
+  }
+
+  /// What a node has logged so far.
+  public String log(int node) throws IOException {
+    return Files.readString(folder.resolve("node-" + node + ".log"));
   }
 
   private String seeds() {
