@@ -73,7 +73,7 @@ class MetricsTest {
     assertEquals(1, value("trefoil_members{state=\"alive\"}"));
     assertEquals(0, value("trefoil_forced_recoveries_total{kind=\"council\"}"));
     RestAssured.given()
-        .header("Trefoil-Timeout", "60s")
+        .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
         .body("v")
         .put("/v1/kv/counted")
         .then()

@@ -12,6 +12,7 @@ import io.trefoil.api.description.DescribedAnswers;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.NodeFacade;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 
 /// What the tests of the HTTP layer share: a node of one map in memory, empty at first. Every
@@ -42,8 +43,13 @@ public abstract class ApiTest {
 
   /// Writes a key, whatever was there, and tells its entity tag.
   public static String put(String key, String value) {
-    return request()
-        .body(value.getBytes())
+    return put(request(), key, value);
+  }
+
+  /// The same with a request that is prepared.
+  static String put(RequestSpecification request, String key, String value) {
+    return request
+        .body(value.getBytes(StandardCharsets.UTF_8))
         .put("/v1/kv/" + key)
         .then()
         .statusCode(204)

@@ -2,6 +2,7 @@ package io.trefoil.api;
 
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.restassured.specification.RequestSpecification;
+import io.trefoil.WaitLimit;
 import java.util.Map;
 
 /// Runs the HTTP layer in front of a real node, a cluster of one in memory with few partitions.
@@ -22,7 +23,7 @@ public final class RealNode implements QuarkusTestProfile {
   /// A request for which the node has the longest time that it allows. The usual 2 s are too few on
   /// a busy machine.
   public static RequestSpecification request() {
-    return ApiTest.request().header("Trefoil-Timeout", "60s");
+    return ApiTest.request().header(WaitLimit.HEADER, WaitLimit.DEADLINE);
   }
 
   @Override

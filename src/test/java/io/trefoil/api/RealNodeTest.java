@@ -1,5 +1,6 @@
 package io.trefoil.api;
 
+import static io.trefoil.api.ApiTest.put;
 import static io.trefoil.api.RealNode.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
@@ -97,7 +98,7 @@ class RealNodeTest {
   @ParameterizedTest
   @ValueSource(strings = {"::", ":", "%25", "%00", "%F0%9F%92%A9", "a/b", "a%2F%2Fb"})
   void aHostileKeyIsAKeyOfItsOwn(String key) throws IOException {
-    put(key, "of " + key);
+    put(request(), key, "of " + key);
     assertEquals("of " + key, RawHttp.exchange("GET", "/v1/kv/" + key).text());
     RawHttp.exchange("DELETE", "/v1/kv/" + key);
     assertEquals("not-found", RawHttp.exchange("GET", "/v1/kv/" + key).problem());
@@ -116,7 +117,7 @@ class RealNodeTest {
 
   @Test
   void concurrentComparedSetsCountEverySuccessOnce() throws Exception {
-    put("counter", "0");
+    put(request(), "counter", "0");
     List<Callable<Integer>> clients = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       clients.add(() -> increments(25));
@@ -143,7 +144,7 @@ class RealNodeTest {
             .body("members.state", contains("alive"))
             .extract()
             .path("members[0].id");
-    String tag = put("explained", "v");
+    String tag = put(request(), "explained", "v");
     request()
         .get("/v1/cluster/keys/explained")
         .then()
@@ -207,7 +208,7 @@ class RealNodeTest {
     List<String> keys = List.of("::", "a b", "nul\u0000", "\u2618");
     for (String key : keys) {
       String path = URLEncoder.encode(key, UTF_8).replace("+", "%20");
-      put(path, "v");
+      put(request(), path, "v");
       int partition = request().get("/v1/cluster/keys/" + path).path("partition");
       List<String> listed =
           request()
@@ -218,12 +219,6 @@ class RealNodeTest {
               .path("keys");
       assertTrue(listed.contains(key), () -> key + " in " + listed);
     }
-  }
-
-  /// Writes a key, and tells its entity tag.
-  private static String put(String key, String value) {
-    Response answer = request().body(value.getBytes(UTF_8)).put("/v1/kv/" + key);
-    return answer.then().statusCode(204).extract().header("ETag");
   }
 
   /// Reads and writes one more, so often; tells how often that was done.

@@ -56,7 +56,7 @@ class ChartScriptsTest {
   void laterPodsHandOverAndAnEarlierOneIsTakenBackIn() throws Exception {
     Files.writeString(folder.resolve("members"), table(CLUSTER));
     standIn("trefoil", "[ $1 != cluster ] || cat '" + folder.resolve("members") + "'");
-    assertEquals(0, run("hand-over", "oak", "3", "90"));
+    assertExit(0, script("hand-over", "oak", "3", "90"));
     assertEquals(
         """
         trefoil cluster
@@ -75,25 +75,25 @@ class ChartScriptsTest {
   @Test
   void aClusterWithTheRightPodsIsLeftAlone() throws Exception {
     standIn("trefoil", "echo 'oak-0 a0 active alive'");
-    assertEquals(0, run("hand-over", "oak", "3", "90"));
+    assertExit(0, script("hand-over", "oak", "3", "90"));
     assertEquals("trefoil cluster\n", calls());
   }
 
   @Test
   void aMemberThatMustStayEndsTheHandOver() throws Exception {
     standIn("trefoil", "[ $1 = cluster ] && echo 'oak-3 a3 active alive'");
-    assertEquals(1, run("hand-over", "oak", "3", "90"));
+    assertExit(1, script("hand-over", "oak", "3", "90"));
     assertEquals("trefoil cluster\ntrefoil decommission oak-3\n", calls());
   }
 
   @Test
   void withoutAnAnswerPodsAreKeptUnlessThereAreNoneToRemove() throws Exception {
     standIn("trefoil", "exit 3");
-    assertEquals(3, run("hand-over", "oak", "3", "90"));
+    assertExit(3, script("hand-over", "oak", "3", "90"));
     standIn("getent", "[ $2 != oak-3.oak-peers ]");
-    assertEquals(0, run("hand-over", "oak", "3", "90"));
+    assertExit(0, script("hand-over", "oak", "3", "90"));
     standIn("getent", "exit 2");
-    assertEquals(3, run("hand-over", "oak", "3", "90"));
+    assertExit(3, script("hand-over", "oak", "3", "90"));
   }
 
   /// Such as one that has just started on an empty volume.
@@ -101,13 +101,13 @@ class ChartScriptsTest {
   void aNodeThatDoesNotKnowTheMembersIsNoAnswer() throws Exception {
     Files.writeString(folder.resolve("members"), table(UNKNOWN));
     standIn("trefoil", "cat '" + folder.resolve("members") + "'");
-    assertEquals(3, run("hand-over", "oak", "3", "90"));
+    assertExit(3, script("hand-over", "oak", "3", "90"));
   }
 
   @Test
   void aStoppingPodWaitsUntilItCanBeSpared() throws Exception {
     standIn("trefoil", "sleep 0.2; echo spared >> '" + folder.resolve("calls") + "'");
-    assertEquals(0, run("before-stop", "120", "oak-peers"));
+    assertExit(0, script("before-stop", "120", "oak-peers"));
     assertTrue(calls().contains("trefoil prepare-stop --wait 120\n"), calls());
     assertTrue(calls().contains("spared"), calls());
   }
@@ -116,7 +116,7 @@ class ChartScriptsTest {
   void aPodOfARemovedReleaseDoesNotWait() throws Exception {
     standIn("trefoil", "exec sleep 86400");
     standIn("getent", "[ $2 != oak-peers ]");
-    assertEquals(0, run("before-stop", "120", "oak-peers"));
+    assertExit(0, script("before-stop", "120", "oak-peers"));
   }
 
   /// The pod locks the directory while it checks. If it did so again and again, the node of a
@@ -135,7 +135,7 @@ class ChartScriptsTest {
     standIn("sleep", "exit 0");
     Pod pod = (Pod) DocumentedStepsTest.manifests().getFirst();
     assertEquals("Never", pod.getSpec().getRestartPolicy());
-    assertEquals(0, run(pod.getSpec().getContainers().getFirst().getCommand()));
+    assertExit(0, pod.getSpec().getContainers().getFirst().getCommand());
     assertEquals("trefoil check-disk /data\n".repeat(2), calls());
   }
 
@@ -149,22 +149,24 @@ class ChartScriptsTest {
     }
   }
 
-  private int run(String script, String... arguments) throws IOException, InterruptedException {
+  private static List<String> script(String script, String... arguments) throws IOException {
     Path text = Chart.FOLDER.resolve("scripts", script + ".sh");
     List<String> line = new ArrayList<>(List.of("sh", "-c", Files.readString(text), script));
     line.addAll(List.of(arguments));
-    return run(line);
+    return line;
   }
 
-  private int run(List<String> line) throws IOException, InterruptedException {
+  /// Runs a command and checks its exit code. A failure shows what it printed.
+  private void assertExit(int code, List<String> line) throws IOException, InterruptedException {
+    Path output = Files.createTempFile(folder, "output", "");
     ProcessBuilder builder =
-        new ProcessBuilder(line)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().merge("PATH", folder + ":", (old, ours) -> ours + old);
     Process process = builder.start();
-    assertTrue(process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS), "it does not end");
-    return process.exitValue();
+    boolean hasEnded = process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+    String printed = Files.readString(output);
+    assertTrue(hasEnded, "it does not end: " + printed);
+    assertEquals(code, process.exitValue(), printed);
   }
 
   private void standIn(String program, String script) throws IOException {

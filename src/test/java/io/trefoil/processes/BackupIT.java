@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -52,9 +53,8 @@ class BackupIT {
       String all = cluster.endpoints(1, 2, 3);
       assertEquals(0, run("load", records, all, "--repeat-unknown"), captured.out());
       String second = cluster.endpoints(2);
-      assertEquals(0, Patient.run(captured, "put", "deleted before", "x", "-e", second));
-      // A delete that is repeated may find nothing.
-      assertTrue(Patient.run(captured, "delete", "deleted before", "-e", second) <= 1);
+      assertEquals(0, Patient.run(captured, "put", "deleted before", "x", once(), "-e", second));
+      assertEquals(0, Patient.run(captured, "delete", "deleted before", once(), "-e", second));
       fillDisk(cluster.endpoints(2));
       Thread writer = Thread.ofVirtual().start(() -> write(cluster.endpoints(3)));
       killHalfway(saved, cluster.endpoints(1));
@@ -78,6 +78,12 @@ class BackupIT {
       assertEquals(0, run("load", records, all, "--verify-only"), captured.out());
       assertEquals(1, Patient.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
     }
+  }
+
+  /// An option with which a write is done once and has one outcome, however often it is repeated.
+  private String once() throws IOException {
+    Path file = Files.createTempFile(folder, "headers", "");
+    return "--header-file=" + Files.writeString(file, "Idempotency-Key: " + UUID.randomUUID());
   }
 
   /// A full disk is reported in one sentence, and no incomplete file is left.

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,53 +24,68 @@ class FrozenHolderIT {
 
   private static final String WAIT = "--wait=" + WaitLimit.LONGEST.toSeconds();
 
+  /// In seconds, for a holder whose time the test waits for. It rightly loses its lock if it stalls
+  /// for four tenths of this.
+  private static final long SHORT_TTL = 10;
+
+  private static final long LONG_TTL = WaitLimit.LONGEST.toSeconds();
+
+  @TempDir private static Path home;
+
+  private static RunningCluster cluster;
+
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void start() throws IOException {
+    cluster = RunningCluster.start(1, home);
+    assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", cluster.endpoints(1)));
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
 
   @Test
   void aFrozenHolderLosesItsLockAndAnotherOneGetsAHigherToken() throws Exception {
-    try (RunningCluster cluster = RunningCluster.start(1, folder)) {
-      String endpoint = cluster.endpoints(1);
-      assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", endpoint));
-      Path first = folder.resolve("first");
-      Process holder = lock(endpoint, first, "exec sleep 300");
-      try {
-        Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(first));
-        signal(holder, "STOP");
-        Path second = folder.resolve("second");
-        Process next = lock(endpoint, second, "exit 0");
-        assertEquals(0, next.waitFor());
-        signal(holder, "CONT");
-        assertEquals(1, holder.waitFor());
-        assertTrue(token(second) > token(first));
-      } finally {
-        holder.destroyForcibly();
-      }
+    Path first = folder.resolve("first");
+    Process holder = lock("frozen", SHORT_TTL, first, "exec sleep 300");
+    try {
+      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(first));
+      signal(holder, "STOP");
+      Path second = folder.resolve("second");
+      Process next = lock("frozen", LONG_TTL, second, "exit 0");
+      assertEquals(0, next.waitFor());
+      signal(holder, "CONT");
+      assertEquals(1, holder.waitFor());
+      assertTrue(token(second) > token(first));
+    } finally {
+      holder.destroyForcibly();
     }
   }
 
-  /// Its work is not over when it is told to stop.
+  /// Its work is not over when it is told to stop, and takes longer than the time of the lock.
   @Test
   void aCommandThatIsToldToStopMayFinishUnderItsLock() throws Exception {
-    try (RunningCluster cluster = RunningCluster.start(1, folder)) {
-      String endpoint = cluster.endpoints(1);
-      assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", endpoint));
-      Path first = folder.resolve("first");
-      Path finished = folder.resolve("finished");
-      String finish = "trap 'sleep 4; echo 1 > " + finished + "; exit' TERM; ";
-      Path trapped = folder.resolve("trapped");
-      String work = "echo 1 > " + trapped + "; while true; do sleep 0.1; done";
-      Process holder = lock(endpoint, first, finish + work);
-      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(trapped));
-      holder.destroy();
-      assertEquals(0, lock(endpoint, folder.resolve("second"), "test -s " + finished).waitFor());
-      holder.waitFor();
-    }
+    Path finished = folder.resolve("finished");
+    String finish = "trap 'sleep " + (SHORT_TTL + 1) + "; echo 1 > " + finished + "; exit' TERM; ";
+    Path trapped = folder.resolve("trapped");
+    String work = "echo 1 > " + trapped + "; while true; do sleep 0.1; done";
+    Process holder = lock("stopped", SHORT_TTL, folder.resolve("first"), finish + work);
+    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> isWritten(trapped));
+    holder.destroy();
+    Process next = lock("stopped", LONG_TTL, folder.resolve("second"), "test -s " + finished);
+    assertEquals(0, next.waitFor());
+    holder.waitFor();
   }
 
-  private Process lock(String endpoint, Path file, String then) throws IOException {
+  private Process lock(String name, long ttl, Path file, String then) throws IOException {
     String script = "echo $TREFOIL_LOCK_TOKEN > " + file + "; " + then;
-    List<String> arguments = new ArrayList<>(List.of("lock", "frozen", "--ttl", "3"));
-    arguments.addAll(List.of("-e", endpoint, "--", "sh", "-c", script));
+    List<String> arguments = new ArrayList<>(List.of("lock", name, "--ttl=" + ttl));
+    arguments.addAll(List.of("-e", cluster.endpoints(1), "--", "sh", "-c", script));
     return Packaged.start(folder.resolve(file + ".out"), folder.resolve(file + ".err"), arguments);
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restassured.RestAssured;
+import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class NodeLogIT {
       for (int i = 0; i < 1_000; i++) {
         var write =
             HttpRequest.newBuilder(key)
-                .header("Trefoil-Timeout", "60s")
+                .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
                 .PUT(BodyPublishers.ofString("" + i))
                 .build();
         assertEquals(204, http.send(write, BodyHandlers.discarding()).statusCode());

@@ -83,7 +83,8 @@ class RotationIT {
   private int put(TestConsole console, int number) {
     String endpoint = cluster.endpoints(1 + number % NODES);
     String key = "key-" + number;
-    return console.run("put", key, "v", "-e", endpoint, "--token-file", clientToken.toString());
+    String token = "--token-file=" + clientToken;
+    return console.run("put", key, "v", "-e", endpoint, token, WaitLimit.OPTION);
   }
 
   private static String line(String token) {

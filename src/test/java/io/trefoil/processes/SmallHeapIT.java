@@ -3,6 +3,7 @@ package io.trefoil.processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,12 +54,12 @@ class SmallHeapIT {
       fill(http, keys);
       HttpRequest list =
           HttpRequest.newBuilder(URI.create(keys + "?values=true"))
-              .header("Trefoil-Timeout", "60s")
+              .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
               .build();
       HttpRequest batch =
           HttpRequest.newBuilder(URI.create(keys + ":batch"))
               .header("Content-Type", "application/json")
-              .header("Trefoil-Timeout", "60s")
+              .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
               .POST(BodyPublishers.ofString(reads()))
               .build();
       Callable<List<Integer>> reader = () -> List.of(read(http, list), read(http, batch));
@@ -76,14 +77,14 @@ class SmallHeapIT {
     HttpRequest first =
         HttpRequest.newBuilder(URI.create(keys + ":batch"))
             .header("Content-Type", "application/json")
-            .header("Trefoil-Timeout", "60s")
+            .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
             .POST(BodyPublishers.ofString("{\"operations\":[" + small + "]}"))
             .build();
     assertEquals(200, read(http, first));
     for (int i = 0; i < LARGE; i++) {
       HttpRequest put =
           HttpRequest.newBuilder(URI.create(keys + "/b" + i))
-              .header("Trefoil-Timeout", "60s")
+              .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
               .PUT(BodyPublishers.ofByteArray(new byte[1 << 20]))
               .build();
       assertEquals(204, read(http, put));

@@ -75,7 +75,7 @@ class TracingIT {
       var put =
           HttpRequest.newBuilder(URI.create(base + "/v1/kv/apple"))
               .PUT(HttpRequest.BodyPublishers.ofString("red"))
-              .header("Trefoil-Timeout", "60s")
+              .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
               .header("traceparent", "00-" + TRACE + "-" + CALLER + "-01")
               .build();
       assertEquals(204, client.send(put, BodyHandlers.discarding()).statusCode());

@@ -39,6 +39,7 @@ public final class UnreadAnswers {
   private static final int COUNTED_TOGETHER = 1_000;
 
   private final long mostBytes;
+  private final LongSupplier nanos;
   private final AtomicLong requestsAhead = new AtomicLong();
 
   /// The answers that may be unread, the oldest first, by connection or stream.
@@ -62,11 +63,13 @@ public final class UnreadAnswers {
   /// A limit that fits to this process.
   @Inject
   UnreadAnswers() {
-    this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    this(Runtime.getRuntime().maxMemory() / HEAP_SHARE, System::nanoTime);
   }
 
   /// @param mostBytes the size that all unread answers together may have
-  UnreadAnswers(long mostBytes) {
+  /// @param nanos monotonic time
+  UnreadAnswers(long mostBytes, LongSupplier nanos) {
+    this.nanos = nanos;
     this.mostBytes = mostBytes;
   }
 
@@ -128,7 +131,7 @@ public final class UnreadAnswers {
   public void written(HttpServerRequest request) {
     HttpServerResponse response = request.response();
     Channel channel = channel(request);
-    long now = System.nanoTime();
+    long now = nanos.getAsLong();
     if (isHttp2(request)) {
       int stream = response.streamId();
       StreamAnswer unread = new StreamAnswer(response.bytesWritten());
@@ -157,7 +160,7 @@ public final class UnreadAnswers {
     Runnable giveUp =
         isHttp2(request) ? () -> reset(channel, stream) : () -> AnswerParts.giveUp(channel);
     LongSupplier unread = () -> waits.getAsBoolean() ? size : 0;
-    add(response, new UnreadAnswer(System.nanoTime(), unread, giveUp), size);
+    add(response, new UnreadAnswer(nanos.getAsLong(), unread, giveUp), size);
   }
 
   private synchronized void add(Object key, UnreadAnswer answer, long size) {
@@ -168,7 +171,7 @@ public final class UnreadAnswers {
   }
 
   private void giveUpSlow() {
-    long now = System.nanoTime();
+    long now = nanos.getAsLong();
     Iterator<UnreadAnswer> oldest = answers.values().iterator();
     while (bytes > mostBytes && oldest.hasNext()) {
       UnreadAnswer answer = oldest.next();

@@ -63,6 +63,7 @@ class TlsTest extends ApiTest {
   private int runAs(Path identity, String... command) {
     var all = new ArrayList<>(List.of(command));
     all.addAll(List.of("-e", address(), "--ca", "" + CERTIFICATE, "--cert", "" + identity));
+    all.add(WaitLimit.OPTION);
     return captured.run(all.toArray(String[]::new));
   }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class UnreadAnswersTest {
       "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Vertx vertx = Vertx.vertx();
-  private final UnreadAnswers answers = new UnreadAnswers(MOST);
+  private final AtomicLong nanos = new AtomicLong();
+  private final UnreadAnswers answers = new UnreadAnswers(MOST, nanos::get);
   private final Buffer value = Buffer.buffer(new byte[ANSWER]);
 
   /// One for each answer; it ends when the client has everything, or cannot get it any more.
@@ -108,10 +110,9 @@ class UnreadAnswersTest {
     }
     assertTrue(unread.size() >= MOST / ANSWER, () -> unread.size() + " answers");
 
-    while (statusOf(client, unread) != 200) {
-      TimeUnit.MILLISECONDS.sleep(50);
-    }
+    nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
 
+    assertEquals(200, statusOf(client, unread));
     assertThrows(ExecutionException.class, () -> await(sent.getFirst()));
   }
 
@@ -151,7 +152,7 @@ class UnreadAnswersTest {
   /// A server that never answers, with memory for 100 waiting requests.
   @Test
   void aClientThatSendsTooManyRequestsAheadIsCutOff() throws Exception {
-    UnreadAnswers small = new UnreadAnswers(100 * RequestsAhead.REQUEST_BYTES);
+    UnreadAnswers small = new UnreadAnswers(100 * RequestsAhead.REQUEST_BYTES, nanos::get);
     HttpServer silent =
         await(
             vertx

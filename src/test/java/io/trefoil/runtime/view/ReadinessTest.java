@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.TestCluster;
 import io.trefoil.runtime.health.LoopCheck;
 import io.trefoil.runtime.health.RingStabilizationCheck;
 import io.trefoil.runtime.health.SocketsCheck;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
+import io.trefoil.simulation.Cluster;
+import io.trefoil.simulation.world.WorldSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
@@ -21,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the health checks answer. A node is unready only for a problem of its own, which it names.
 /// The tests mostly wait, so they do it at the same time.
@@ -30,16 +36,42 @@ class ReadinessTest {
   /// Longer than the lease, and longer than it takes to declare a silent node dead.
   private static final Duration LONG = Duration.ofSeconds(13);
 
+  private static final Duration STEP = Duration.ofMillis(20);
+
+  /// In virtual time: if one of the two that are left stalls, the other one is rightly unready.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anotherNodesEndMakesNobodyUnready(boolean isAnnounced) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(1, 3));
+    if (isAnnounced) {
+      cluster.world.tell(cluster.world.host(2), new Notice.Restarting(Duration.ofMinutes(1)));
+      cluster.run(STEP);
+    }
+    cluster.crash(2);
+
+    for (long step = 0; step < LONG.dividedBy(STEP); step++) {
+      cluster.run(STEP);
+      for (int host : List.of(0, 1)) {
+        Readiness readiness = Readiness.of(cluster.node(host), Optional.empty());
+        assertTrue(readiness.ready(), readiness::reason);
+      }
+    }
+  }
+
   @Test
-  void anotherNodesEndMakesNobodyUnready(@TempDir Path folder) throws Exception {
+  void theHealthChecksOfTheOthersAreUpAfterANodesEnd(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       cluster.stop("c");
 
+      long end = System.nanoTime() + LONG.toNanos();
       await()
-          .during(LONG)
-          .atMost(LONG.plusSeconds(5))
-          .until(() -> check(cluster, "a") == Status.UP && check(cluster, "b") == Status.UP);
+          .atMost(WaitLimit.LONGEST)
+          .until(
+              () ->
+                  System.nanoTime() > end
+                      && check(cluster, "a") == Status.UP
+                      && check(cluster, "b") == Status.UP);
     }
   }
 
