@@ -12,6 +12,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.util.List;
+import java.util.Optional;
 
 /// A phase of a [PreparedChange]. Without contention a change is [Preparing], then [Proposing].
 sealed interface ChangePhase extends Phase {
@@ -31,6 +32,11 @@ sealed interface ChangePhase extends Phase {
     @Override
     public void votersChanged(OpenOperation operation, Parts parts, RegisterTurn turn) {
       // It has asked no voter.
+    }
+
+    @Override
+    public boolean isQueued() {
+      return true;
     }
 
     @Override
@@ -110,6 +116,11 @@ sealed interface ChangePhase extends Phase {
     public int valueBytes() {
       return proposal.record().valueBytes();
     }
+
+    @Override
+    public boolean proposesTombstone() {
+      return proposal.record().value().isEmpty();
+    }
   }
 
   /// A short random pause after a higher ballot won.
@@ -176,8 +187,8 @@ sealed interface ChangePhase extends Phase {
     }
 
     @Override
-    public boolean isDelegated() {
-      return true;
+    public Optional<NodeId> delegate() {
+      return Optional.of(to);
     }
   }
 

@@ -282,7 +282,7 @@ public final class Coordinator {
 
   private void take(OpenOperation operation, NodeId from, Answer answer, RegisterTurn turn) {
     if (answer instanceof Delegated(_, Outcome outcome)) {
-      if (operation.phase instanceof ChangePhase.Delegating(NodeId to, _, _) && to.equals(from)) {
+      if (operation.phase.delegate().filter(from::equals).isPresent()) {
         announce(operation, from, true, turn);
         change.delegated(operation, outcome, turn);
       }

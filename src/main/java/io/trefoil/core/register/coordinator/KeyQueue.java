@@ -53,8 +53,6 @@ final class KeyQueue {
 
   private boolean isWaiting(OpenOperation operation) {
     SequencedSet<OpenOperation> queue = queues.get(operation.key());
-    return queue != null
-        && queue.getFirst() == operation
-        && operation.phase instanceof ChangePhase.Queued;
+    return queue != null && queue.getFirst() == operation && operation.phase.isQueued();
   }
 }

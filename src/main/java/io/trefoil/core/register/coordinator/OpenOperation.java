@@ -143,7 +143,7 @@ final class OpenOperation {
 
   /// The size of the value that the question of this round carries, in bytes.
   int questionBytes() {
-    return phase.isDelegated() ? request.operation().valueBytes() : phase.valueBytes();
+    return phase.delegate().isPresent() ? request.operation().valueBytes() : phase.valueBytes();
   }
 
   /// The time until the deadline, at least 0.
@@ -177,7 +177,7 @@ final class OpenOperation {
   /// The outcome if no quorum answered in time. It is unknown if an accept of the version may have
   /// been sent, by this node or by the one that the operation was delegated to.
   Outcome unfinished() {
-    boolean mayHaveBeenSent = attempted || phase.isDelegated();
+    boolean mayHaveBeenSent = attempted || phase.delegate().isPresent();
     return mayHaveBeenSent && !isRead()
         ? new Outcome.Unknown(phase.obstacle(this))
         : new Outcome.NotDone(phase.obstacle(this));

@@ -8,14 +8,12 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.coordinator.OpenOperation.Attempt;
 import io.trefoil.core.register.coordinator.OpenOperation.Client;
-import io.trefoil.core.register.coordinator.PromiseEvaluator.Proposal;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -296,11 +294,9 @@ final class OpenOperations {
     if (open.remove(operation.number) == null) {
       return;
     }
-    if (operation.phase instanceof Phase.Lingering lingering) {
-      lingeringBytes -= lingering.valueBytes();
-      if (!operation.tally.isUnanimous()
-          && lingering.sent() instanceof ChangePhase.Proposing(Proposal(Record record, _), _)
-          && record.value().isEmpty()) {
+    if (operation.phase.isClientAnswered()) {
+      lingeringBytes -= operation.phase.valueBytes();
+      if (!operation.tally.isUnanimous() && operation.phase.proposesTombstone()) {
         settler.add(
             Holders.QUORUM,
             operation.tally.granted().keySet(),

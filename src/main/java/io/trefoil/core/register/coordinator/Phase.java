@@ -13,8 +13,9 @@ import java.util.Optional;
 /// question, which nodes are asked, and how it ends: by answers, by a change of voters, or at the
 /// deadline.
 ///
-/// A read is a [ReadPhase], and a put without a condition is a [BlindWrite]. All other writes go
-/// through the [ChangePhase]s. [AwaitingAll] and [Lingering] follow a write that a quorum accepted.
+/// A read is a [ReadPhase], and a put without a condition is usually a [BlindWrite]. Other writes
+/// go through the [ChangePhase]s. [AwaitingAll] and [Lingering] follow a write that a quorum
+/// accepted.
 sealed interface Phase
     permits ReadPhase, BlindWrite, ChangePhase, Phase.AwaitingAll, Phase.Lingering {
 
@@ -63,8 +64,18 @@ sealed interface Phase
         : new Outcome.Reason.Contended();
   }
 
-  /// Whether another coordinator runs the operation.
-  default boolean isDelegated() {
+  /// The other coordinator that runs the operation, if there is one.
+  default Optional<NodeId> delegate() {
+    return Optional.empty();
+  }
+
+  /// Whether this phase proposes a tombstone.
+  default boolean proposesTombstone() {
+    return false;
+  }
+
+  /// Whether it waits for the operations before it on the same key.
+  default boolean isQueued() {
     return false;
   }
 
@@ -129,6 +140,11 @@ sealed interface Phase
     @Override
     public Optional<Outcome> expired(OpenOperation operation) {
       return Optional.empty();
+    }
+
+    @Override
+    public boolean proposesTombstone() {
+      return sent.proposesTombstone();
     }
 
     @Override
