@@ -148,7 +148,7 @@ class NetworkSplitIT {
 
   @Test
   @Order(2)
-  void aNodeThatHearsAndIsNotHeardIsCondemnedAndNobodyElseIs() {
+  void aNodeThatHearsAndIsNotHeardIsHeldDeadAndNobodyElseIs() {
     majority.start();
     minority.start();
     cluster.network().lose(List.of(MUTE), OTHERS);
@@ -204,7 +204,7 @@ class NetworkSplitIT {
         .until(
             () -> {
               for (int of : OTHERS) {
-                ALL.forEach(asked -> assertNotCondemned(asked, of, pauses.get(of)));
+                ALL.forEach(asked -> assertNotHeldDead(asked, of, pauses.get(of)));
               }
               return System.nanoTime() > end
                   && OTHERS.stream().allMatch(asked -> standing(asked, MUTE).equals("gone"));
@@ -212,7 +212,7 @@ class NetworkSplitIT {
   }
 
   /// Only a node that has paused may be considered dead.
-  private static void assertNotCondemned(int asked, int of, PauseLog pauses) {
+  private static void assertNotHeldDead(int asked, int of, PauseLog pauses) {
     JsonNode member = observer.member(asked, "node-" + of).orElse(MissingNode.getInstance());
     if (!List.of("alive", "suspect").contains(member.path("state").asText())
         || !member.path("standing").asText().equals("active")) {

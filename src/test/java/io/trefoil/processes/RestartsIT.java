@@ -98,7 +98,7 @@ class RestartsIT {
 
   @Test
   @Order(2)
-  void aFrozenNodeIsHeldDeadAndComesBackWithoutALeaseAndNobodyElseIsCondemned() throws IOException {
+  void aFrozenNodeIsHeldDeadAndComesBackWithoutALeaseAndNobodyElseIs() throws IOException {
     final long epoch = epoch(1);
     int before = leasesLost(2);
     final PauseLog frozen = pauses(2);
@@ -150,14 +150,14 @@ class RestartsIT {
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> {
-              assertNotCondemned(1, 3, third);
-              assertNotCondemned(3, 1, first);
+              assertNotHeldDead(1, 3, third);
+              assertNotHeldDead(3, 1, first);
               return System.nanoTime() > end && state(1, 2).equals("dead");
             });
   }
 
   /// Only a node that has paused may be considered dead.
-  private static void assertNotCondemned(int asked, int of, PauseLog pauses) {
+  private static void assertNotHeldDead(int asked, int of, PauseLog pauses) {
     String state = state(asked, of);
     if (!List.of("alive", "suspect").contains(state)) {
       observer.view(of);

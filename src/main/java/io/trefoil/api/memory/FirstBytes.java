@@ -21,7 +21,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
   /// HTTP/2 have other handlers, and stay as they are.
   ///
   /// @param isUnread whether no bytes have arrived before
-  /// @return whether that is settled; otherwise to be called again before the next bytes
+  /// @return whether that is decided; otherwise to be called again before the next bytes
   static boolean prepare(ChannelPipeline pipeline, HttpServerOptions options, boolean isUnread) {
     ChannelHandlerContext encryption = pipeline.context(SslHandler.class);
     if (encryption != null) {

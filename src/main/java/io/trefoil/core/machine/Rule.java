@@ -76,7 +76,7 @@ public enum Rule {
   /// A council member believes reports and orders only of nodes that have received its answers.
   CHECK_SENDERS,
   /// A node gets into the map when it has reported, and so has this map.
-  ADMIT_WHO_REPORTS,
+  ADMIT_AFTER_REPORT,
   /// A page of a listing is complete when a quorum of every partition has answered.
   LIST_BY_QUORUM,
   /// A voter names a deleted key in a listing until it knows that the deletion was chosen.

@@ -227,11 +227,11 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           Asked<MapMessage, MapAlarm> _ ->
           Check.that(false, "the map machine fetches no registers and serves no clients");
     }
-    settle(turn);
+    handleOwnMessages(turn);
   }
 
   /// Handles the messages that this node sent to itself, and the map that they may have decided.
-  private void settle(MapTurn turn) {
+  private void handleOwnMessages(MapTurn turn) {
     for (var own = outbox.take(); own.isPresent(); own = outbox.take()) {
       heard(me, own.get(), turn);
     }

@@ -222,11 +222,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     last = now;
     take(input, turn);
     stabilizer.drop(maps.takeDroppable());
-    settle(turn);
+    handleOwnMessages(turn);
   }
 
   /// Passes messages between the machines until there are none left.
-  private void settle(NodeTurn turn) {
+  private void handleOwnMessages(NodeTurn turn) {
     do {
       for (Envelope own = toSelf.poll(); own != null; own = toSelf.poll()) {
         route(self, own.message(), turn);

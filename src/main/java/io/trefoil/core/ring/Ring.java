@@ -17,21 +17,21 @@ import java.util.TreeMap;
 /// ## The order of nodes at one place
 ///
 /// After rounding, many nodes share a place (with 30 nodes, seven or eight tokens on each of
-/// 4,096). So the order at one place decides most of the distribution. It goes by *rounds*: in each
-/// round every node takes as many tokens as its weight, and an earlier round comes before a later
-/// one. Within a round the lower hash comes first. So all nodes collect first, second and third
+/// 4,096). So the order at one place decides most of the distribution. It goes by *passes*: in each
+/// pass every node takes as many tokens as its weight, and an earlier pass comes before a later
+/// one. Within a pass the lower hash comes first. So all nodes collect first, second and third
 /// positions at the same rate, while an order by hash alone would leave this to chance. The
 /// variance of the load falls to 0.31 and its spread to 0.56 of that. The reason: a token gets one
-/// of the first three positions with a probability f that falls from 1 to 0 over the rounds, so the
+/// of the first three positions with a probability f that falls from 1 to 0 over the passes, so the
 /// variance is the sum of f(1-f) instead of f, with f = P[Poisson(x) <= 2]. The tables of Maglev
-/// are filled in rounds for the same reason (Eisenbud et al., NSDI 2016, section 3.4). Figures:
+/// are filled in passes for the same reason (Eisenbud et al., NSDI 2016, section 3.4). Figures:
 /// docs/protocols/map.md.
 ///
 /// The place of a node does not depend on other nodes. So a new node only moves others back, a
 /// leaving one only lets them move up, and nothing moves between nodes that stay (except for
 /// zones).
 ///
-/// With tokens = 1 and weights of 1 there is one round, ordered by hash. This is the classic ring:
+/// With tokens = 1 and weights of 1 there is one pass, ordered by hash. This is the classic ring:
 /// the three successive nodes at or clockwise of a partition's start store it.
 public final class Ring {
 

@@ -32,7 +32,7 @@ final class NodeTicker {
   private static final long REPEAT_TICKS = Duration.ofSeconds(30).toMillis() / TICK_MILLIS;
 
   /// Reasons that last for less than this are not logged.
-  private static final long SETTLE_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
+  private static final long LOG_DELAY_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
 
   private final Vertx vertx;
   private final Node node;
@@ -126,7 +126,7 @@ final class NodeTicker {
   /// ready is logged after it has lasted for a second, and again every 30 s.
   private void log(Readiness readiness) {
     boolean isNew = !readiness.reason().equals(loggedReason);
-    long delay = readiness.ready() ? 0 : isNew ? SETTLE_TICKS : REPEAT_TICKS;
+    long delay = readiness.ready() ? 0 : isNew ? LOG_DELAY_TICKS : REPEAT_TICKS;
     if ((isNew || !readiness.ready()) && ticks - loggedAt >= delay) {
       LOG.log(readiness.ready() && loggedReady ? Level.DEBUG : Level.INFO, readiness.reason());
       loggedReason = readiness.reason();

@@ -92,7 +92,7 @@ class AccusationTest {
   }
 
   @Test
-  void alarmThatComesBeforeTheDeadlineCondemnsNobody() {
+  void alarmThatComesBeforeTheDeadlineDeclaresNobodyDead() {
     OneNode node = OneNode.among(10);
     node.learn(suspect(5));
     node.pass(Duration.ofMillis(10));
@@ -200,8 +200,8 @@ class AccusationTest {
     assertEquals(List.of(suspect(5)), ping.claims());
   }
 
-  /// Found by `lab --nodes 100 --loss 30 --hours 200`: denials that came by rumour alone came too
-  /// late to some, 17 times.
+  /// Found by `lab --nodes 100 --loss 30 --hours 200`: refutations that came by gossip alone came
+  /// too late to some, 17 times.
   @Test
   void aSuspectThatAnswersAFinalPingIsAliveAgain() {
     OneNode node = OneNode.among(10);

@@ -84,7 +84,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @CsvSource({"10, 10, 30", "50, 10, 6", "10, 30, 30", "50, 30, 6"})
-  void lossCondemnsNobody(int nodes, int lossPercent, int minutes) {
+  void lossDeclaresNobodyDead(int nodes, int lossPercent, int minutes) {
     MembershipNetwork cluster = MembershipNetwork.of(nodes, 5, SETTINGS);
     cluster.run(Duration.ofSeconds(61));
     cluster.lose(lossPercent / 100.0);
@@ -95,7 +95,7 @@ class ClusterTest {
   }
 
   @Test
-  void pausedNodeComesBackAndCondemnsNobody() {
+  void pausedNodeComesBackAndDeclaresNobodyDead() {
     MembershipNetwork cluster = MembershipNetwork.of(10, 6, SETTINGS);
     Site paused = cluster.site(4);
     paused.pause(Duration.ofSeconds(30));
@@ -174,7 +174,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @CsvSource({"3, both", "10, both", "10, out", "10, in", "50, both", "50, out"})
-  void nodeCutOffCallsItselfIsolatedAndCondemnsNobody(int nodes, String way) {
+  void nodeCutOffCallsItselfIsolatedAndDeclaresNobodyDead(int nodes, String way) {
     MembershipNetwork cluster = MembershipNetwork.of(nodes, 10, SETTINGS);
     cluster.cut(
         (from, to) ->
@@ -182,12 +182,12 @@ class ClusterTest {
     cluster.run(MINUTE);
 
     assertTrue(cluster.site(2).swim().isIsolated());
-    assertEquals(0, condemnedBy(cluster, 2));
+    assertEquals(0, declaredDeadBy(cluster, 2));
     cluster.links().heal();
     cluster.runUntilConverged(nodes, MINUTE);
     cluster.run(MINUTE);
     assertFalse(cluster.site(2).swim().isIsolated());
-    assertEquals(0, condemnedBy(cluster, 2));
+    assertEquals(0, declaredDeadBy(cluster, 2));
     assertEquals(nodes - 1, count(cluster, MemberState.DEAD), "only node 2, by each other");
   }
 
@@ -271,7 +271,7 @@ class ClusterTest {
   }
 
   @Test
-  void restartAnnouncedIsWaitedForAndCondemnedOnlyWhenOverdue() {
+  void restartAnnouncedIsWaitedForAndDeclaredDeadOnlyWhenOverdue() {
     MembershipNetwork cluster = MembershipNetwork.of(10, 15, SETTINGS);
     Site away = cluster.site(3);
     away.tell(new Notice.Restarting(Duration.ofSeconds(20)));
@@ -347,7 +347,7 @@ class ClusterTest {
     return cluster.sightings.stream().filter(s -> s.state() == state).count();
   }
 
-  private static long condemnedBy(MembershipNetwork cluster, int observer) {
+  private static long declaredDeadBy(MembershipNetwork cluster, int observer) {
     return cluster.sightings.stream()
         .filter(s -> s.observer().bits() == observer && s.state() == MemberState.DEAD)
         .count();

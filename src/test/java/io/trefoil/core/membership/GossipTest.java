@@ -72,7 +72,7 @@ class GossipTest {
   }
 
   @Test
-  void denialIsToldBeforeNewcomersAlsoWhereTheAccusationWasNotHeard() {
+  void refutationIsToldBeforeNewcomersAlsoWhereTheAccusationWasNotHeard() {
     OneNode node = OneNode.among(3);
     node.meet(alive(9, 0));
     node.learn(alive(3, 1));

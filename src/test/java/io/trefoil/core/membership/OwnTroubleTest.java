@@ -133,7 +133,7 @@ class OwnTroubleTest {
   }
 
   @Test
-  void isolatedNodeCondemnsNobody() {
+  void isolatedNodeDeclaresNobodyDead() {
     OneNode node = isolated();
     NodeId suspect = firstSuspect(node);
     node.pass(Duration.ofMinutes(5));

@@ -38,7 +38,7 @@ class ReportedDeathsTest {
 
   @ParameterizedTest
   @MethodSource("tellings")
-  void aDeathOfAMemberHeldAliveIsPutToItAndItsDenialIsTaken(MembershipMessage telling) {
+  void aDeathOfAMemberHeldAliveIsPutToItAndItsRefutationIsTaken(MembershipMessage telling) {
     OneNode node = OneNode.among(10);
 
     var effects = node.hear(3, telling);

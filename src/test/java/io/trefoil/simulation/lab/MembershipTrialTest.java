@@ -51,7 +51,7 @@ class MembershipTrialTest {
     assertTrue(row.split().healed().orElseThrow().compareTo(Duration.ofSeconds(30)) < 0);
   }
 
-  /// What the ten had to accuse the others of was told to the end before any denial.
+  /// What the ten had to accuse the others of was told to the end before any refutation.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void noNodeIsDeclaredDeadWhenTenOfAHundredWereCutOff(long seed) {

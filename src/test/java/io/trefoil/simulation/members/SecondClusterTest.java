@@ -113,7 +113,7 @@ class SecondClusterTest {
 
   @Test
   void withoutTheRuleItIsInBothMaps() {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.ADMIT_WHO_REPORTS));
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.ADMIT_AFTER_REPORT));
     assertEquals(2, mapsWithTheWanderer(0, others));
   }
 

@@ -219,7 +219,7 @@ class PacketCodecTest {
   }
 
   @Test
-  void aMistakeInOneMessageCondemnsThePacket() {
+  void aMistakeInOneMessageRejectsThePacket() {
     var nack = EncodedMessage.of(new Message.OfMembership(new MembershipMessage.Nack(1))).wire();
     var read = EncodedMessage.of(new RandomMessages(1).next()).wire().toBuilder();
     read.getRegisterBuilder().getReadBuilder().getSubjectBuilder().setKey("");

@@ -48,7 +48,7 @@ final class MemberPlanner {
   private boolean mayJoin(MapMember node, PlannerInput input) {
     return input.map().member(node.id()).filter(m -> !m.standing().isGone()).isPresent()
         || input.reports().of(node.id()).isPresent()
-        || !rules.contains(Rule.ADMIT_WHO_REPORTS);
+        || !rules.contains(Rule.ADMIT_AFTER_REPORT);
   }
 
   /// The members that the next map must list. Left out are members that have left, and evicted ones

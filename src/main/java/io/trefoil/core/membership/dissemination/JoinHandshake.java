@@ -58,7 +58,7 @@ public final class JoinHandshake {
     Claim held = context.table.get(sender.subject());
     boolean wins = held == null || sender.overrides(held);
     boolean isBack = wins && !context.table.isLive(sender.subject());
-    if (!isBack || MemberTable.isGone(sender.state())) {
+    if (!isBack || MemberTable.isDeadOrLeft(sender.state())) {
       rules.apply(sender, ClaimSource.SENDER, turn);
     } else if (isOfOtherCluster(sender) || held == null && !context.table.hasRoom()) {
       // It will not be admitted, and may not admit this node either. If each of the two pinged the

@@ -86,7 +86,7 @@ public final class SeedMembers {
   /// Whether a live member has the seed's address. Looks through all members.
   boolean isMember(Address seed) {
     for (Claim claim : context.table.all()) {
-      if (!MemberTable.isGone(claim.state()) && claim.metadata().address().equals(seed)) {
+      if (!MemberTable.isDeadOrLeft(claim.state()) && claim.metadata().address().equals(seed)) {
         found.put(seed, claim.subject());
         return true;
       }

@@ -73,7 +73,7 @@ public final class ClaimRules {
   ///   since, the failure does not count
   public void probeFailed(Claim evidence, MembershipTurn turn) {
     Claim held = context.table.get(evidence.subject());
-    if (held == null || MemberTable.isGone(held.state())) {
+    if (held == null || MemberTable.isDeadOrLeft(held.state())) {
       return;
     }
     if (evidence.state() == MemberState.RESTARTING && evidence.overrides(held)) {
@@ -102,7 +102,7 @@ public final class ClaimRules {
 
   /// The operator declared that a member will never return. A suspect that was silent for long
   /// enough is then declared dead, also by an isolated node. An isolated node declares no member
-  /// dead by itself, so without this rule it would stay isolated for ever once all others are gone.
+  /// dead by itself, so without this rule it would stay isolated for ever once all others are down.
   public void giveUp(NodeId member, MembershipTurn turn) {
     Claim held = context.table.get(member);
     boolean isSilent =
@@ -195,25 +195,25 @@ public final class ClaimRules {
       context.health.worsen(1);
       refuted = true;
     }
-    if (MemberTable.isGone(heard.state())) {
+    if (MemberTable.isDeadOrLeft(heard.state())) {
       turn.announce(new Event.DeathRefuted(heard.state()));
     }
     context.table.put(context.ownClaim.claim());
     context.gossip.add(context.ownClaim.claim());
   }
 
-  /// Applies the first claim about a subject, or a stronger one. A claim that a member is gone is
-  /// not checked with the subject if that member is unknown or already gone.
+  /// Applies the first claim about a subject, or a stronger one. A claim that a member is down is
+  /// not checked with the subject if that member is unknown or already down.
   private void applyStronger(
       Claim held, Claim heard, ClaimSource claimSource, MembershipTurn turn) {
-    boolean isGone = held == null || MemberTable.isGone(held.state());
+    boolean isDeadOrLeft = held == null || MemberTable.isDeadOrLeft(held.state());
     if (isConfirmed(held, heard, claimSource)) {
-      if (held != null || !MemberTable.isGone(heard.state()) && context.table.hasRoom()) {
+      if (held != null || !MemberTable.isDeadOrLeft(heard.state()) && context.table.hasRoom()) {
         adopt(held, heard, claimSource, turn);
       }
-    } else if (!isGone && isOldDeath(held, heard, claimSource)) {
+    } else if (!isDeadOrLeft && isOldDeath(held, heard, claimSource)) {
       apply(heard.accusedBy(heard.accuser(), MemberState.SUSPECT), ClaimSource.GOSSIP, turn);
-    } else if (!isGone || !MemberTable.isGone(heard.state())) {
+    } else if (!isDeadOrLeft || !MemberTable.isDeadOrLeft(heard.state())) {
       unconfirmed.add(heard);
     }
   }
@@ -237,7 +237,7 @@ public final class ClaimRules {
         && switch (heard.state()) {
           case ALIVE, SUSPECT -> true;
           case DEAD ->
-              MemberTable.isGone(held.state())
+              MemberTable.isDeadOrLeft(held.state())
                   || held.state() == MemberState.SUSPECT && claimSource == ClaimSource.GOSSIP;
           case RESTARTING, LEFT -> false;
         };

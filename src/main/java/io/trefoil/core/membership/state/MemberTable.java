@@ -20,13 +20,13 @@ import java.util.random.RandomGenerator;
 /// | --- | --- |
 /// | self | this node |
 /// | live | alive, restarting or suspect |
-/// | gone | dead or left |
+/// | down | dead or left |
 /// | expiring | dead or left since the last sweep or longer; the next sweep forgets them |
 public final class MemberTable {
 
   private static final int SELF = 0;
   private static final int LIVE = 1;
-  private static final int GONE = 2;
+  private static final int DOWN = 2;
   private static final int EXPIRING = 3;
 
   /// The most members that are held. More cannot be a cluster's.
@@ -45,8 +45,8 @@ public final class MemberTable {
     count(self, 1);
   }
 
-  /// Whether a state is dead or left. This is what *gone* means everywhere in membership.
-  public static boolean isGone(MemberState state) {
+  /// Whether a state is dead or left.
+  public static boolean isDeadOrLeft(MemberState state) {
     return state == MemberState.DEAD || state == MemberState.LEFT;
   }
 
@@ -60,14 +60,14 @@ public final class MemberTable {
   /// Whether a node is alive, restarting or suspect.
   public boolean isLive(NodeId subject) {
     Claim held = get(subject);
-    return held != null && !isGone(held.state());
+    return held != null && !isDeadOrLeft(held.state());
   }
 
   /// Stores a claim, whatever was held about its subject before.
   public void put(Claim claim) {
     int slot = store.slotOf(claim.subject());
     boolean live = slot >= 0 && slot < ends[LIVE];
-    if (slot != 0 && live == isGone(claim.state())) {
+    if (slot != 0 && live == isDeadOrLeft(claim.state())) {
       changed.add(claim.subject());
     }
     if (slot < 0) {
@@ -92,7 +92,7 @@ public final class MemberTable {
     return ends[LIVE] - ends[SELF];
   }
 
-  /// The members besides this node that became live or gone since the last call, in that order. A
+  /// The members besides this node that became live or down since the last call, in that order. A
   /// member may appear more than once.
   List<NodeId> takeChanged() {
     if (changed.isEmpty()) {
@@ -140,9 +140,9 @@ public final class MemberTable {
 
   /// A dead member, chosen at random; empty if a few tries find none.
   public Optional<Claim> randomDead(RandomGenerator random) {
-    int gone = ends[EXPIRING] - ends[LIVE];
-    for (int tries = 0; tries < 8 && gone > 0; tries++) {
-      Claim candidate = store.at(ends[LIVE] + random.nextInt(gone));
+    int down = ends[EXPIRING] - ends[LIVE];
+    for (int tries = 0; tries < 8 && down > 0; tries++) {
+      Claim candidate = store.at(ends[LIVE] + random.nextInt(down));
       if (candidate.state() == MemberState.DEAD) {
         return Optional.of(candidate);
       }
@@ -150,16 +150,16 @@ public final class MemberTable {
     return Optional.empty();
   }
 
-  /// Forgets the members that were already gone at the last sweep.
+  /// Forgets the members that were already down at the last sweep.
   public void sweep() {
-    for (int slot = ends[GONE]; slot < ends[EXPIRING]; slot++) {
+    for (int slot = ends[DOWN]; slot < ends[EXPIRING]; slot++) {
       count(store.at(slot), -1);
     }
-    if (ends[GONE] < ends[EXPIRING]) {
-      store.truncate(ends[GONE]);
+    if (ends[DOWN] < ends[EXPIRING]) {
+      store.truncate(ends[DOWN]);
     }
-    ends[EXPIRING] = ends[GONE];
-    ends[GONE] = ends[LIVE];
+    ends[EXPIRING] = ends[DOWN];
+    ends[DOWN] = ends[LIVE];
   }
 
   /// A summary of the claims about live members, this node included; kept up to date with every
@@ -179,7 +179,7 @@ public final class MemberTable {
     return buckets;
   }
 
-  /// All claims about the subjects of some buckets, those about gone members too.
+  /// All claims about the subjects of some buckets, those about down members too.
   public List<Claim> inBuckets(List<Integer> buckets) {
     List<Claim> claims = new ArrayList<>();
     for (int bucket : buckets) {
@@ -203,7 +203,7 @@ public final class MemberTable {
     if (now == SELF) {
       return SELF;
     }
-    return isGone(claim.state()) ? Math.max(GONE, now == EXPIRING ? EXPIRING : GONE) : LIVE;
+    return isDeadOrLeft(claim.state()) ? Math.max(DOWN, now == EXPIRING ? EXPIRING : DOWN) : LIVE;
   }
 
   private void move(int slot, int from, int to) {
@@ -221,7 +221,7 @@ public final class MemberTable {
   }
 
   private void count(Claim claim, int sign) {
-    if (!isGone(claim.state())) {
+    if (!isDeadOrLeft(claim.state())) {
       sums[ClaimStore.bucketOf(claim.subject())] += sign * fingerprint(claim);
     } else if (claim.state() == MemberState.DEAD) {
       dead += sign;

@@ -227,7 +227,7 @@ public final class ChangeFollower {
       return;
     }
     tell(turn);
-    boolean isUnsettled = open.isUnsettled();
+    boolean isUndecided = open.isUndecided();
     Map<Wish, List<Long>> wishes = new LinkedHashMap<>();
     arriving.forEach(
         (number, arrival) ->
@@ -241,7 +241,7 @@ public final class ChangeFollower {
           if (from.isEmpty()) {
             numbers.forEach(number -> admit(number, wish.keys(), here()));
             fresh.addAll(numbers);
-          } else if (!isUnsettled && !isBehind(from.get(), wish.keys())) {
+          } else if (!isUndecided && !isBehind(from.get(), wish.keys())) {
             resume(numbers, wish.keys(), from.get(), turn);
           }
         });

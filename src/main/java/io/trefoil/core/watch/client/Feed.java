@@ -143,7 +143,7 @@ final class Feed {
     open.add(number);
   }
 
-  void settled(long number) {
+  void closed(long number) {
     open.remove(number);
   }
 }

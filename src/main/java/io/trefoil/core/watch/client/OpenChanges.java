@@ -79,9 +79,9 @@ final class OpenChanges {
       }
     }
 
-    void settle() {
+    void close() {
       if (place.run == feed.run()) {
-        feed.settled(since);
+        feed.closed(since);
       }
     }
   }
@@ -105,7 +105,7 @@ final class OpenChanges {
 
     void become(State next, long nanos) {
       if (next == State.IGNORED) {
-        reports.values().forEach(ReportedChange::settle);
+        reports.values().forEach(ReportedChange::close);
       } else if (state == State.IGNORED) {
         reports.values().forEach(ReportedChange::open);
       }
@@ -174,7 +174,7 @@ final class OpenChanges {
     if (!isQuorum(held, places.keySet())) {
       return Optional.empty();
     }
-    settle(held);
+    closeUpTo(held);
     return Optional.of(new Chosen(held, places));
   }
 
@@ -196,7 +196,7 @@ final class OpenChanges {
   }
 
   /// A change took effect: reports of it and of older ones are done with.
-  private void settle(HeldKey chosen) {
+  private void closeUpTo(HeldKey chosen) {
     Open one = open.get(chosen.key());
     one.reports
         .values()
@@ -204,7 +204,7 @@ final class OpenChanges {
             report -> {
               boolean isDone = !PublishedChanges.isLater(report.held, chosen);
               if (isDone) {
-                report.settle();
+                report.close();
               }
               return isDone;
             });
@@ -224,7 +224,7 @@ final class OpenChanges {
   }
 
   /// Whether it is too early to say which changes a watcher may have missed.
-  boolean isUnsettled() {
+  boolean isUndecided() {
     return open.values().stream().anyMatch(one -> one.state == State.OLD);
   }
 
@@ -260,7 +260,7 @@ final class OpenChanges {
   /// Looks at the changes that too few voters have reported. A new one may be a write whose
   /// coordinator failed. Then the key is written again.
   void check(long nowNanos) {
-    List<Key> unsettled = new ArrayList<>();
+    List<Key> undecided = new ArrayList<>();
     open.forEach(
         (key, one) -> {
           if (one.state == State.IGNORED || one.dueNanos > nowNanos) {
@@ -268,14 +268,14 @@ final class OpenChanges {
           }
           if (one.state == State.OLD) {
             become(key, State.IGNORED, 0);
-          } else if (unsettled.size() < MOST_REWRITES) {
+          } else if (undecided.size() < MOST_REWRITES) {
             long pause = PATIENCE.toNanos() << Math.min(++one.rewrites, DOUBLINGS);
             one.dueNanos = nowNanos + pause;
-            unsettled.add(key);
+            undecided.add(key);
           }
         });
     if (rules.contains(Rule.FINISH_CHANGES)) {
-      unsettled.forEach(rewriter::rewrite);
+      undecided.forEach(rewriter::rewrite);
     }
   }
 

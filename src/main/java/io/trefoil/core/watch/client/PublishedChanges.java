@@ -73,10 +73,10 @@ final class PublishedChanges {
     HeldKey held = chosen.held();
     Chosen before = latest.remove(held.key());
     boolean isSame = before != null && before.held().version().equals(held.version());
-    boolean isGone =
+    boolean hasNoValue =
         isSame && before.held().isDeleted()
             || !held.isVisibleAt(clock.wallMillis(now) - EXPIRED.toMillis());
-    HeldKey state = isGone ? held.expired() : held;
+    HeldKey state = hasNoValue ? held.expired() : held;
     latest.put(state.key(), new Chosen(state, chosen.places()));
     if (before == null) {
       keys.add(state.key());

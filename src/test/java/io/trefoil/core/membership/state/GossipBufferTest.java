@@ -31,7 +31,7 @@ class GossipBufferTest {
   }
 
   @Test
-  void denialsGoAmongAccusationsTheLeastSentFirst() {
+  void refutationsGoAmongAccusationsTheLeastSentFirst() {
     Claim accusation = accused(2, 0, MemberState.SUSPECT, 9);
     gossip.add(alive(4, 0));
     gossip.add(accusation);

@@ -122,7 +122,7 @@ class MemberTableTest {
   }
 
   private static boolean isLive(Claim claim) {
-    return !MemberTable.isGone(claim.state());
+    return !MemberTable.isDeadOrLeft(claim.state());
   }
 
   private static List<Claim> sorted(List<Claim> claims) {
