@@ -58,8 +58,8 @@
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
-    <!-- Tests with real processes mostly wait: two classes at a time take little more than half as long. -->
-    <trefoil.processes-at-once>2</trefoil.processes-at-once>
+    <!-- Tests with real processes mostly wait, so several classes run at a time. -->
+    <trefoil.processes-at-once>3</trefoil.processes-at-once>
     <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>
@@ -523,7 +523,7 @@
 
   <profiles>
     <!-- Without -Dtest the tests run in two groups, because each can use two cores in another way: tests in real time
-         in two processes, and those of the protocols and the simulator on several threads. -->
+         in three processes, and those of the protocols and the simulator on several threads. -->
     <profile>
       <id>all-tests</id>
       <activation>
@@ -543,7 +543,7 @@
                        seconds, and after such a pause a node refuses requests (docs/decisions/0027). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</argLine>
                   <runOrder>alphabetical</runOrder>
-                  <forkCount>2</forkCount>
+                  <forkCount>3</forkCount>
                   <properties>
                     <!-- For classes that ask for it, because they wait for most of the time. -->
                     <configurationParameters>
