@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The container image: that it is what the chart assumes, and that it runs.
-@Timeout(900)
+@Timeout(1800)
 class ImageIT {
 
   private static final Path CHART_VALUES = Path.of("helm/trefoil/values.yaml");

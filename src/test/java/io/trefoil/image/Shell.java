@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 /// Programs of this machine, run to their end.
 final class Shell {
 
-  private static final long MINUTES = 5;
+  /// Building the image and recording its cache each need half a minute of a processor. Beside two
+  /// other builds, the recording took more than five minutes.
+  private static final long MINUTES = 25;
 
   private Shell() {}
 
