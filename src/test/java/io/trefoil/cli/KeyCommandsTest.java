@@ -183,18 +183,19 @@ class KeyCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"put a 1, 60, 59s", "get a, 60, 59s", "delete a, 60, 59s", "get a, 300, 60s"})
-  void aTimeoutThatIsGivenRaisesTheDeadlineOfTheNode(String line, int timeout, String deadline) {
+  @CsvSource({"put a 1, 60, 52s", "get a, 11, 3s", "delete a, 60, 52s", "get a, 300, 60s"})
+  void aLongTimeoutRaisesTheDeadlineOfTheNode(String line, int timeout, String deadline) {
     store.values().put("/v1/kv/a", NO_TEXT);
     assertEquals(0, run((line + " --timeout=" + timeout).split(" ")), captured.err());
     String request = store.requests().getFirst();
     assertTrue(request.endsWith(" Trefoil-Timeout=" + deadline), request);
   }
 
-  @Test
-  void withoutATimeoutTheNodeKeepsItsDeadline() {
+  @ParameterizedTest
+  @CsvSource({"get a", "get a --timeout=10", "get a --timeout=8"})
+  void withAShortTimeoutTheNodeKeepsItsDeadline(String line) {
     store.values().put("/v1/kv/a", NO_TEXT);
-    assertEquals(0, run("get", "a"), captured.err());
+    assertEquals(0, run(line.split(" ")), captured.err());
     assertEquals(List.of("GET /v1/kv/a"), store.requests());
   }
 

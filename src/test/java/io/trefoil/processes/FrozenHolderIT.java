@@ -24,8 +24,8 @@ class FrozenHolderIT {
 
   private static final String WAIT = "--wait=" + WaitLimit.LONGEST.toSeconds();
 
-  /// In seconds, for a holder whose time the test waits for. It rightly loses its lock if it stalls
-  /// for four tenths of this.
+  /// The TTL in seconds of a lock whose expiry the test waits for. A holder rightly loses it if it
+  /// stalls for four tenths of this.
   private static final long SHORT_TTL = 10;
 
   private static final long LONG_TTL = WaitLimit.LONGEST.toSeconds();

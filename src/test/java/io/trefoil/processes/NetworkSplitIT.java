@@ -65,6 +65,7 @@ class NetworkSplitIT {
   private static final int KEYS_OF_EACH = 20;
   private static final int CONTESTED = 20;
   private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration EVICTION = Duration.ofSeconds(5);
   private static final Duration SPLIT = Duration.ofSeconds(20);
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
@@ -86,7 +87,7 @@ class NetworkSplitIT {
         SplitCluster.start(
             ZONES,
             folder,
-            "trefoil.eviction-delay=5s",
+            "trefoil.eviction-delay=" + EVICTION.toSeconds() + "s",
             "trefoil.lease=2s",
             "trefoil.cluster.partitions=64");
     observer = new ClusterObserver(node -> cluster.endpoints(List.of(node)));
@@ -192,7 +193,7 @@ class NetworkSplitIT {
     assertEquals("active", standing(1, 5));
   }
 
-  /// Checks repeatedly that no node considers one of these nodes dead.
+  /// Checks repeatedly that no node considers one of these nodes dead, unless it paused.
   private static void awaitTheEndOfTheSilence() {
     Map<Integer, PauseLog> pauses = new HashMap<>();
     OTHERS.forEach(node -> pauses.put(node, new PauseLog(() -> cluster.log(node))));
@@ -211,13 +212,15 @@ class NetworkSplitIT {
             });
   }
 
-  /// Only a node that has paused may be considered dead.
+  /// Only a node that has paused may be considered dead. Its eviction needs a long pause.
   private static void assertNotHeldDead(int asked, int of, PauseLog pauses) {
     JsonNode member = observer.member(asked, "node-" + of).orElse(MissingNode.getInstance());
-    if (!List.of("alive", "suspect").contains(member.path("state").asText())
-        || !member.path("standing").asText().equals("active")) {
-      observer.view(of);
-      pauses.assertPaused("node-%d says of node-%d: %s".formatted(asked, of, member));
+    boolean isActive = member.path("standing").asText().equals("active");
+    if (!isActive || !List.of("alive", "suspect").contains(member.path("state").asText())) {
+      observer.view(of); // Waits until the node runs again.
+      pauses.assertPaused(
+          isActive ? PauseLog.SHORTEST : EVICTION.minus(PauseLog.SHORTEST),
+          "node-%d says of node-%d: %s".formatted(asked, of, member));
     }
   }
 

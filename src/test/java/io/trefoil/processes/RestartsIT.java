@@ -98,7 +98,7 @@ class RestartsIT {
 
   @Test
   @Order(2)
-  void aFrozenNodeIsHeldDeadAndComesBackWithoutALeaseAndNobodyElseIs() throws IOException {
+  void onlyAFrozenNodeIsHeldDeadAndItComesBackWithoutALease() throws IOException {
     final long epoch = epoch(1);
     int before = leasesLost(2);
     final PauseLog frozen = pauses(2);
@@ -111,7 +111,7 @@ class RestartsIT {
         .alias("node-2 says that its lease has ended")
         .atMost(SOON)
         .until(() -> leasesLost(2) > before);
-    frozen.assertPaused("node-2 was frozen");
+    frozen.assertPaused(FREEZE.minus(PauseLog.SHORTEST), "node-2 was frozen");
     observer.awaitStable(ALL);
     clients.awaitProgress();
     assertEquals(List.of(), clients.stop());
@@ -140,7 +140,8 @@ class RestartsIT {
     Awaitility.await().atMost(SOON).until(() -> captured.run(put) == 0);
   }
 
-  /// Checks repeatedly that the nodes that are not frozen do not consider each other dead.
+  /// Checks repeatedly that the nodes that are not frozen do not consider each other dead, unless
+  /// they paused.
   private static void awaitTheEndOfTheFreeze() {
     PauseLog first = pauses(1);
     PauseLog third = pauses(3);
@@ -160,8 +161,9 @@ class RestartsIT {
   private static void assertNotHeldDead(int asked, int of, PauseLog pauses) {
     String state = state(asked, of);
     if (!List.of("alive", "suspect").contains(state)) {
-      observer.view(of);
-      pauses.assertPaused("node-%d says that node-%d is %s".formatted(asked, of, state));
+      observer.view(of); // Waits until the node runs again.
+      pauses.assertPaused(
+          PauseLog.SHORTEST, "node-%d says that node-%d is %s".formatted(asked, of, state));
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -22,9 +22,12 @@ import picocli.CommandLine.TypeConversionException;
 public final class EndpointOptions {
 
   private static final String DEFAULT = "http://localhost:8080";
-  private static final int DEFAULT_TIMEOUT_SECONDS = 10;
   private static final String DEADLINE = "Trefoil-Timeout";
   private static final int LONGEST_DEADLINE_SECONDS = 60;
+
+  /// The time between a node's deadline and the timeout, for connecting and for the answer. It is
+  /// the difference of their defaults.
+  private static final int MARGIN_SECONDS = 8;
 
   @Option(
       names = {"-e", "--endpoint", "--endpoints"},
@@ -40,9 +43,11 @@ public final class EndpointOptions {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      defaultValue = "10",
       description =
-          "How long to wait for an answer from one node. Default: " + DEFAULT_TIMEOUT_SECONDS + ".")
-  private Integer timeoutSeconds;
+          "How long to wait for an answer from one node. Default: ${DEFAULT-VALUE}. With more, the"
+              + " node also tries for longer in put, get and delete.")
+  private int timeoutSeconds;
 
   @Option(
       names = "--token-file",
@@ -153,9 +158,8 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if the timeout is less than a second
   public Duration timeout() {
-    int seconds = Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
-    OptionCheck.atLeast("--timeout", seconds, 1);
-    return Duration.ofSeconds(seconds);
+    OptionCheck.atLeast("--timeout", timeoutSeconds, 1);
+    return Duration.ofSeconds(timeoutSeconds);
   }
 
   /// A client for these nodes. The caller closes it.
@@ -170,12 +174,12 @@ public final class EndpointOptions {
   /// @param nodeWaits how long the node waits, in addition to the timeout
   /// @throws CommandFailedException if the timeout is less than a second
   public StoreClient client(Duration nodeWaits) {
-    return client(timeout().plus(nodeWaits), UnaryOperator.identity());
+    return client(timeout().plus(nodeWaits), headers());
   }
 
-  private StoreClient client(Duration timeout, UnaryOperator<List<String>> moreHeaders) {
+  private StoreClient client(Duration timeout, List<String> headers) {
     tls().ifPresent(ClientTls::install);
-    return new StoreClient(endpoints(), timeout, moreHeaders.apply(headers()));
+    return new StoreClient(endpoints(), timeout, headers);
   }
 
   /// A reader for the events of these nodes. The caller closes it.
@@ -190,20 +194,19 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if no node carried out the request
   public Answer.Done send(HttpCall call) {
-    return send(call, UnaryOperator.identity());
+    return send(call, this::client);
   }
 
-  /// The same for an operation on one key. If `--timeout` is given, it raises the node's deadline.
+  /// The same for an operation on one key. A timeout above the default raises the node's deadline.
   ///
   /// @throws CommandFailedException if no node carried out the request
   public Answer.Done sendOperation(HttpCall call) {
-    return timeoutSeconds == null ? send(call) : send(call, this::withDeadline);
+    return send(call, () -> client(timeout(), withDeadline(headers())));
   }
 
-  /// Adds a deadline that is a second before the timeout, so that the node's answer arrives: it
-  /// tells whether nothing was done. A deadline of the header file stays.
+  /// A deadline in the header file takes precedence.
   private List<String> withDeadline(List<String> headers) {
-    long seconds = Math.min(timeout().toSeconds() - 1, LONGEST_DEADLINE_SECONDS);
+    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, LONGEST_DEADLINE_SECONDS);
     if (seconds * 1_000 <= Request.DEFAULT_TIMEOUT_MILLIS
         || headers.stream().anyMatch(DEADLINE::equalsIgnoreCase)) {
       return headers;
@@ -211,8 +214,8 @@ public final class EndpointOptions {
     return Stream.concat(headers.stream(), Stream.of(DEADLINE, seconds + "s")).toList();
   }
 
-  private Answer.Done send(HttpCall call, UnaryOperator<List<String>> moreHeaders) {
-    try (StoreClient client = client(timeout(), moreHeaders)) {
+  private static Answer.Done send(HttpCall call, Supplier<StoreClient> clients) {
+    try (StoreClient client = clients.get()) {
       return client.send(call).orThrow();
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());

@@ -47,6 +47,6 @@ public sealed interface Input<M, A> {
   /// A client's request. Exactly one [Effect.Reply] with the same number follows.
   record Asked<M, A>(long number, Request request) implements Input<M, A> {}
 
-  /// News from the host or from another machine of the node.
+  /// A notice from the host or from another machine of the node.
   record Told<M, A>(Notice notice) implements Input<M, A> {}
 }

@@ -4,7 +4,7 @@ import io.trefoil.core.model.Address;
 import java.time.Duration;
 import java.util.List;
 
-/// News for a machine, from its host or from another machine of the node.
+/// What a machine is told by its host, or by another machine of the node.
 public sealed interface Notice {
 
   /// The node has started. Always the first notice.

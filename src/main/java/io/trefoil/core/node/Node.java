@@ -48,7 +48,7 @@ import java.util.Set;
 
 /// One node of the store, composed of six machines: membership, map, registers, stabilization,
 /// listings and watches. It routes messages, alarms and disk tickets to the right machine, adds the
-/// packet header to outgoing messages, and passes news from one machine to the others.
+/// packet header to outgoing messages, and passes notices from one machine to the others.
 ///
 /// An event loop hosts it in production, and a simulated world in tests. It behaves the same in
 /// both.

@@ -61,6 +61,7 @@ final class AlarmClock<A> {
   private long orders;
   private long timer = -1;
   private long timerDue = Long.MAX_VALUE;
+  private long expectedWake;
   private int deferrals;
   private long deferredSince;
   private long heardBefore;
@@ -109,15 +110,17 @@ final class AlarmClock<A> {
   private void arm(long dueNanos) {
     vertx.cancelTimer(timer);
     timerDue = dueNanos;
-    long wait = dueNanos - nanos.getAsLong();
+    long now = nanos.getAsLong();
+    expectedWake = Math.max(dueNanos, now);
+    long wait = dueNanos - now;
     timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> wake());
   }
 
   private void wake() {
-    long lateNanos = nanos.getAsLong() - timerDue;
-    if (deferrals == 0 && lateNanos > LOGGED_PAUSE_NANOS) {
+    long lateNanos = nanos.getAsLong() - expectedWake;
+    if (lateNanos > LOGGED_PAUSE_NANOS) {
       LOG.infof(
-          "The node did not run for %d ms. Its process was paused, or the machine is busy.",
+          "The node's timers were %d ms late. The process was paused, or it is overloaded.",
           lateNanos / NANOS_PER_MILLI);
     }
     timerDue = Long.MAX_VALUE;

@@ -3,13 +3,17 @@ package io.trefoil.processes.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /// The pauses that one node has logged since this was made. On a busy machine a node can pause for
 /// so long that the others rightly consider it dead.
 public final class PauseLog {
 
-  private static final String LINE = "The node did not run for";
+  private static final Pattern LINE = Pattern.compile("timers were ([0-9]+) ms late");
+
+  /// A node logs only longer pauses. A shorter one does not get it declared dead.
+  public static final Duration SHORTEST = Duration.ofSeconds(1);
 
   /// How long a line may need from the node to its file.
   private static final Duration WRITING = Duration.ofSeconds(10);
@@ -20,26 +24,29 @@ public final class PauseLog {
   }
 
   private final Log log;
-  private final int before;
+  private final long beforeMillis;
 
   public PauseLog(Log log) {
     this.log = log;
-    this.before = count();
+    this.beforeMillis = millis();
   }
 
-  /// Fails unless the node logs a pause. Call it when the node runs again.
+  /// Fails unless the node logs pauses of this length in all. Call it when the node runs again.
   ///
   /// @param claim what only a pause can explain
-  public void assertPaused(String claim) {
+  public void assertPaused(Duration least, String claim) {
     Awaitility.await()
         .alias("a pause explains this: " + claim)
         .atMost(WRITING)
-        .until(() -> count() > before);
+        .until(() -> millis() - beforeMillis >= least.toMillis());
   }
 
-  private int count() {
+  private long millis() {
     try {
-      return log.read().split(LINE, -1).length;
+      return LINE.matcher(log.read())
+          .results()
+          .mapToLong(line -> Long.parseLong(line.group(1)))
+          .sum();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

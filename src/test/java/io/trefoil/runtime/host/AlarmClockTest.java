@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.TestCluster;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -13,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The test controls the time. Vert.x only wakes the clock, more or less punctually.
 class AlarmClockTest {
@@ -119,6 +122,24 @@ class AlarmClockTest {
         });
 
     awaitRung("timed out late 101 heard 3");
+  }
+
+  /// Other tests run in this process, so only the lines with these times are counted.
+  @ParameterizedTest
+  @CsvSource({"999, 0", "987654, 1"})
+  void onlyAPauseOfMoreThanASecondIsLoggedAndOnlyOnce(long millis, int lines) {
+    try (var log = new CapturedLog(AlarmClock.class)) {
+      onLoop(
+          () -> {
+            clock.set("probe", Duration.ofMillis(10));
+            now.set((10 + millis) * MILLI);
+            readLater(3);
+          });
+      awaitRung("probe late " + millis + " heard 3");
+
+      String line = "timers were " + millis + " ms late";
+      assertEquals(lines, log.lines.stream().filter(each -> each.contains(line)).count());
+    }
   }
 
   /// Each turn of the loop reads a packet and takes 100 ms, as with large values on a busy machine.

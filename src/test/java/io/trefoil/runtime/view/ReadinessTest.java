@@ -38,7 +38,7 @@ class ReadinessTest {
 
   private static final Duration STEP = Duration.ofMillis(20);
 
-  /// In virtual time: if one of the two that are left stalls, the other one is rightly unready.
+  /// Runs in virtual time, because in real time a stall of one survivor makes the other unready.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anotherNodesEndMakesNobodyUnready(boolean isAnnounced) {

@@ -102,7 +102,8 @@ public final class ClaimRules {
 
   /// The operator declared that a member will never return. A suspect that was silent for long
   /// enough is then declared dead, also by an isolated node. An isolated node declares no member
-  /// dead by itself, so without this rule it would stay isolated for ever once all others are down.
+  /// dead by itself, so without this rule it would stay isolated for ever once all others have
+  /// stopped.
   public void giveUp(NodeId member, MembershipTurn turn) {
     Claim held = context.table.get(member);
     boolean isSilent =
@@ -202,8 +203,8 @@ public final class ClaimRules {
     context.gossip.add(context.ownClaim.claim());
   }
 
-  /// Applies the first claim about a subject, or a stronger one. A claim that a member is down is
-  /// not checked with the subject if that member is unknown or already down.
+  /// Applies the first claim about a subject, or a stronger one. A claim that a member is dead or
+  /// left is not checked with the subject if that member is unknown or no longer live.
   private void applyStronger(
       Claim held, Claim heard, ClaimSource claimSource, MembershipTurn turn) {
     boolean isDeadOrLeft = held == null || MemberTable.isDeadOrLeft(held.state());

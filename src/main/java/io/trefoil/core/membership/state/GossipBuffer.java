@@ -25,7 +25,7 @@ import java.util.Map;
 public final class GossipBuffer {
 
   private static final int OWN_RANK = 0;
-  private static final int DOWN_RANK = 1;
+  private static final int DEAD_RANK = 1;
   private static final int SUSPECT_RANK = 2;
   private static final int ALIVE_RANK = 3;
   private static final int SENDS_PER_HEARING = 3;
@@ -132,7 +132,7 @@ public final class GossipBuffer {
       return OWN_RANK;
     }
     return switch (claim.state()) {
-      case DEAD, LEFT -> DOWN_RANK;
+      case DEAD, LEFT -> DEAD_RANK;
       case SUSPECT, RESTARTING -> SUSPECT_RANK;
       case ALIVE -> ALIVE_RANK;
     };

@@ -20,13 +20,13 @@ import java.util.random.RandomGenerator;
 /// | --- | --- |
 /// | self | this node |
 /// | live | alive, restarting or suspect |
-/// | down | dead or left |
+/// | not live | dead or left |
 /// | expiring | dead or left since the last sweep or longer; the next sweep forgets them |
 public final class MemberTable {
 
   private static final int SELF = 0;
   private static final int LIVE = 1;
-  private static final int DOWN = 2;
+  private static final int NOT_LIVE = 2;
   private static final int EXPIRING = 3;
 
   /// The most members that are held. More cannot be a cluster's.
@@ -92,8 +92,8 @@ public final class MemberTable {
     return ends[LIVE] - ends[SELF];
   }
 
-  /// The members besides this node that became live or down since the last call, in that order. A
-  /// member may appear more than once.
+  /// The members besides this node that became live, or ceased to be, since the last call, in that
+  /// order. A member may appear more than once.
   List<NodeId> takeChanged() {
     if (changed.isEmpty()) {
       return List.of();
@@ -140,9 +140,9 @@ public final class MemberTable {
 
   /// A dead member, chosen at random; empty if a few tries find none.
   public Optional<Claim> randomDead(RandomGenerator random) {
-    int down = ends[EXPIRING] - ends[LIVE];
-    for (int tries = 0; tries < 8 && down > 0; tries++) {
-      Claim candidate = store.at(ends[LIVE] + random.nextInt(down));
+    int notLive = ends[EXPIRING] - ends[LIVE];
+    for (int tries = 0; tries < 8 && notLive > 0; tries++) {
+      Claim candidate = store.at(ends[LIVE] + random.nextInt(notLive));
       if (candidate.state() == MemberState.DEAD) {
         return Optional.of(candidate);
       }
@@ -150,16 +150,16 @@ public final class MemberTable {
     return Optional.empty();
   }
 
-  /// Forgets the members that were already down at the last sweep.
+  /// Forgets the members that were dead or left already at the last sweep.
   public void sweep() {
-    for (int slot = ends[DOWN]; slot < ends[EXPIRING]; slot++) {
+    for (int slot = ends[NOT_LIVE]; slot < ends[EXPIRING]; slot++) {
       count(store.at(slot), -1);
     }
-    if (ends[DOWN] < ends[EXPIRING]) {
-      store.truncate(ends[DOWN]);
+    if (ends[NOT_LIVE] < ends[EXPIRING]) {
+      store.truncate(ends[NOT_LIVE]);
     }
-    ends[EXPIRING] = ends[DOWN];
-    ends[DOWN] = ends[LIVE];
+    ends[EXPIRING] = ends[NOT_LIVE];
+    ends[NOT_LIVE] = ends[LIVE];
   }
 
   /// A summary of the claims about live members, this node included; kept up to date with every
@@ -179,7 +179,7 @@ public final class MemberTable {
     return buckets;
   }
 
-  /// All claims about the subjects of some buckets, those about down members too.
+  /// All claims about the subjects of some buckets, also those about members that are dead or left.
   public List<Claim> inBuckets(List<Integer> buckets) {
     List<Claim> claims = new ArrayList<>();
     for (int bucket : buckets) {
@@ -203,7 +203,9 @@ public final class MemberTable {
     if (now == SELF) {
       return SELF;
     }
-    return isDeadOrLeft(claim.state()) ? Math.max(DOWN, now == EXPIRING ? EXPIRING : DOWN) : LIVE;
+    return isDeadOrLeft(claim.state())
+        ? Math.max(NOT_LIVE, now == EXPIRING ? EXPIRING : NOT_LIVE)
+        : LIVE;
   }
 
   private void move(int slot, int from, int to) {

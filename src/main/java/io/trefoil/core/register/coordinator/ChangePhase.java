@@ -59,8 +59,8 @@ sealed interface ChangePhase extends Phase {
       if (operation.isRepair() && tally.highestBid().above(operation.ballot)) {
         parts.change().contend(operation, turn);
       } else if (tally.isQuorum()) {
-        boolean settled = tally.isChosen(tally.highestAccepted());
-        if (settled || late || parts.live().haveAnswered(tally)) {
+        boolean isChosen = tally.isChosen(tally.highestAccepted());
+        if (isChosen || late || parts.live().haveAnswered(tally)) {
           parts.change().evaluate(operation, turn);
         }
       } else if (tally.isLost() || late && tally.isRefused()) {

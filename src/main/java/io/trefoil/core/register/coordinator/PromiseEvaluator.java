@@ -100,7 +100,7 @@ final class PromiseEvaluator {
   /// What to do next.
   Decision decide() {
     if (operation.isRemembered()) {
-      return isSettled() ? decideOnce() : new Decision.Repair(proposal(current.orElseThrow()));
+      return areBothChosen() ? decideOnce() : new Decision.Repair(proposal(current.orElseThrow()));
     }
     if (operation.attempted && current.isPresent() && isOwn(current.get())) {
       return new Decision.Finish(proposal(current.get()));
@@ -122,7 +122,7 @@ final class PromiseEvaluator {
   }
 
   /// Whether record and log are both known to be chosen.
-  private boolean isSettled() {
+  private boolean areBothChosen() {
     List<NodeId> holders = new ArrayList<>(promises.size());
     promises.forEach(
         (voter, promise) -> {
