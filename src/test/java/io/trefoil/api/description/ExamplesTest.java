@@ -35,6 +35,9 @@ class ExamplesTest {
   /// A command and the status that its comment promises.
   private static final Pattern EXAMPLE = Pattern.compile("^(.*curl .*?)\\s+# (\\d{3})\\b.*$");
 
+  /// The path of a value that expires.
+  private static final Pattern EXPIRING = Pattern.compile("\\$HTTP(\\S+) .*Trefoil-TTL");
+
   private static final String CURL =
       "curl() { command curl -sS -m 300 -w '%{stderr}status %{http_code}\\n' \"$@\"; }\n";
 
@@ -66,6 +69,8 @@ class ExamplesTest {
     assertTrue(expected.size() > 20, expected::toString);
     List<String> actual = new ArrayList<>();
     String[] told = run("bash", "-c", "exec 3>&1 2>&1 >/dev/null\n" + script).split("begin\n");
+    // Later tests use the same node. No key may vanish while one of them lists or watches.
+    EXPIRING.matcher(script).results().forEach(path -> request().delete(path.group(1)));
     for (int i = 1; i < told.length; i++) {
       String status = told[i].lines().filter(line -> line.startsWith("status ")).findFirst().get();
       String line = expected.get(i - 1);

@@ -314,7 +314,7 @@ class BackupCommandTest {
       deletes.add(key.retain("key").put("method", "DELETE").toString());
     }
     Path batch = Files.write(folder.resolve("deletes.ndjson"), deletes);
-    assertEquals(0, run("batch", batch.toString()), captured.err());
+    assertEquals(0, run("batch", batch.toString()), captured.err() + captured.out());
   }
 
   private void interrupt() throws IOException {
