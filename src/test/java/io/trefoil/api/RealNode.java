@@ -1,9 +1,16 @@
 package io.trefoil.api;
 
 import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.restassured.specification.RequestSpecification;
 import io.trefoil.WaitLimit;
+import io.vertx.core.MultiMap;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Singleton;
 import java.util.Map;
+import java.util.Set;
 
 /// Runs the HTTP layer in front of a real node, a cluster of one in memory with few partitions.
 public final class RealNode implements QuarkusTestProfile {
@@ -29,5 +36,28 @@ public final class RealNode implements QuarkusTestProfile {
   @Override
   public Map<String, String> getConfigOverrides() {
     return SETTINGS;
+  }
+
+  @Override
+  public Set<Class<?>> getEnabledAlternatives() {
+    return Set.of(LongDeadline.class);
+  }
+
+  /// Gives the same time to requests for a key that name none, such as those of the documents.
+  @Alternative
+  @Singleton
+  static class LongDeadline {
+
+    void register(@Observes Filters filters) {
+      filters.register(LongDeadline::add, 1);
+    }
+
+    private static void add(RoutingContext http) {
+      MultiMap headers = http.request().headers();
+      if (http.request().path().startsWith("/v1/kv/") && !headers.contains(WaitLimit.HEADER)) {
+        headers.add(WaitLimit.HEADER, WaitLimit.DEADLINE);
+      }
+      http.next();
+    }
   }
 }

@@ -145,8 +145,11 @@ class RealNodeTest {
             .extract()
             .path("members[0].id");
     String tag = put(request(), "explained", "v");
-    request()
-        .get("/v1/cluster/keys/explained")
+    // An explanation has no version if the replica answers late.
+    await()
+        .until(
+            () -> request().get("/v1/cluster/keys/explained"),
+            answer -> answer.path("replicas[0].version") != null)
         .then()
         .statusCode(200)
         .body("replicas.id", contains(id))

@@ -71,14 +71,15 @@ class OperatorCallsTest {
       Key key = new Key("apple");
       Value value = Value.of(new byte[1_000]);
       cluster.insist("a", new Operation.Put(key, value, new Condition.Always()));
-      await()
-          .atMost(SOON)
-          .until(
-              () ->
-                  cluster.get(cluster.facade("c").cluster()).members().stream()
-                      .allMatch(m -> m.keys().equals(Optional.of(1L))));
+      // A view lacks these figures if the steward answers late.
+      List<Member> members =
+          await()
+              .atMost(SOON)
+              .until(
+                  () -> cluster.get(cluster.facade("c").cluster()).members(),
+                  all -> all.stream().allMatch(m -> m.keys().equals(Optional.of(1L))));
 
-      assertTrue(member(cluster, "c", "a").bytes().orElseThrow() >= 1_000);
+      assertEquals(3, members.stream().filter(m -> m.bytes().orElseThrow() >= 1_000).count());
       await()
           .atMost(SOON)
           .until(
@@ -90,8 +91,13 @@ class OperatorCallsTest {
       assertEquals(List.of(64, 64, 64), ring.members().stream().map(s -> s.replicas()).toList());
       assertEquals(64, ring.members().stream().mapToInt(RingView.Share::primaries).sum());
 
+      Change joining = new Change.Join("d", "", 1);
       PreviewView join =
-          cluster.get(cluster.facade("b").preview(new Change.Join("d", "", 1))).orElseThrow();
+          await()
+              .atMost(SOON)
+              .until(
+                  () -> cluster.get(cluster.facade("b").preview(joining)).orElseThrow(),
+                  preview -> preview.bytes().isPresent());
       assertEquals(192, join.total());
       assertTrue(join.copies() > 24 && join.copies() < 72, join.toString());
       assertTrue(join.bytes().orElseThrow() > 0, join.toString());
@@ -107,17 +113,26 @@ class OperatorCallsTest {
       NodeFacade b = cluster.facade("b");
       long epoch = b.epoch();
       assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("c", PATIENCE_MILLIS)));
-      CommandResult second = cluster.get(b.prepareStop("a", 1_000));
+      CommandResult second = answerToStop(cluster, b, "a");
       assertEquals(Kind.REFUSED, second.kind());
       assertTrue(second.reason().contains("c is away"), second.reason());
 
       cluster.stop("c");
-      assertEquals(Kind.REFUSED, cluster.get(b.prepareStop("a", 1_000)).kind());
+      assertEquals(Kind.REFUSED, answerToStop(cluster, b, "a").kind());
       cluster.start("c");
       cluster.awaitReady("c");
       assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("a", PATIENCE_MILLIS)));
       assertEquals(epoch, b.epoch());
     }
+  }
+
+  /// Asks for a second, and again if the steward did not answer in that time.
+  private static CommandResult answerToStop(TestCluster cluster, NodeFacade asked, String name) {
+    return await()
+        .atMost(SOON)
+        .until(
+            () -> cluster.get(asked.prepareStop(name, 1_000)),
+            result -> !result.equals(CommandResult.UNANSWERED));
   }
 
   @Test

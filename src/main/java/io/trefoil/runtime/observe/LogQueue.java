@@ -21,7 +21,7 @@ public final class LogQueue extends Handler {
   static final int CAPACITY = 16_384;
 
   /// How long the last records may take.
-  private static final long FLUSH_MILLIS = 1_000;
+  private static final Duration FLUSH = Duration.ofSeconds(1);
 
   /// Ends the thread. Compared by identity.
   private static final LogRecord END = new LogRecord(Level.OFF, "end");
@@ -90,9 +90,13 @@ public final class LogQueue extends Handler {
   /// not read, the queue stays: this process must be able to end.
   @Override
   public void close() {
+    close(FLUSH);
+  }
+
+  /// The same with another limit for the wait.
+  void close(Duration most) {
     try {
-      if (waiting.offer(END, FLUSH_MILLIS, TimeUnit.MILLISECONDS)
-          && writer.join(Duration.ofMillis(FLUSH_MILLIS))) {
+      if (waiting.offer(END, most.toMillis(), TimeUnit.MILLISECONDS) && writer.join(most)) {
         logger.removeHandler(this);
         logger.addHandler(target);
       }

@@ -9,6 +9,7 @@ import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +21,20 @@ class BenchCommandTest {
 
   private final TestConsole captured = new TestConsole();
 
+  /// On a busy machine the second can be over before a read and a write were sent.
   @Test
-  void readsAndWritesOfAStoreAreTimed() throws IOException {
+  void readsAndWritesOfAStoreAreTimed() {
+    JsonNode result =
+        Awaitility.await()
+            .pollInSameThread()
+            .until(this::benchForASecond, run -> count(run, "reads") + count(run, "writes") >= 50);
+
+    assertTrue(result.path("operationsPerSecond").asDouble() > 0, captured.out());
+    assertTrue(count(result, "reads") > 0, captured.out());
+    assertTrue(result.path("writes").path("p50Micros").asLong() > 0, captured.out());
+  }
+
+  private JsonNode benchForASecond() throws IOException {
     try (FakeStore store = new FakeStore()) {
       assertEquals(
           0,
@@ -38,9 +51,11 @@ class BenchCommandTest {
     JsonNode result = json().path(0);
     assertEquals(4, result.path("clients").asInt());
     assertEquals(0, result.path("failed").asLong(), captured.out());
-    assertTrue(result.path("operationsPerSecond").asDouble() > 0, captured.out());
-    assertTrue(result.path("reads").path("count").asLong() > 0, captured.out());
-    assertTrue(result.path("writes").path("p50Micros").asLong() > 0, captured.out());
+    return result;
+  }
+
+  private static long count(JsonNode result, String kind) {
+    return result.path(kind).path("count").asLong();
   }
 
   @Test

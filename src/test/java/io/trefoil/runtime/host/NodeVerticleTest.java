@@ -108,13 +108,12 @@ class NodeVerticleTest {
       }
       assertEquals(64, view.members().stream().mapToInt(Member::primaries).sum());
 
-      await()
-          .atMost(WaitLimit.LONGEST)
-          .until(
-              () ->
-                  cluster.get(cluster.facade("c").explain(APPLE)).replicas().stream()
-                      .allMatch(replica -> replica.version().isPresent()));
-      KeyView key = cluster.get(cluster.facade("c").explain(APPLE));
+      KeyView key =
+          await()
+              .atMost(WaitLimit.LONGEST)
+              .until(
+                  () -> cluster.get(cluster.facade("c").explain(APPLE)),
+                  told -> told.replicas().stream().allMatch(r -> r.version().isPresent()));
       assertEquals(3, key.replicas().size());
       assertEquals(1, key.replicas().stream().map(KeyView.Replica::version).distinct().count());
       assertTrue(key.replicas().stream().allMatch(KeyView.Replica::alive));

@@ -3,6 +3,7 @@ package io.trefoil.runtime.observe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.trefoil.WaitLimit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +62,7 @@ class LogQueueTest {
   void linesAreWrittenInTheirOrderAndTheHandlerIsPutBack() {
     read.countDown();
     IntStream.range(0, 100).forEach(line -> logger.info("line " + line));
-    queue.close();
+    queue.close(WaitLimit.LONGEST);
     assertEquals(IntStream.range(0, 100).mapToObj(line -> "line " + line).toList(), written);
     assertSame(output, logger.getHandlers()[0]);
   }
