@@ -1,11 +1,13 @@
 package io.trefoil.transport;
 
+import io.netty.channel.EventLoop;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.SingleThreadEventLoop;
 import io.netty.channel.socket.DatagramChannelConfig;
 import io.trefoil.core.model.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocket;
 import io.vertx.core.datagram.DatagramSocketOptions;
@@ -19,13 +21,15 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.util.concurrent.TimeUnit;
 
 /// The datagram socket and the TCP server of a node, bound to the same port.
 ///
 /// @param datagrams the datagram socket
 /// @param server accepts streams
 /// @param port their port
-record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
+/// @param context the event loop that serves them
+record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextInternal context) {
 
   private static final int IDLE_SECONDS = 120;
   private static final String ALL_INTERFACES = "0.0.0.0";
@@ -107,7 +111,7 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
         .createNetServer(new NetServerOptions().setReadIdleTimeout(IDLE_SECONDS))
         .connectHandler(streams)
         .listen(port, listen.host())
-        .map(server -> new SocketPair(datagrams, server, port));
+        .map(server -> new SocketPair(datagrams, server, port, ContextInternal.current()));
   }
 
   private static SocketException explained(Throwable failure, Address listen) {
@@ -121,7 +125,18 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port) {
     return explained;
   }
 
+  /// Closes both sockets. The future ends when the port is free: Java releases a closed socket only
+  /// in the next turn of its event loop. The server's loop is the one that accepts connections.
   Future<Void> close() {
-    return Future.join(datagrams.close(), server.close()).mapEmpty();
+    return Future.join(datagrams.close(), server.close())
+        .compose(_ -> nextTurn(context.nettyEventLoop()))
+        .compose(_ -> nextTurn(context.owner().getAcceptorEventLoopGroup().next()));
+  }
+
+  /// Only a timer that the loop has set itself is sure to run in a later turn.
+  private Future<Void> nextTurn(EventLoop loop) {
+    Promise<Void> turn = context.promise();
+    loop.execute(() -> loop.schedule(() -> turn.complete(), 1, TimeUnit.MILLISECONDS));
+    return turn.future();
   }
 }
