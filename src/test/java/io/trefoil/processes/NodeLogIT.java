@@ -49,9 +49,7 @@ class NodeLogIT {
 
   @Test
   void withoutItNoLineIsAndNothingIsWarnedOf() throws Exception {
-    // Vert.x warns of a task that takes 2 s. On a busy machine the start has such tasks.
-    String patience = "-Dquarkus.vertx.max-event-loop-execute-time=5m";
-    List<String> lines = serve(IN_MEMORY, "-Dquarkus.log.level=INFO", patience);
+    List<String> lines = serve(IN_MEMORY, "-Dquarkus.log.level=INFO");
     List<String> odd = lines.stream().filter(l -> l.startsWith("{") || l.contains("WARN")).toList();
     assertEquals(List.of(), odd);
   }

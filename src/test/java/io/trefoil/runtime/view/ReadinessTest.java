@@ -59,19 +59,15 @@ class ReadinessTest {
   }
 
   @Test
-  void theHealthChecksOfTheOthersAreUpAfterANodesEnd(@TempDir Path folder) throws Exception {
+  void theHealthChecksOfTheOthersStayUpAfterANodesEnd(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       cluster.stop("c");
 
-      long end = System.nanoTime() + LONG.toNanos();
       await()
+          .during(LONG)
           .atMost(WaitLimit.LONGEST)
-          .until(
-              () ->
-                  System.nanoTime() > end
-                      && check(cluster, "a") == Status.UP
-                      && check(cluster, "b") == Status.UP);
+          .until(() -> check(cluster, "a") == Status.UP && check(cluster, "b") == Status.UP);
     }
   }
 
