@@ -59,7 +59,7 @@
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
-    <trefoil.processes-at-once>3</trefoil.processes-at-once>
+    <trefoil.processes-at-once>4</trefoil.processes-at-once>
     <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>

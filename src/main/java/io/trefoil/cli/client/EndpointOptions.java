@@ -22,8 +22,6 @@ import picocli.CommandLine.TypeConversionException;
 public final class EndpointOptions {
 
   private static final String DEFAULT = "http://localhost:8080";
-  private static final String DEADLINE = "Trefoil-Timeout";
-  private static final int LONGEST_DEADLINE_SECONDS = 60;
 
   /// The time between a node's deadline and the timeout, for connecting and for the answer. It is
   /// the difference of their defaults.
@@ -206,12 +204,12 @@ public final class EndpointOptions {
 
   /// A deadline in the header file takes precedence.
   private List<String> withDeadline(List<String> headers) {
-    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, LONGEST_DEADLINE_SECONDS);
+    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.LONGEST_DEADLINE_SECONDS);
     if (seconds * 1_000 <= Request.DEFAULT_TIMEOUT_MILLIS
-        || headers.stream().anyMatch(DEADLINE::equalsIgnoreCase)) {
+        || headers.stream().anyMatch(HttpCall.DEADLINE::equalsIgnoreCase)) {
       return headers;
     }
-    return Stream.concat(headers.stream(), Stream.of(DEADLINE, seconds + "s")).toList();
+    return Stream.concat(headers.stream(), Stream.of(HttpCall.DEADLINE, seconds + "s")).toList();
   }
 
   private static Answer.Done send(HttpCall call, Supplier<StoreClient> clients) {

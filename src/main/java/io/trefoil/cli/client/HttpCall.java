@@ -24,6 +24,12 @@ import java.util.Optional;
 public record HttpCall(
     String method, String path, List<String> headers, Optional<byte[]> body, boolean isRead) {
 
+  /// The header that tells a node how long it may try.
+  public static final String DEADLINE = "Trefoil-Timeout";
+
+  /// The longest time that a node accepts as [#DEADLINE], in seconds.
+  public static final int LONGEST_DEADLINE_SECONDS = 60;
+
   /// A request that reads.
   public static HttpCall get(String path) {
     return new HttpCall("GET", path, List.of(), Optional.empty(), true);

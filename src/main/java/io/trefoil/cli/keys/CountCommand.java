@@ -24,8 +24,8 @@ public final class CountCommand implements Callable<Integer> {
   /// How many keys one request counts, if not all are counted.
   private static final int PAGE = 10_000;
 
-  /// How long a node may need to count all keys: the most that it takes as `Trefoil-Timeout`.
-  private static final Duration LONGEST = Duration.ofSeconds(60);
+  /// How long a node may need to count all keys.
+  private static final Duration LONGEST = Duration.ofSeconds(HttpCall.LONGEST_DEADLINE_SECONDS);
 
   @Mixin private EndpointOptions nodes;
   @Mixin private KeyScopeOptions scope;
@@ -54,7 +54,7 @@ public final class CountCommand implements Callable<Integer> {
 
   private static long countAll(StoreClient client) throws InterruptedException {
     return client
-        .send(HttpCall.get("/v1/kv?count=true").with("Trefoil-Timeout", LONGEST.toSeconds() + "s"))
+        .send(HttpCall.get("/v1/kv?count=true").with(HttpCall.DEADLINE, LONGEST.toSeconds() + "s"))
         .orThrow()
         .json("count")
         .path("count")
