@@ -1,7 +1,9 @@
 package io.trefoil.core.register.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.Allocation;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
@@ -41,6 +43,18 @@ class PendingKeysTest {
     assertEquals(BitSet.valueOf(new long[] {0b10}), pending.overflowed());
     pending.settle(1, Long.MAX_VALUE);
     assertEquals(new BitSet(), pending.overflowed());
+  }
+
+  @Test
+  void settlingAPartitionCopiesNoKeysOfOthers() {
+    PendingKeys many = new PendingKeys(Integer.MAX_VALUE);
+    for (int i = 0; i < 50_002; i++) {
+      many.add(Math.min(i, 2), new Key("k" + i), Ballot.ZERO, 0, new Now(0, 0));
+    }
+    many.settle(0, Long.MAX_VALUE);
+    long bytes = Allocation.bytesOf(() -> many.settle(1, Long.MAX_VALUE));
+    assertEquals(50_000, many.size());
+    assertTrue(bytes < many.size(), bytes + " bytes");
   }
 
   private void add(int partition, String key, long nanos) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.Allocation;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,19 @@ class RegisterCacheTest {
     cache.remove(other);
     cache.removeAll(2);
     assertFalse(cache.find(new Key("c")).isPresent());
+  }
+
+  @Test
+  void forgettingAPartitionCopiesNoRegistersOfOthers() {
+    RegisterCache large = new RegisterCache(Integer.MAX_VALUE);
+    int others = 50_000;
+    for (int i = 0; i < others + 2; i++) {
+      large.load(Math.min(i, 2), new Key("k" + i), Register.EMPTY);
+    }
+    large.removeAll(0);
+    long bytes = Allocation.bytesOf(() -> large.removeAll(1));
+    assertFalse(large.find(new Key("k1")).isPresent());
+    assertTrue(bytes < others, bytes + " bytes");
   }
 
   @Test
