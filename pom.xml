@@ -418,8 +418,8 @@
               <skip>${trefoil.without-jars}</skip>
               <executable>${java.home}/bin/java</executable>
               <quietLogs>true</quietLogs>
-              <outputFile>${project.build.directory}/rehearsal.log</outputFile>
-              <commandlineArgs>${trefoil.jvm-flags} -XX:Flags=${project.build.directory}/quarkus-app/java.flags -XX:+UseSerialGC -XX:AOTCacheOutput=${project.build.directory}/quarkus-app/app.aot -jar ${project.build.directory}/quarkus-app/quarkus-run.jar rehearse --data ${project.build.directory}/rehearsed</commandlineArgs>
+              <outputFile>${project.build.directory}/training.log</outputFile>
+              <commandlineArgs>${trefoil.jvm-flags} -XX:Flags=${project.build.directory}/quarkus-app/java.flags -XX:+UseSerialGC -XX:AOTCacheOutput=${project.build.directory}/quarkus-app/app.aot -jar ${project.build.directory}/quarkus-app/quarkus-run.jar aot-training --data ${project.build.directory}/aot-training</commandlineArgs>
             </configuration>
           </execution>
         </executions>

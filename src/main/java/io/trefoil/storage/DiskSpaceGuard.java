@@ -76,7 +76,7 @@ public final class DiskSpaceGuard {
   /// Makes sure that the store can work. If there is little space left, it gives the spare file up
   /// once, and goes on with less.
   ///
-  /// @throws IOException with a sentence for the operator, if too little is free
+  /// @throws IOException with a message for the operator, if too little is free
   public void check() throws IOException {
     DiskSpace now = space();
     if (reserveBytes > 0 && reserveBytes >= now.totalBytes()) {

@@ -134,8 +134,8 @@ class ImageIT {
   @Test
   void aCacheRecordedByTheImagesOwnJavaFitsEveryRun() throws Exception {
     List<String> recording = recording();
-    try (Container rehearsal = start(List.of(), inData(recording))) {
-      assertEquals(0, rehearsal.exitCode(), rehearsal.log());
+    try (Container training = start(List.of(), inData(recording))) {
+      assertEquals(0, training.exitCode(), training.log());
     }
     Path cache = data.resolve("app.aot");
     Files.move(cache, image.root().resolve("work/app.aot"));

@@ -50,7 +50,7 @@ public record ClientTls(TrustManagerFactory trust, Optional<KeyManagerFactory> i
   ///
   /// @param authorities certificates to trust in addition to Java's
   /// @param certificate the client's certificate and its private key (PKCS #8)
-  /// @throws IllegalArgumentException with a sentence that names the wrong file
+  /// @throws IllegalArgumentException with a message that names the wrong file
   static ClientTls read(Optional<Path> authorities, Optional<Path> certificate) {
     try {
       return new ClientTls(trust(authorities), identity(certificate));

@@ -49,16 +49,16 @@ public class AotTrainingApplication implements QuarkusApplication {
   private static final int KEYS = 10_000;
   private static final int VALUE_BYTES = 100;
 
-  private static final String KEY = "/v1/kv/rehearsal";
+  private static final String KEY = "/v1/kv/training";
 
   private static final List<HttpCall> CALLS =
       List.of(
           HttpCall.put(KEY, "once".getBytes(StandardCharsets.UTF_8)),
           HttpCall.put(KEY, "again".getBytes(StandardCharsets.UTF_8)).with("If-Match", "*"),
           HttpCall.get(KEY),
-          HttpCall.delete(KEY).with("Idempotency-Key", "rehearsal"),
+          HttpCall.delete(KEY).with("Idempotency-Key", "training"),
           HttpCall.get("/v1/cluster"),
-          HttpCall.get("/v1/cluster/keys/rehearsal"));
+          HttpCall.get("/v1/cluster/keys/training"));
 
   /// These are not of the API, so [StoreClient] would not take their answers for those of a node.
   private static final List<HttpCall> PAGES =

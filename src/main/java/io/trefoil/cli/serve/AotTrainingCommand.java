@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `trefoil rehearse`: starts a node of a cluster of three on free ports, uses it, and stops it.
-/// Meanwhile the build records the AOT cache, with which later starts are faster. The other two
+/// `trefoil aot-training`: starts a node of a cluster of three on free ports, uses it, and stops
+/// it. Meanwhile the build records the AOT cache, with which later starts are faster. The other two
 /// nodes run in the same process.
 @Command(
-    name = "rehearse",
+    name = "aot-training",
     hidden = true,
     header = "Start a cluster, use it and stop it, while the build records the AOT cache.")
 public final class AotTrainingCommand implements Callable<Integer> {

@@ -9,7 +9,7 @@ public record Address(String host, int port) implements Comparable<Address> {
 
   /// Reads `host:port`. An IPv6 literal is in brackets.
   ///
-  /// @throws IllegalArgumentException with a sentence that names the error
+  /// @throws IllegalArgumentException with a message that names the error
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon <= 0 || colon == text.length() - 1) {

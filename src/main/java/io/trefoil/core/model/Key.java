@@ -13,7 +13,7 @@ public record Key(String text) implements Comparable<Key> {
 
   /// Refuses an invalid key.
   ///
-  /// @throws IllegalArgumentException with a sentence that names the error
+  /// @throws IllegalArgumentException with a message that names the error
   public Key {
     int bytes = utf8Length(text);
     if (bytes == 0) {

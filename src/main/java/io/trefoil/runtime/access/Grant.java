@@ -14,7 +14,7 @@ public record Grant(Role role, String prefix) {
   /// Refuses a prefix for operators: their orders are about the whole cluster. Also refuses one
   /// such as `t`, which would include each [OtherVersion] by accident, and so values of all keys.
   ///
-  /// @throws IllegalArgumentException with a sentence that says so
+  /// @throws IllegalArgumentException with a message that says so
   public Grant {
     if (role == Role.OPERATOR && !prefix.isEmpty()) {
       throw new IllegalArgumentException("the role operator has no prefix");
@@ -30,7 +30,7 @@ public record Grant(Role role, String prefix) {
 
   /// Reads a grant.
   ///
-  /// @throws IllegalArgumentException with a sentence that names the error
+  /// @throws IllegalArgumentException with a message that names the error
   public static Grant parse(String text) {
     int colon = text.indexOf(':');
     String label = colon < 0 ? text : text.substring(0, colon);

@@ -32,7 +32,7 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
 
   /// Reads a file's lines.
   ///
-  /// @throws IllegalArgumentException with a sentence that names the first wrong line
+  /// @throws IllegalArgumentException with a message that names the first wrong line
   public static TokenTable parse(List<String> lines) {
     Map<String, ClientRights> byHash = new LinkedHashMap<>();
     for (int i = 0; i < lines.size(); i++) {

@@ -32,7 +32,7 @@ public record DiskCheck(
   /// Checks a directory.
   ///
   /// @param progress takes the number of registers read so far, repeatedly
-  /// @throws IOException with a sentence, if the directory is in use, does not belong to a node, or
+  /// @throws IOException with a message, if the directory is in use, does not belong to a node, or
   ///   cannot be opened
   public static DiskCheck of(Path directory, LongConsumer progress) throws IOException {
     StoreCheck.Result result = StoreCheck.of(directory, WireStoreCodecs.create(), progress);

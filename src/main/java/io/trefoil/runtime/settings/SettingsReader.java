@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Checks the settings and converts them into a [NodeConfiguration]. An invalid value is refused
-/// with a sentence that names its key.
+/// with a message that names its key.
 public final class SettingsReader {
 
   private static final int MAX_PORT = 65_535;

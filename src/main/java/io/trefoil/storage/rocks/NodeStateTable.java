@@ -114,7 +114,7 @@ final class NodeStateTable {
 
   /// Returns the state without counting a start.
   ///
-  /// @throws IllegalArgumentException with a sentence, if a part is missing or cannot be decoded
+  /// @throws IllegalArgumentException with a message, if a part is missing or cannot be decoded
   RecoveredState read() throws RocksDBException {
     byte[] id = get(NODE);
     byte[] run = get(RUN);

@@ -75,7 +75,7 @@ public final class RocksStore implements Store {
   /// Opens a data directory and counts the start; creates the directory if it is missing.
   ///
   /// @param random makes the identity at first use; must not be predictable from another node's
-  /// @throws UnusableDirectoryException with a sentence for the operator
+  /// @throws UnusableDirectoryException with a message for the operator
   public static RocksStore open(StoreSettings settings, StoreCodecs codecs, RandomGenerator random)
       throws UnusableDirectoryException {
     Path path = settings.directory();

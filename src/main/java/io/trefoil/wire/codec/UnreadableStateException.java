@@ -5,7 +5,7 @@ public final class UnreadableStateException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /// An exception with a sentence that says what cannot be read and why.
+  /// An exception with a message that says what cannot be read and why.
   public UnreadableStateException(String sentence) {
     super(sentence);
   }

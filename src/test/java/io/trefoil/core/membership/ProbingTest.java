@@ -326,7 +326,7 @@ class ProbingTest {
   }
 
   @Test
-  void membersGoneAreNotProbed() {
+  void deadOrLeftMembersAreNotProbed() {
     OneNode node = OneNode.among(2);
     node.meet(claim(2, 1, 0, MemberState.LEFT));
 

@@ -47,20 +47,20 @@ class TranscriptsTest {
 
   private static String perform(String written) {
     List<String> header = new ArrayList<>();
-    Optional<TranscriptStage> transcriptStage = Optional.empty();
+    Optional<TranscriptRunner> runner = Optional.empty();
     for (String line : written.lines().toList()) {
       if (line.startsWith(NODES)) {
-        transcriptStage =
-            Optional.of(new TranscriptStage(Integer.parseInt(line.substring(NODES.length()))));
+        runner =
+            Optional.of(new TranscriptRunner(Integer.parseInt(line.substring(NODES.length()))));
       }
       if (line.startsWith("#") || line.startsWith(">") || line.isEmpty()) {
-        transcriptStage.ifPresentOrElse(s -> s.recorder().add(line), () -> header.add(line));
+        runner.ifPresentOrElse(s -> s.recorder().add(line), () -> header.add(line));
       }
       if (line.startsWith("> ") && !line.startsWith(NODES)) {
-        transcriptStage.orElseThrow().perform(line.substring(2));
+        runner.orElseThrow().perform(line.substring(2));
       }
     }
-    header.addAll(transcriptStage.orElseThrow().recorder().finish());
+    header.addAll(runner.orElseThrow().recorder().finish());
     return String.join("\n", header) + "\n";
   }
 }

@@ -67,7 +67,7 @@ public final class Council {
   private final RandomGenerator random;
   private final LeaseGrants grants;
   private final CouncilPaxos paxos;
-  private final MapPlanner steward;
+  private final MapPlanner planner;
   private final TargetSets targets = new TargetSets();
   private final CopyReports reports = new CopyReports();
   private final LivenessTracker livenessTracker = new LivenessTracker();
@@ -129,7 +129,7 @@ public final class Council {
     this.random = random;
     grants = new LeaseGrants(policy, rules);
     paxos = new CouncilPaxos(self, votes.council(), grants, barrier, outbox, rules, random);
-    steward = new MapPlanner(policy, targets, rules);
+    planner = new MapPlanner(policy, targets, rules);
     this.rules = rules;
     ticket = new Ticket(random);
     stores = new RollbackDetector(self, this::isMember, votes.stores(), ticket, rules);
@@ -406,16 +406,16 @@ public final class Council {
     }
   }
 
-  /// The next map, if a change is due. The steward's rules look through the whole map, which takes
+  /// The next map, if a change is due. The planner's rules look through the whole map, which takes
   /// long for a large one. So they are skipped if nothing has changed since they last found
   /// nothing.
   private Optional<ClusterMap> nextMap(ClusterMap inForce, MapTurn turn) {
     var input = plannerInput(inForce, turn.nanos());
-    var absences = Optional.of(steward.absences(input));
+    var absences = Optional.of(planner.absences(input));
     if (absences.equals(nothingDueWith)) {
       return Optional.empty();
     }
-    var next = steward.next(input);
+    var next = planner.next(input);
     nothingDueWith = absences.filter(_ -> next.isEmpty());
     boolean isGathered = turn.nanos() - inForceNanos >= GATHERING.toNanos();
     return next.filter(map -> isGathered || !isOneStepOfMany(inForce, map));

@@ -82,7 +82,7 @@ class AntiEntropyTest {
   }
 
   @Test
-  void unknownMembersThatAreGoneAreNotTakenOutOfATable() {
+  void unknownMembersThatAreDeadOrLeftAreNotTakenOutOfATable() {
     OneNode node = OneNode.among(3);
 
     node.hear(

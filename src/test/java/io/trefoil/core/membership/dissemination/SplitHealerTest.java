@@ -103,7 +103,7 @@ class SplitHealerTest {
   }
 
   @Test
-  void goneMembersAreForgottenAfterAtMostTwiceTheRetention() {
+  void deadOrLeftMembersAreForgottenAfterAtMostTwiceTheRetention() {
     OneNode node = OneNode.among(3);
     node.meet(claim(2, 1, 0, MemberState.LEFT));
     node.pass(Duration.ofMinutes(59));

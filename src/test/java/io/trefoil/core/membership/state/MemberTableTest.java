@@ -33,7 +33,7 @@ class MemberTableTest {
   }
 
   @Test
-  void goneMembersAreForgottenBetweenTheFirstAndTheSecondSweep() {
+  void deadOrLeftMembersAreForgottenBetweenTheFirstAndTheSecondSweep() {
     fill(5);
     table.put(accused(3, 0, MemberState.DEAD, 1));
     table.sweep();
@@ -62,7 +62,7 @@ class MemberTableTest {
   }
 
   @Test
-  void goneMembersAreNoPartOfTheDigest() {
+  void deadOrLeftMembersAreNoPartOfTheDigest() {
     fill(3);
     ViewDigest before = table.digest();
     table.put(alive(4, 0));
@@ -111,8 +111,8 @@ class MemberTableTest {
 
     assertEquals(List.copyOf(plain.values()), sorted(table.all()));
     assertEquals(count(plain, MemberState.DEAD), table.dead());
-    long gone = count(plain, MemberState.DEAD) + count(plain, MemberState.LEFT);
-    assertEquals(plain.size() - 1 - gone, table.live());
+    long deadOrLeft = count(plain, MemberState.DEAD) + count(plain, MemberState.LEFT);
+    assertEquals(plain.size() - 1 - deadOrLeft, table.live());
     List<Integer> buckets = IntStream.range(0, ViewDigest.BUCKETS).boxed().toList();
     assertEquals(sorted(table.all()), sorted(table.inBuckets(buckets)));
   }

@@ -55,7 +55,7 @@ class ProbeScheduleTest {
   }
 
   @Test
-  void theGoneAreLeftOutAndNewcomersTakenIn() {
+  void deadOrLeftMembersAreSkippedAndNewcomersTakenIn() {
     MemberTable table = table(1, 4);
     ProbeSchedule schedule = new ProbeSchedule(table, new NodeId(1));
     assertEquals(Set.of(new NodeId(2), new NodeId(3), new NodeId(4)), round(schedule, 3));

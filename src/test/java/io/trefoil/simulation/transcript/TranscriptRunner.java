@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /// Executes a transcript's commands on a small cluster: every packet takes a millisecond, disks
 /// take no time, and there are four partitions.
-final class TranscriptStage {
+final class TranscriptRunner {
 
   private static final Duration STEP = Duration.ofMillis(10);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -33,7 +33,7 @@ final class TranscriptStage {
   private final Words words;
   private final Recorder recorder;
 
-  TranscriptStage(int nodes) {
+  TranscriptRunner(int nodes) {
     WorldSettings quiet = WorldSettings.of(1, nodes);
     this.world =
         new World(
