@@ -27,7 +27,7 @@ PAGE = os.sysconf("SC_PAGE_SIZE")
 
 
 class Cluster:
-    """Three nodes as processes of this machine. Subclasses start them."""
+    """Nodes as processes of this machine. Subclasses start them."""
 
     # The peers of this etcd are not encrypted either.
     environment = {**os.environ, "TREFOIL_PEER_KEYS": "none"}
@@ -70,11 +70,15 @@ class Cluster:
         for pid, _ in self.nodes():
             os.kill(pid, signal.SIGKILL)
 
-    def kill_one(self):
-        """Kills the last node, and starts it again by the same command."""
-        pid, command = self.nodes()[-1]
+    def kill_last(self):
+        """Kills the node of the last endpoint, and returns its command."""
+        port = self.endpoints[-1].split(":")[1]
+        (pid, command), = (node for node in self.nodes() if any(word.endswith(port) for word in node[1]))
         os.kill(pid, signal.SIGKILL)
-        self.others.append(self.launch([word for word in command if word], "again"))
+        return [word for word in command if word]
+
+    def start_again(self, command):
+        self.others.append(self.launch(command, "again"))
 
 
 class Etcd(Cluster):
@@ -99,16 +103,19 @@ class Etcd(Cluster):
 
 class Trefoil(Cluster):
     kind = "trefoil"
-    endpoints = [f"127.0.0.1:{port}" for port in (28080, 28081, 28082)]
     ready = "/q/health/ready"
+
+    def __init__(self, folder, count=3):
+        super().__init__(folder)
+        self.endpoints = [f"127.0.0.1:{28080 + number}" for number in range(count)]
 
     def is_node(self, command):
         return "serve" in command and any(self.folder in word for word in command)
 
     def start_nodes(self):
         self.others.append(self.launch(
-            [TREFOIL, "local", "--data", f"{self.folder}/data", "--http-port", "28080", "--peer-port", "27400"],
-            "local"))
+            [TREFOIL, "local", "--nodes", str(len(self.endpoints)), "--data", f"{self.folder}/data",
+             "--http-port", "28080", "--peer-port", "27400"], "local"))
 
 
 def answers(url):
@@ -175,7 +182,7 @@ def run(store, options, results, facts):
     store.stop()
     fact("start with its data, s", store.start())
     measure(store, "after a restart of all, mixed 64", results, *several, *keys, *window)
-    store.kill_one()
+    store.start_again(store.kill_last())
     measure(store, "after a kill of one, mixed 64", results, *several, *keys, *window)
     store.stop()
 

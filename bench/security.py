@@ -25,9 +25,10 @@ import subprocess
 import tempfile
 import time
 
+import wrk
 from compare import TREFOIL, Trefoil, TICKS, cpu_seconds
 
-HTTP = [f"http://{endpoint}" for endpoint in Trefoil.endpoints]
+HTTP = [f"http://127.0.0.1:{28080 + number}" for number in range(3)]
 HTTPS = [f"https://127.0.0.1:{28443 + number}" for number in range(3)]
 # Compilers keep their threads, so that their time can be subtracted.
 JAVA_OPTS = "-Xmx256m -XX:+UseSerialGC -XX:-UseDynamicNumberOfCompilerThreads"
@@ -36,24 +37,6 @@ FLOOD_CONNECTIONS = 1000
 READS = {"PUT": 0, "GET": 100}
 # Milliseconds between two requests of each of the 48 connections.
 PAUSES = {"full": 0, "paced": 15}
-
-# For wrk. Its arguments: the percentage of reads, and the pause of a connection between two requests in milliseconds.
-REQUESTS = """
-function init(arguments)
-  reads, pause, value = tonumber(arguments[1]), tonumber(arguments[2]), string.rep("x", 100)
-  math.randomseed(os.time() + tonumber(wrk.port))
-  if pause > 0 then delay = function() return pause end end
-end
-function request()
-  local path = "/v1/kv/bench/" .. math.random(0, 9999)
-  if math.random(100) <= reads then return wrk.format("GET", path) end
-  return wrk.format("PUT", path, nil, value)
-end
-function done(all, micros)
-  local failed = all.errors.status + all.errors.timeout + all.errors.connect + all.errors.read + all.errors.write
-  print(all.requests - all.errors.status, failed, micros:percentile(50), micros:percentile(99))
-end
-"""
 
 
 class Secured(Trefoil):
@@ -68,7 +51,6 @@ class Secured(Trefoil):
         self.key = secrets.token_hex(32)
         self.is_sealed = None
         self.seal(False)
-        (self.files / "requests.lua").write_text(REQUESTS)
         (self.files / "tokens").write_text("anyone writer -\n")
         self.token = output(TREFOIL, "token", "bench", "--role", "writer:bench/", "--file", f"{folder}/tokens").strip()
         output("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
@@ -95,25 +77,11 @@ class Secured(Trefoil):
 
     def load(self, urls, connections, reads, seconds, has_token=False, pause=0):
         """Starts one client for each URL."""
-        token = ["-H", f"Authorization: Bearer {self.token}"] if has_token else []
-        return [subprocess.Popen(
-            ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--timeout", "60", "-s", f"{self.folder}/requests.lua",
-             *token, url, "--", str(reads), str(pause)], stdout=subprocess.PIPE, text=True) for url in urls]
+        return wrk.start(urls, connections, reads, seconds, pause=pause, token=self.token if has_token else None)
 
 
 def output(*command):
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout
-
-
-def results(clients):
-    """Waits for clients. Returns how many requests were done and failed, and the highest p50 and p99 in ms."""
-    done, failed, p50, p99 = zip(*(map(float, each.communicate()[0].splitlines()[-1].split()) for each in clients))
-    return sum(done), sum(failed), max(p50) / 1000, max(p99) / 1000
-
-
-def send(clients, sign):
-    for client in clients:
-        client.send_signal(sign)
 
 
 def requests_of(clients):
@@ -130,22 +98,19 @@ def paused_clients(cluster, pause):
     try:
         for case, method in itertools.product(("tls", "plain", "sealed"), READS):
             is_tls = case == "tls"
-            clients[case, method] = cluster.load(HTTPS if is_tls else HTTP, 16, READS[method], 86_400, is_tls, pause)
+            urls = HTTPS if is_tls else HTTP
+            clients[case, method] = cluster.load(urls, 16, READS[method], wrk.UNTIL_STOPPED, is_tls, pause)
             # A node closes a connection that is paused in its handshake.
             time.sleep(6 if is_tls else 2)
-            send(clients[case, method], signal.SIGSTOP)
+            wrk.send(clients[case, method], signal.SIGSTOP)
         yield clients
         for name, paused in clients.items():
-            send(paused, signal.SIGCONT)
-            # wrk ends only if the signal reaches its main thread.
-            while any(each.poll() is None for each in paused):
-                send(paused, signal.SIGINT)
-                time.sleep(0.2)
-            if failed := results(paused)[1]:
+            wrk.send(paused, signal.SIGCONT)
+            if failed := wrk.stop(paused)[1]:
                 print(f"{failed:.0f} requests failed in the case {name}")
     finally:
         for paused in clients.values():
-            send(paused, signal.SIGKILL)
+            wrk.send(paused, signal.SIGKILL)
 
 
 def work_seconds(cluster):
@@ -168,9 +133,9 @@ def cpu_micros(cluster, clients, turns):
         for each in order:
             cluster.seal(each[0] == "sealed")
             before = work_seconds(cluster)
-            send(clients[each], signal.SIGCONT)
+            wrk.send(clients[each], signal.SIGCONT)
             time.sleep(1)
-            send(clients[each], signal.SIGSTOP)
+            wrk.send(clients[each], signal.SIGSTOP)
             cpu[each] += work_seconds(cluster) - before
         order.reverse()
     return {each: 1e6 * cpu[each] / (requests_of(clients[each]) - earlier[each]) for each in order}
@@ -180,7 +145,7 @@ def print_costs(cluster, options):
     for is_sealed in (True, False):
         cluster.seal(is_sealed)
         seconds = options.warm_up // 2
-        results(cluster.load(HTTP, 2, 50, seconds, pause=2) + cluster.load(HTTPS, 2, 50, seconds, True, pause=2))
+        wrk.results(cluster.load(HTTP, 2, 50, seconds, pause=2) + cluster.load(HTTPS, 2, 50, seconds, True, pause=2))
     print("| | load | CPU for each, plain | with token and TLS | with sealing |\n| --- | --- | --- | --- | --- |")
     for load, pause in PAUSES.items():
         with paused_clients(cluster, pause) as clients:
@@ -218,7 +183,7 @@ def print_flood(cluster, label, connections, seconds):
         flood = cluster.load(HTTP[:1], connections, 50, seconds + 4)
         time.sleep(3)
         *beside, failed = single_client(cluster, seconds)
-        rounds.append((failed, results(flood)[0] / (seconds + 4), *alone, *beside))
+        rounds.append((failed, wrk.results(flood)[0] / (seconds + 4), *alone, *beside))
         time.sleep(1)
     failed, *others = zip(*rounds)
     cells = "{:,.0f}/s | {:.1f}, {:.1f}, {:.0f} | {:.1f}, {:.1f}, {:.0f}".format(*map(statistics.median, others))
@@ -249,8 +214,8 @@ def main():
             cluster.settings = [f"trefoil.limits.operations-per-second={options.limit}"]
             cluster.start()
             # Each node has its own limit. The compilers need as many requests as possible.
-            results(cluster.load(HTTP, FLOOD_CONNECTIONS // 3, 50, options.warm_up)
-                    + cluster.load(HTTP, 4, 50, options.warm_up, has_token=True))
+            wrk.results(cluster.load(HTTP, FLOOD_CONNECTIONS // 3, 50, options.warm_up)
+                        + cluster.load(HTTP, 4, 50, options.warm_up, has_token=True))
             # With two connections it is no flood, but a client that uses all that it may.
             for connections in (FLOOD_CONNECTIONS, 2):
                 print_flood(cluster, f"{options.limit:,}/s", connections, options.seconds)
