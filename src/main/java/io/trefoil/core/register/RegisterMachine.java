@@ -282,6 +282,7 @@ public final class RegisterMachine
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
       case RegisterAlarm.SweepDue _ -> expirySweeper.sweepDue(turn);
+      case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
         stalls.pulsed(lateNanos);
         turn.wake(due, FreezeDetector.PULSE);

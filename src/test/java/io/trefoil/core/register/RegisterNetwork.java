@@ -92,6 +92,11 @@ final class RegisterNetwork
     unreachable.add(id(node));
   }
 
+  /// The others take it for alive again.
+  void show(int node) {
+    unreachable.remove(id(node));
+  }
+
   /// A client asks at a node.
   long ask(int node, Operation operation) {
     return ask(node, Request.of(operation));

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -112,6 +113,10 @@ public final class StabilizationNetwork
     final Map<Integer, Ballot> floors = new TreeMap<>();
     final Set<Integer> pending = new TreeSet<>();
     final Set<Integer> overflowed = new TreeSet<>();
+
+    /// By partition: an overflow ends only by comparisons that began at this time or later.
+    final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
+
     final Set<Integer> copying = new TreeSet<>();
 
     /// Partitions in which a page has a key that cannot be installed now.
@@ -258,7 +263,9 @@ public final class StabilizationNetwork
     @Override
     public void foundEqual(int partition, long untilNanos) {
       equal.put(partition, untilNanos);
-      overflowed.remove(partition);
+      if (overflowedNanos.getOrDefault(partition, Long.MIN_VALUE) <= untilNanos) {
+        overflowed.remove(partition);
+      }
     }
 
     @Override

@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StabilizerTest {
@@ -100,6 +102,41 @@ class StabilizerTest {
 
     assertEquals(1, net.site(3).held(1).size());
     assertEquals(Set.of(), net.site(1).overflowed);
+  }
+
+  /// Eight at a time, and each of them twice, would take 100 s.
+  @Test
+  void manySuchCopiesAreComparedFasterAndFaster() {
+    overflow(400);
+    net.run(Duration.ofSeconds(20));
+
+    assertEquals(Set.of(), net.site(1).overflowed);
+    assertEquals(1, net.site(3).held(399).size());
+  }
+
+  @Test
+  void copiesThatStayOverflowedDoNotBlockTheOthers() {
+    overflow(40);
+    Set<Integer> hot = IntStream.range(0, 20).boxed().collect(Collectors.toSet());
+    hot.forEach(partition -> net.site(1).overflowedNanos.put(partition, Long.MAX_VALUE));
+    net.run(Duration.ofSeconds(18));
+
+    assertEquals(hot, net.site(1).overflowed);
+  }
+
+  /// Only node 1 has a key of each partition. One partition is scrubbed per second.
+  private void overflow(int partitions) {
+    ReplicaSet[] sets = new ReplicaSet[partitions];
+    Arrays.fill(sets, STABLE);
+    net.scrubEvery = Duration.ofSeconds(partitions);
+    net.map(sets);
+    start(1, 2, 3);
+    net.run(Duration.ofSeconds(2));
+    for (int partition = 0; partition < partitions; partition++) {
+      net.site(1).put(partition, "k" + partition, value(1, 1, 10));
+      net.site(1).overflowed.add(partition);
+      net.site(1).overflowedNanos.put(partition, net.now().nanos());
+    }
   }
 
   @Test

@@ -233,6 +233,7 @@ public final class Coordinator {
           RegisterAlarm.MergeDue(),
           RegisterAlarm.PulseDue(),
           RegisterAlarm.RepairDue(),
+          RegisterAlarm.BacklogDue(),
           RegisterAlarm.SweepDue() ->
           Check.that(false, "these wake the replica");
     }

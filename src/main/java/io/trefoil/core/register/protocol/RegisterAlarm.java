@@ -22,6 +22,9 @@ public sealed interface RegisterAlarm {
   /// Old pending keys and orphans are repaired.
   record RepairDue() implements RegisterAlarm {}
 
+  /// More old pending keys may wait than were repaired at once.
+  record BacklogDue() implements RegisterAlarm {}
+
   /// The next expired keys are removed.
   record SweepDue() implements RegisterAlarm {}
 }

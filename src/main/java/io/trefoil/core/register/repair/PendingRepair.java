@@ -1,13 +1,16 @@
 package io.trefoil.core.register.repair;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +18,10 @@ import java.util.Optional;
 /// voters, or a voter was down. Once all voters are alive, they are asked what they hold, and the
 /// newest record is written to all. The key's first voter does that. The others wait longer, so
 /// that they do not all do it.
+///
+/// A voter that was away has missed many keys. They are repaired in groups, and the next group
+/// begins as soon as the last one has succeeded. So the pace follows what the voters can do. If a
+/// repair fails, the next group waits for the regular time.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.
@@ -33,6 +40,11 @@ public final class PendingRepair {
   public static final Duration LONGEST =
       PATIENCE.plus(PATIENCE_PER_RANK.multipliedBy(2)).plus(EVERY).plusSeconds(1);
 
+  /// How often it is checked whether a full group has succeeded. Longer: clients wait less, and the
+  /// cluster is stable later. A group with large values waits longer, so that about
+  /// [#BYTES_AT_ONCE] are repaired per second.
+  private static final Duration STEP = Duration.ofMillis(100);
+
   /// How many keys are examined at once, and how many of them are repaired.
   private static final int EXAMINED = 4_096;
 
@@ -47,6 +59,9 @@ public final class PendingRepair {
   private final Coordinator coordinator;
   private final PendingKeys pending;
 
+  /// The keys whose repair began last; empty if no more were waiting.
+  private final List<Key> group = new ArrayList<>();
+
   public PendingRepair(
       NodeId self, ClusterDirectory directory, Coordinator coordinator, PendingKeys pending) {
     this.self = self;
@@ -58,15 +73,30 @@ public final class PendingRepair {
   /// Repairs the oldest.
   public void repairDue(RegisterTurn turn) {
     List<PendingKeys.Entry> old = pending.olderThan(turn.nanos() - PATIENCE.toNanos(), EXAMINED);
-    int repairs = 0;
+    group.clear();
     int bytes = 0;
     for (PendingKeys.Entry entry : old) {
-      boolean hasRoom = repairs < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
+      boolean hasRoom = group.size() < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
       if (hasRoom && isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
         pending.postpone(entry, turn.now());
-        repairs++;
+        group.add(entry.key());
         bytes += entry.valueBytes();
       }
+    }
+    if (group.size() == AT_ONCE) {
+      Duration forValues = EVERY.multipliedBy(bytes).dividedBy(BYTES_AT_ONCE);
+      turn.wake(new RegisterAlarm.BacklogDue(), STEP.plus(forValues));
+    } else {
+      group.clear();
+    }
+  }
+
+  /// Repairs the next group, if the last one has succeeded.
+  public void backlogDue(RegisterTurn turn) {
+    if (group.stream().anyMatch(pending::contains)) {
+      turn.wake(new RegisterAlarm.BacklogDue(), STEP);
+    } else if (!group.isEmpty()) {
+      repairDue(turn);
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /// The keys that one replica accepted and that are not yet known to be on every voter, oldest
 /// first. Bounded: beyond the bound single keys are no longer recorded, and their partition must be
@@ -44,7 +43,10 @@ public final class PendingKeys {
 
   private final Map<Key, Entry> entries = new LinkedHashMap<>();
   private final Map<Integer, Set<Key>> keys = new LinkedHashMap<>();
-  private final Set<Integer> overflowed = new TreeSet<>();
+
+  /// By partition: when a key was last accepted that could not be recorded.
+  private final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
+
   private final int capacity;
 
   /// @param capacityBytes about how much memory the recorded keys may take
@@ -55,7 +57,7 @@ public final class PendingKeys {
   /// A key was accepted here under a ballot.
   void add(int partition, Key key, Ballot ballot, int valueBytes, Now now) {
     if (entries.size() >= capacity) {
-      overflowed.add(partition);
+      overflowedNanos.put(partition, now.nanos());
       return;
     }
     Entry before = entries.remove(key);
@@ -82,7 +84,7 @@ public final class PendingKeys {
   /// A partition's copy was found equal on all voters after all that was accepted here by then, or
   /// is gone.
   public void settle(int partition, long untilNanos) {
-    overflowed.remove(partition);
+    overflowedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last);
     for (Key key : List.copyOf(keys.getOrDefault(partition, Collections.emptySet()))) {
       Entry entry = entries.get(key);
       if (entry.sinceNanos <= untilNanos) {
@@ -119,6 +121,11 @@ public final class PendingKeys {
     }
   }
 
+  /// Whether a key is recorded as pending.
+  public boolean contains(Key key) {
+    return entries.containsKey(key);
+  }
+
   /// How many keys are pending, those of overflowed partitions left out.
   public int size() {
     return entries.size();
@@ -127,7 +134,7 @@ public final class PendingKeys {
   /// The partitions of which not all pending keys are recorded. They are compared as a whole.
   public BitSet overflowed() {
     BitSet partitions = new BitSet();
-    overflowed.forEach(partitions::set);
+    overflowedNanos.keySet().forEach(partitions::set);
     return partitions;
   }
 

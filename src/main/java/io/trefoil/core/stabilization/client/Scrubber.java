@@ -7,8 +7,11 @@ import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.ScrubDue;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Has every partition compared again at regular intervals, one after another, because a disk does
 /// not report silent corruption. A partition keeps its state until a difference is found.
@@ -17,7 +20,11 @@ public final class Scrubber {
   /// The wait while there is nothing to compare.
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  private static final int OVERFLOWED_AT_ONCE = 8;
+  /// How many overflowed partitions are compared at once while none of them becomes equal.
+  private static final int FEWEST_OVERFLOWED = 8;
+
+  /// How many are compared next for each one that has become equal. So the pace grows with success.
+  private static final int MORE_PER_EQUAL = 8;
 
   private final Duration every;
   private final SyncTable table;
@@ -25,6 +32,8 @@ public final class Scrubber {
   private final LocalCopies local;
   private final Predicate<NodeId> isReachable;
   private int last = -1;
+  private int overflowedBefore;
+  private int firstOverflowed;
 
   public Scrubber(
       Duration every,
@@ -55,13 +64,29 @@ public final class Scrubber {
               last = state.partition;
               scrub(state);
             });
-    local.overflowed().stream()
-        .mapToObj(table::find)
-        .flatMap(Optional::stream)
-        .filter(state -> state.set.all().stream().allMatch(isReachable))
-        .limit(OVERFLOWED_AT_ONCE)
-        .forEach(this::scrub);
+    scrubOverflowed();
     start(turn);
+  }
+
+  /// A copy that lacks keys needs two comparisons: one to fetch them, and one to find it equal. So
+  /// the second half of these partitions is queued again the next time. The first half is passed
+  /// even if it is still overflowed, or partitions that are written all the time would block the
+  /// others.
+  private void scrubOverflowed() {
+    BitSet overflowed = local.overflowed();
+    int equal = overflowedBefore - overflowed.cardinality();
+    overflowedBefore = overflowed.cardinality();
+    List<SyncState> next =
+        IntStream.concat(
+                overflowed.stream().filter(partition -> partition >= firstOverflowed),
+                overflowed.stream().filter(partition -> partition < firstOverflowed))
+            .mapToObj(table::find)
+            .flatMap(Optional::stream)
+            .filter(state -> state.set.all().stream().allMatch(isReachable))
+            .limit(Math.max(FEWEST_OVERFLOWED, MORE_PER_EQUAL * equal))
+            .toList();
+    next.forEach(this::scrub);
+    firstOverflowed = next.isEmpty() ? 0 : next.get(next.size() / 2).partition;
   }
 
   private void scrub(SyncState state) {

@@ -45,6 +45,18 @@ class PendingKeysTest {
     assertEquals(new BitSet(), pending.overflowed());
   }
 
+  /// The last comparison with one of the voters may be from before it went away.
+  @Test
+  void anOlderComparisonSaysNothingOfKeysThatWereNotRecorded() {
+    for (int i = 0; i < 5; i++) {
+      add(i / 4, "k" + i, 100);
+    }
+    pending.settle(1, 99);
+    assertTrue(pending.overflowed().get(1));
+    pending.settle(1, 100);
+    assertEquals(new BitSet(), pending.overflowed());
+  }
+
   @Test
   void settlingAPartitionCopiesNoKeysOfOthers() {
     PendingKeys many = new PendingKeys(Integer.MAX_VALUE);
