@@ -98,6 +98,37 @@ class StableTest {
     assertFalse(maps.summary().isStableIn(maps.epoch()), () -> "" + maps.summary());
   }
 
+  /// The voter compares its copies, but the keys are still pending at the two others.
+  @Test
+  void aClusterIsStableSoonAfterAVoterThatCrashedIsBack() {
+    missManyWrites(new Fault.Crash(2), new Fault.Restart(2));
+  }
+
+  /// The voter compares nothing. Only repairs bring it the keys.
+  @Test
+  void aClusterIsStableSoonAfterAVoterThatWasCutOffIsBack() {
+    missManyWrites(new Fault.Split(List.of(List.of(2))), new Fault.Reconnect());
+  }
+
+  private static void missManyWrites(Fault away, Fault back) {
+    var cluster = Cluster.ready(WorldSettings.of(1, 3));
+    awaitStable(cluster);
+    cluster.world.apply(away);
+    for (int key = 0; key < 4_000; key++) {
+      var put = Cluster.put(new Key("key-" + key), "value", new Condition.Always());
+      cluster.begin(key % 2, put, new ArrayList<>());
+      cluster.run(Duration.ofMillis(2));
+    }
+    cluster.run(Duration.ofSeconds(5));
+    assertFalse(DataLossGuard.isStable(cluster.world));
+
+    cluster.world.apply(back);
+
+    cluster.await(
+        Duration.ofSeconds(15), "it is stable", () -> DataLossGuard.isStable(cluster.world));
+    cluster.assertClean();
+  }
+
   private static boolean votes(Cluster cluster, int host) {
     var id = cluster.world.host(host).id();
     return cluster.node(0).map().orElseThrow().replicaSets().stream()
