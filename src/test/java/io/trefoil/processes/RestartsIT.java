@@ -83,8 +83,10 @@ class RestartsIT {
       Awaitility.await().atMost(SOON).until(() -> observer.status(other, "POST", prepare) == 204);
       clients.awaitProgress();
       cluster.stop(node);
-      String state = observer.member(other, "node-" + node).orElseThrow().path("state").asText();
-      assertEquals("restarting", state);
+      Awaitility.await()
+          .until(
+              () -> observer.member(other, "node-" + node).orElseThrow().path("state").asText(),
+              "restarting"::equals);
       clients.awaitProgress();
       cluster.restart(node);
       observer.awaitReady(node, true);

@@ -55,10 +55,14 @@ class OperatorCallsTest {
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
       assertEquals(Kind.REFUSED, cluster.get(b.decommission("c", PATIENCE_MILLIS)).kind());
 
-      cluster.stop("d");
+      Member last = await().until(() -> member(cluster, "d", "d"), own -> own.replicas() == 0);
       await()
-          .atMost(WaitLimit.LONGEST)
-          .until(() -> member(cluster, "a", "d").state().equals(Optional.of(MemberState.LEFT)));
+          .until(() -> !cluster.get(cluster.facade("d").cluster()).council().contains(last.id()));
+
+      // The others believe that it has left only if it still answers when they ask.
+      assertTrue(cluster.announceDeparture("d"));
+      await().until(() -> member(cluster, "a", "d").state().equals(Optional.of(MemberState.LEFT)));
+      cluster.stop("d");
       await().atMost(SOON).until(() -> member(cluster, "a", "d").standing().isEmpty());
       assertEquals(List.of(), cluster.broken);
     }

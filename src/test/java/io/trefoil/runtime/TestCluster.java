@@ -121,6 +121,15 @@ public final class TestCluster implements AutoCloseable {
     wait(vertx.undeploy(deployments.remove(name)));
   }
 
+  /// Lets a node tell the others that it stops. It keeps running, as during its shutdown delay.
+  ///
+  /// @return whether it leaves for good
+  boolean announceDeparture(String name) {
+    var options = ReferenceCodec.options(WaitLimit.LONGEST.toMillis());
+    var call = new NodeCall.AnnounceDeparture();
+    return wait(vertx.eventBus().<Boolean>request(address(name), call, options)).body();
+  }
+
   public void awaitReady(String name) {
     await().atMost(WaitLimit.LONGEST).until(() -> statuses.get(name).readiness().ready());
   }
