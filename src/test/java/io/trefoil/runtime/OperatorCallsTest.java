@@ -123,6 +123,10 @@ class OperatorCallsTest {
 
       cluster.stop("c");
       assertEquals(Kind.REFUSED, answerToStop(cluster, b, "a").kind());
+      await()
+          .alias("a node that stops tells the others")
+          .until(
+              () -> member(cluster, "b", "c").state(), Optional.of(MemberState.RESTARTING)::equals);
       cluster.start("c");
       cluster.awaitReady("c");
       assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("a", PATIENCE_MILLIS)));
