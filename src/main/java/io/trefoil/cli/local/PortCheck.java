@@ -21,10 +21,15 @@ public final class PortCheck {
       if (!tcpIsFree(node.httpPort())) {
         throw inUse(node.httpPort(), "HTTP of " + node.name(), "--http-port");
       }
-      if (!tcpIsFree(node.peerPort()) || !udpIsFree(node.peerPort())) {
+      if (!isFree(node.peerPort())) {
         throw inUse(node.peerPort(), "peers of " + node.name(), "--peer-port");
       }
     }
+  }
+
+  /// Whether a port of this machine's loopback address is free for both TCP and UDP.
+  public static boolean isFree(int port) {
+    return tcpIsFree(port) && udpIsFree(port);
   }
 
   private static CommandFailedException inUse(int port, String use, String option) {

@@ -1,19 +1,21 @@
 package io.trefoil.cli.serve;
 
 import io.quarkus.runtime.Quarkus;
+import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.local.LocalFolder;
+import io.trefoil.cli.local.PortCheck;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,6 +29,12 @@ import picocli.CommandLine.Option;
 public final class AotTrainingCommand implements Callable<Integer> {
 
   private static final String HOST = "127.0.0.1";
+
+  /// The ports are chosen from 10,000 to 19,999.
+  private static final int FIRST_PORT = 10_000;
+
+  private static final int PORTS = 10_000;
+  private static final int ATTEMPTS = 100;
 
   @Option(
       names = "--data",
@@ -44,7 +52,7 @@ public final class AotTrainingCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     LocalFolder.lock(data, true).close();
-    List<Integer> ports = freePorts(1 + AotTrainingApplication.NODES);
+    List<Integer> ports = freePorts(1 + AotTrainingApplication.NODES, new Random());
     String http = Integer.toString(ports.getFirst());
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("quarkus.http.host", HOST);
@@ -70,17 +78,20 @@ public final class AotTrainingCommand implements Callable<Integer> {
     return ports.stream().map(port -> HOST + ":" + port).collect(Collectors.joining(","));
   }
 
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      while (sockets.size() < count) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.ofLiteral(HOST)));
-      }
-      return sockets.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
+  /// Some ports in a row that are free now. They are bound many seconds later. So they are below
+  /// the ports that the system gives to outgoing connections: any program could get one of those.
+  ///
+  /// @param random chooses where to look, so that two builds on one machine get different ports
+  /// @throws CommandFailedException if it finds none
+  static List<Integer> freePorts(int count, RandomGenerator random) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int first = FIRST_PORT + count * random.nextInt(PORTS / count);
+      List<Integer> ports = IntStream.range(first, first + count).boxed().toList();
+      if (ports.stream().allMatch(PortCheck::isFree)) {
+        return ports;
       }
     }
+    throw new CommandFailedException(
+        ExitCode.REFUSED, "no free ports were found from " + FIRST_PORT + " on");
   }
 }
