@@ -203,6 +203,47 @@ class RegisterMachineTest {
   }
 
   @Test
+  void aPutIsPreparedOnlyIfItsKeyIsHotAndAVoterIsAway() {
+    network.hide(2);
+    assertFalse(isPrepared(put("a")));
+    raisePromise(0);
+    raisePromise(1);
+    assertFalse(isPrepared(put("refused at first")));
+
+    assertTrue(isPrepared(put("b")));
+    network.show(2);
+    assertFalse(isPrepared(put("c")));
+  }
+
+  @Test
+  void aKeyIsNoLongerHotAfterManyOthers() {
+    network.hide(2);
+    for (int number = 0; number <= 1_024; number++) {
+      var put =
+          new Operation.Put(new Key("k" + number), Value.of(new byte[1]), new Condition.Always());
+      long early = network.ask(3, put);
+      network.skip(1);
+      network.ask(1, put);
+      network.deliver(f -> to(f) != 2 && from(f) != 3);
+      network.run(5, f -> to(f) != 2);
+      done(early);
+    }
+    Value value = Value.of(new byte[1]);
+    assertTrue(isPrepared(new Operation.Put(new Key("k1"), value, new Condition.Always())));
+    assertFalse(isPrepared(new Operation.Put(new Key("k0"), value, new Condition.Always())));
+  }
+
+  /// Runs a put at node 3, and tells whether it began with a prepare.
+  private boolean isPrepared(Operation put) {
+    network.packets.clear();
+    long asked = network.ask(3, put);
+    boolean isPrepared = count(Prepare.class) > 0;
+    network.run(100, f -> to(f) != 2);
+    done(asked);
+    return isPrepared;
+  }
+
+  @Test
   void aReplicaThatRestartedCannotTestifyThatAWriteNeverHappened() {
     write(0, put("a"));
     long lost = network.ask(3, put("b"));
@@ -595,6 +636,33 @@ class RegisterMachineTest {
     assertEquals(new Outcome.NotDone(new Reason.Contended()), outcome(second));
   }
 
+  /// The first one keeps it waiting until it has time for its prepare, but not for its accept.
+  @Test
+  void aChangeDoesNotBeginWhenItsTimeIsNearlyOver() {
+    write(0, put("a"));
+    network.ask(3, update("b"));
+    network.run(10, _ -> false);
+    long second = network.ask(3, update("c"));
+    network.run(1_980, _ -> false);
+    network.run(100, f -> !(f.message() instanceof Accept));
+    assertEquals(new Outcome.NotDone(new Reason.Contended()), outcome(second));
+  }
+
+  /// The other coordinator waits for the third voter until its deadline. Its answer takes 20 ms.
+  @Test
+  void aDelegatedWriteThatWaitsForAllVotersIsAnsweredInTime() {
+    write(0, put("a"));
+    long update = outbid(new Request(update("b"), Request.Ack.ALL, 0, 2_000));
+    network.hide(2);
+    for (int step = 0; step < 500 && count(RegisterMessage.Delegated.class) == 0; step++) {
+      network.pass(5);
+      network.deliver(f -> to(f) != 2 && !(f.message() instanceof RegisterMessage.Delegated));
+    }
+    network.pass(20);
+    network.deliver(f -> to(f) != 2);
+    assertEquals(2, done(update).acknowledgements());
+  }
+
   @Test
   void acknowledgementByAllWaitsForTheThird() {
     Request all = new Request(put("a"), Request.Ack.ALL, 0, 2_000);
@@ -742,12 +810,16 @@ class RegisterMachineTest {
 
   /// An update at node 3 that all voters have outbid.
   private long outbidUpdate(String value) {
-    long update = network.ask(3, update(value));
+    return outbid(Request.of(update(value)));
+  }
+
+  private long outbid(Request request) {
+    long change = network.ask(3, request);
     raisePromise(0);
     raisePromise(1);
     raisePromise(2);
     network.deliver(f -> !(f.message() instanceof Delegate));
-    return update;
+    return change;
   }
 
   /// Makes a voter promise another coordinator's ballot from some way ahead.

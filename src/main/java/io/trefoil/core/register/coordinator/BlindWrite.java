@@ -33,8 +33,7 @@ record BlindWrite(Record record) implements Phase {
     if (tally.isQuorum()) {
       parts.operations().acknowledge(operation, turn);
     } else if (tally.isLost() || late && tally.isRefused()) {
-      parts.operations().raiseFloor(operation, turn.now());
-      parts.change().enter(operation, turn);
+      parts.change().resolve(operation, turn);
     }
   }
 

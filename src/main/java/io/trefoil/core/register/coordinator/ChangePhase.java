@@ -152,7 +152,7 @@ sealed interface ChangePhase extends Phase {
   /// back when that voter dies.
   ///
   /// @param run the run of that voter
-  /// @param endMillis the operation's deadline, by this node's corrected clock
+  /// @param endMillis the deadline for that voter, by this node's corrected clock
   record Delegating(NodeId to, long run, long endMillis) implements ChangePhase {
     @Override
     public RegisterMessage question(OpenOperation operation, Now now) {

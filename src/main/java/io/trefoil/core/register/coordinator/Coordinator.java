@@ -151,7 +151,7 @@ public final class Coordinator {
   /// @return whether they are
   public boolean repair(Key key, RegisterTurn turn) {
     Optional<ReplicaSet> voters = directory.replicaSet(directory.partitionOf(key));
-    if (voters.isEmpty() || !live.areAll(voters.get())) {
+    if (voters.isEmpty() || !live.areAllAliveWithSpace(voters.get())) {
       return false;
     }
     openRepair(key, turn)
@@ -261,14 +261,16 @@ public final class Coordinator {
   }
 
   /// If the live voters are no quorum, the write is prepared first. Then no record is sent that
-  /// could leave the outcome unknown. It is also prepared while the partition waits for a voter,
-  /// because its record has to say what it replaces.
+  /// could leave the outcome unknown. A hot key needs all voters: if two blind writes collide, the
+  /// outcome of the loser can depend on each of them (docs/decisions/0045). A write is also
+  /// prepared while the partition waits for a voter, because its record has to say what it
+  /// replaces.
   private boolean mayWriteBlindly(OpenOperation operation, Condition condition) {
     ReplicaSet voters = operations.voters(operation);
     return condition instanceof Condition.Always
         && operation.request.idempotency() == 0
         && voters.absent().isEmpty()
-        && live.areQuorum(voters);
+        && (change.isHot(operation.key()) ? live.areAllAlive(voters) : live.areQuorum(voters));
   }
 
   private void writeBlindly(OpenOperation operation, Value value, RegisterTurn turn) {

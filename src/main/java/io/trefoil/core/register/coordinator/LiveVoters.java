@@ -7,8 +7,8 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The voters that membership holds to be alive. They are asked first; that never changes which
-/// answers make a quorum.
+/// The voters that membership holds to be alive. They are asked first, and they decide whether a
+/// put is blind. That never changes which answers make a quorum.
 final class LiveVoters {
 
   private final NodeId self;
@@ -24,13 +24,18 @@ final class LiveVoters {
     return Quorum.isMet(voters, of(voters));
   }
 
+  /// Whether every voter is alive.
+  boolean areAllAlive(ReplicaSet voters) {
+    return voters.all().stream().allMatch(this::isAlive);
+  }
+
   /// Whether the live voters are a quorum without some of them.
   boolean areQuorumWithout(ReplicaSet voters, List<NodeId> some) {
     return Quorum.isMet(voters, of(voters).stream().filter(v -> !some.contains(v)).toList());
   }
 
   /// Whether every voter is alive and has space for values.
-  boolean areAll(ReplicaSet voters) {
+  boolean areAllAliveWithSpace(ReplicaSet voters) {
     return voters.all().stream().allMatch(v -> isAlive(v) && !directory.isFull(v));
   }
 

@@ -2,6 +2,7 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.coordinator.ChangePhase.Purpose;
@@ -11,13 +12,15 @@ import io.trefoil.core.register.coordinator.PromiseEvaluator.Proposal;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// A change in two round trips, as in Paxos: prepare, evaluate, propose. Creates, updates, deletes
-/// and compare-and-set take this path, and so do reads that found disagreement and blind writes
-/// that must be resolved.
+/// and compare-and-set take this path. So do reads that found disagreement, blind writes that must
+/// be resolved, and puts of a hot key while a voter is away.
 ///
 /// A coordinator that is outbid raises its ballot and pauses at random, or delegates the operation
 /// to the key's first live voter. There all of them queue up instead of outbidding each other. An
@@ -28,6 +31,12 @@ final class PreparedChange {
 
   private static final int MAX_PAUSE_DOUBLINGS = 6;
 
+  /// The last tenth of an operation's time is kept for ending it with a known outcome.
+  private static final int RESERVE_DIVISOR = 10;
+
+  /// How many hot keys are remembered. More: fewer unknown outcomes, but more puts are slower.
+  private static final int HOT_KEYS = 1_024;
+
   private final NodeId self;
   private final ClusterDirectory directory;
   private final OpenOperations operations;
@@ -35,6 +44,9 @@ final class PreparedChange {
   private final KeyQueue queue;
   private final RandomGenerator random;
   private final Set<Rule> rules;
+
+  /// The last keys of which a blind write of this coordinator was refused, oldest first.
+  private final SequencedSet<Key> hotKeys = new LinkedHashSet<>();
 
   PreparedChange(
       NodeId self,
@@ -62,13 +74,39 @@ final class PreparedChange {
     }
   }
 
+  /// Resolves a blind write that a voter refused. Its key is hot from now on.
+  void resolve(OpenOperation operation, RegisterTurn turn) {
+    hotKeys.addLast(operation.key());
+    if (hotKeys.size() > HOT_KEYS) {
+      hotKeys.removeFirst();
+    }
+    operations.raiseFloor(operation, turn.now());
+    enter(operation, turn);
+  }
+
+  /// Whether a blind write of a key was refused lately, usually because of another write.
+  boolean isHot(Key key) {
+    return hotKeys.contains(key);
+  }
+
   /// Starts the changes that are first in their queue by now.
   void runQueued(RegisterTurn turn) {
     Optional<OpenOperation> next = queue.next();
     while (next.isPresent()) {
-      prepare(next.get(), turn);
+      if (isTooLateToBegin(next.get(), turn.now())) {
+        operations.expire(next.get(), turn);
+      } else {
+        prepare(next.get(), turn);
+      }
       next = queue.next();
     }
+  }
+
+  /// In a long queue every change would begin just before its deadline, and many would end as
+  /// unknown. One whose record was sent before goes on: it may still be resolved.
+  private static boolean isTooLateToBegin(OpenOperation operation, Now now) {
+    long reserveMillis = operation.request.timeoutMillis() / RESERVE_DIVISOR;
+    return !operation.attempted && operation.left(now).toMillis() < reserveMillis;
   }
 
   /// Asks for promises under a new ballot.
@@ -126,12 +164,14 @@ final class PreparedChange {
     }
   }
 
-  /// The voter that may run the operation instead of this node, if there is one.
+  /// The voter that may run the operation instead of this node, if there is one. Its deadline is
+  /// earlier than this node's, so that an answer at that deadline still arrives in time.
   private Optional<ChangePhase.Delegating> firstVoter(OpenOperation operation, Now now) {
     if (operation.attempted || !(operation.client instanceof Client.Local)) {
       return Optional.empty();
     }
-    long endMillis = operations.wallMillis(now) + operation.left(now).toMillis();
+    long leftMillis = operation.left(now).toMillis();
+    long endMillis = operations.wallMillis(now) + leftMillis - leftMillis / RESERVE_DIVISOR;
     return live.firstOf(operations.voters(operation))
         .filter(voter -> !voter.equals(self))
         .map(voter -> new ChangePhase.Delegating(voter, directory.runOf(voter), endMillis))

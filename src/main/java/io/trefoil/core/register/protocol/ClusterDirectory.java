@@ -35,8 +35,8 @@ public interface ClusterDirectory {
   /// The present run of a node, according to membership; 0 if it is not known.
   long runOf(NodeId node);
 
-  /// Whether a node is alive, according to membership. This decides which nodes are asked first,
-  /// never which answers count.
+  /// Whether a node is alive, according to membership. This decides which nodes are asked first and
+  /// whether a put is blind, never which answers count.
   boolean isReachable(NodeId node);
 
   /// Whether a node takes no new values because its disk is full, according to membership.

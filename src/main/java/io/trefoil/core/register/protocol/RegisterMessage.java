@@ -54,8 +54,8 @@ public sealed interface RegisterMessage {
   /// @param run the receiver's run. After a restart it no longer knows which operations it ran, and
   ///   drops this message
   /// @param request the operation; its timeout is the time that is left
-  /// @param deadlineMillis when the client's time is over, by the sender's corrected clock, in
-  ///   milliseconds since 1970. A message that comes later has no effect
+  /// @param deadlineMillis shortly before the client's time is over, by the sender's corrected
+  ///   clock, in milliseconds since 1970. A message that comes later has no effect
   record Delegate(RoundId roundId, long run, Request request, long deadlineMillis)
       implements RegisterMessage {}
 
