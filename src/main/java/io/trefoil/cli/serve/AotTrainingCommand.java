@@ -1,5 +1,7 @@
 package io.trefoil.cli.serve;
 
+import static io.trefoil.cli.local.LocalPlan.HOST;
+
 import io.quarkus.runtime.Quarkus;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
@@ -27,8 +29,6 @@ import picocli.CommandLine.Option;
     hidden = true,
     header = "Start a cluster, use it and stop it, while the build records the AOT cache.")
 public final class AotTrainingCommand implements Callable<Integer> {
-
-  private static final String HOST = "127.0.0.1";
 
   /// The ports are chosen from 10,000 to 19,999.
   private static final int FIRST_PORT = 10_000;

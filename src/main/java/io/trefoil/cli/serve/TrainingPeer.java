@@ -1,5 +1,7 @@
 package io.trefoil.cli.serve;
 
+import static io.trefoil.cli.local.LocalPlan.HOST;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -19,8 +21,6 @@ import java.util.Optional;
 
 /// Another node of the cluster of [AotTrainingApplication], in the same process. It serves no HTTP.
 final class TrainingPeer {
-
-  private static final String HOST = "127.0.0.1";
 
   private final NodeConfiguration configuration;
   private final String name;
