@@ -84,7 +84,7 @@ final class PreparedChange {
     enter(operation, turn);
   }
 
-  /// Whether a blind write of a key was refused lately, usually because of another write.
+  /// Whether a key is among the last ones of which a blind write was refused, however long ago.
   boolean isHot(Key key) {
     return hotKeys.contains(key);
   }
