@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 
 /// Runs a benchmark. All clients share one event loop, to use little CPU time if the nodes are on
@@ -19,6 +20,7 @@ public final class BenchRun {
   private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   private final BenchPlan plan;
+  private final LongSupplier clock;
   private final Vertx vertx;
   private final BenchedStore store;
   private final Buffer value;
@@ -26,14 +28,16 @@ public final class BenchRun {
   private final Histogram reads = new Histogram(LONGEST_MICROS, 3);
   private final Histogram writes = new Histogram(LONGEST_MICROS, 3);
   private final CompletableFuture<BenchResult> ended = new CompletableFuture<>();
+  private long startNanos;
   private long measureFromNanos;
   private long endNanos;
   private long failures;
   private long sent;
   private int open;
 
-  private BenchRun(BenchPlan plan, Vertx vertx) {
+  private BenchRun(BenchPlan plan, LongSupplier clock, Vertx vertx) {
     this.plan = plan;
+    this.clock = clock;
     this.vertx = vertx;
     this.value = Buffer.buffer(new byte[plan.valueBytes()]);
     this.store = BenchedStore.open(plan, vertx);
@@ -41,9 +45,14 @@ public final class BenchRun {
 
   /// Runs a benchmark and returns its result.
   public static BenchResult of(BenchPlan plan) {
+    return of(plan, System::nanoTime);
+  }
+
+  /// The same with another clock, which gives nanoseconds.
+  static BenchResult of(BenchPlan plan, LongSupplier clock) {
     Vertx vertx = Vertx.vertx();
     try {
-      BenchRun run = new BenchRun(plan, vertx);
+      BenchRun run = new BenchRun(plan, clock, vertx);
       vertx.getOrCreateContext().runOnContext(_ -> run.start());
       return run.ended.join();
     } finally {
@@ -52,18 +61,18 @@ public final class BenchRun {
   }
 
   private void start() {
+    startNanos = clock.getAsLong();
     switch (plan.load()) {
       case Load.Closed(int clients, Duration warmUp, Duration duration) -> {
         limit(warmUp, duration);
         startClients(clients);
       }
-      case Load.Open(_, int perSecond, Duration warmUp, Duration duration) -> {
-        limit(warmUp, duration);
-        long startNanos = System.nanoTime();
-        vertx.setPeriodic(1, timer -> sendDue(timer, startNanos, perSecond));
+      case Load.Open load -> {
+        limit(load.warmUp(), load.duration());
+        vertx.setPeriodic(1, timer -> sendDue(timer, load));
       }
       case Load.Fill(int clients) -> {
-        measureFromNanos = System.nanoTime();
+        measureFromNanos = startNanos;
         endNanos = Long.MAX_VALUE;
         startClients(clients);
       }
@@ -71,7 +80,7 @@ public final class BenchRun {
   }
 
   private void limit(Duration warmUp, Duration duration) {
-    measureFromNanos = System.nanoTime() + warmUp.toNanos();
+    measureFromNanos = startNanos + warmUp.toNanos();
     endNanos = measureFromNanos + duration.toNanos();
   }
 
@@ -88,29 +97,38 @@ public final class BenchRun {
       open--;
       endIfAnswered();
     } else {
-      send(endpoint, System.nanoTime()).onComplete(_ -> next(endpoint));
+      send(endpoint, clock.getAsLong()).onComplete(_ -> next(endpoint));
     }
   }
 
+  /// Whether the time is over, and all is sent. At a fixed rate, a request that was due before the
+  /// end is also sent after it. Otherwise a stall at the end would not show in the result.
   private boolean isOver() {
-    return plan.load() instanceof Load.Fill ? sent == plan.keys() : System.nanoTime() >= endNanos;
+    return switch (plan.load()) {
+      case Load.Closed _ -> clock.getAsLong() >= endNanos;
+      case Load.Open load -> Math.min(clock.getAsLong(), nextDueNanos(load)) >= endNanos;
+      case Load.Fill _ -> sent == plan.keys();
+    };
+  }
+
+  private long nextDueNanos(Load.Open load) {
+    return startNanos + (long) (sent * 1e9 / load.perSecond());
   }
 
   /// Sends what is due at a fixed rate.
-  private void sendDue(long timer, long startNanos, int perSecond) {
-    long interval = TimeUnit.SECONDS.toNanos(1) / perSecond;
-    long now = Math.min(System.nanoTime(), endNanos);
-    for (long due = startNanos + sent * interval; due < now; due += interval) {
+  private void sendDue(long timer, Load.Open load) {
+    long now = Math.min(clock.getAsLong(), endNanos);
+    while (nextDueNanos(load) < now) {
       URI endpoint = plan.endpoints().get((int) (sent % plan.endpoints().size()));
       open++;
-      send(endpoint, due)
+      send(endpoint, nextDueNanos(load))
           .onComplete(
               _ -> {
                 open--;
                 endIfAnswered();
               });
     }
-    if (now == endNanos) {
+    if (isOver()) {
       vertx.cancelTimer(timer);
       endIfAnswered();
     }
@@ -118,7 +136,7 @@ public final class BenchRun {
 
   private void endIfAnswered() {
     if (open == 0 && isOver()) {
-      long nanos = System.nanoTime() - measureFromNanos;
+      long nanos = clock.getAsLong() - measureFromNanos;
       ended.complete(new BenchResult(plan.load().clients(), reads, writes, failures, nanos));
     }
   }
@@ -141,7 +159,7 @@ public final class BenchRun {
       return null;
     }
     if (isDone) {
-      long micros = (System.nanoTime() - dueNanos) / 1_000;
+      long micros = (clock.getAsLong() - dueNanos) / 1_000;
       (read ? reads : writes).recordValue(Math.min(LONGEST_MICROS, micros));
     } else {
       failures++;
