@@ -61,7 +61,7 @@ final class AlarmClock<A> {
   private long orders;
   private long timer = -1;
   private long timerDue = Long.MAX_VALUE;
-  private long expectedWake;
+  private long lastWake;
   private int deferrals;
   private long deferredSince;
   private long heardBefore;
@@ -110,14 +110,14 @@ final class AlarmClock<A> {
   private void arm(long dueNanos) {
     vertx.cancelTimer(timer);
     timerDue = dueNanos;
-    long now = nanos.getAsLong();
-    expectedWake = Math.max(dueNanos, now);
-    long wait = dueNanos - now;
+    long wait = dueNanos - nanos.getAsLong();
     timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> wake());
   }
 
   private void wake() {
-    long lateNanos = nanos.getAsLong() - expectedWake;
+    long expected = Math.max(timerDue, lastWake);
+    lastWake = nanos.getAsLong();
+    long lateNanos = lastWake - expected;
     if (lateNanos > LOGGED_PAUSE_NANOS) {
       LOG.infof(
           "The node's timers were %d ms late. The process was paused, or it is overloaded.",

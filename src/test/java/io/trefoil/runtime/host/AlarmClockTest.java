@@ -142,6 +142,23 @@ class AlarmClockTest {
     }
   }
 
+  @Test
+  void aPauseWhileAnAlarmRingsIsLoggedToo() {
+    whenRung = () -> now.set(876_553 * MILLI);
+    try (var log = new CapturedLog(AlarmClock.class)) {
+      onLoop(
+          () -> {
+            clock.set("first", Duration.ofMillis(1));
+            clock.set("second", Duration.ofMillis(10));
+            now.set(MILLI);
+          });
+      awaitRung("first late 0 heard 0", "second late 876543 heard 0");
+
+      String line = "timers were 876543 ms late";
+      assertEquals(1, log.lines.stream().filter(each -> each.contains(line)).count());
+    }
+  }
+
   /// Each turn of the loop reads a packet and takes 100 ms, as with large values on a busy machine.
   @Test
   void aNodeThatAlwaysHasSomethingToReadStillHandlesItsAlarms() {
