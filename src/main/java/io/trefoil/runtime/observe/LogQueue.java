@@ -76,6 +76,9 @@ public final class LogQueue extends Handler {
           target.publish(gap);
         }
       }
+      logger.removeHandler(this);
+      logger.addHandler(target);
+      waiting.stream().filter(late -> late != END).forEach(target::publish);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -86,8 +89,8 @@ public final class LogQueue extends Handler {
     // The thread writes what waits.
   }
 
-  /// Waits a moment until the last records are written, and puts the handler back. If the log is
-  /// not read, the queue stays: this process must be able to end.
+  /// Waits a moment until the last records are written, and the handler is put back. While the log
+  /// is not read, the queue stays: this process must be able to end.
   @Override
   public void close() {
     close(FLUSH);
@@ -96,9 +99,8 @@ public final class LogQueue extends Handler {
   /// The same with another limit for the wait.
   void close(Duration most) {
     try {
-      if (waiting.offer(END, most.toMillis(), TimeUnit.MILLISECONDS) && writer.join(most)) {
-        logger.removeHandler(this);
-        logger.addHandler(target);
+      if (waiting.offer(END, most.toMillis(), TimeUnit.MILLISECONDS)) {
+        writer.join(most);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

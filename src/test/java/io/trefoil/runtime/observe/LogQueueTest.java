@@ -86,6 +86,9 @@ class LogQueueTest {
     queue.close();
     logger.info("last");
     assertEquals(List.of(), written);
+
+    read.countDown();
+    Awaitility.await().alias("a late reader misses nothing").until(() -> written.size() == 2);
   }
 
   private static void awaitUninterrupted(CountDownLatch latch) {
