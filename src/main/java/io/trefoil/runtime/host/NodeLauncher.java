@@ -52,7 +52,8 @@ class NodeLauncher {
   /// How long to wait until the last answers have left the process.
   private static final long FLUSH_MILLIS = 100;
 
-  private static final DeliveryOptions ANSWER_OPTIONS = ReferenceCodec.options(2_000);
+  private static final DeliveryOptions ANSWER_OPTIONS =
+      ReferenceCodec.options(LAST_SECONDS * 1_000);
 
   private final Vertx vertx;
   private final TrefoilSettings settings;

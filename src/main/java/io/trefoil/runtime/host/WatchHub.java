@@ -35,6 +35,10 @@ final class WatchHub implements NodeListener {
   private static final int MOST_VALUES = 16;
   static final int MOST_UNREAD = 1_000;
 
+  /// The time for reading a value. After a stall, a node takes the stall's length from the time of
+  /// each request. With the usual 2 s, a short stall would end the watchers.
+  private static final long READ_MILLIS = 10_000;
+
   private final Consumer<Notice> node;
   private final BiConsumer<Request, Consumer<Outcome>> reader;
   private final Map<Long, NodeCall.Watch> watchers = new HashMap<>();
@@ -218,7 +222,7 @@ final class WatchHub implements NodeListener {
       return;
     }
     reader.accept(
-        Request.of(new Operation.Get(change.key(), Consistency.ONE)),
+        Request.of(new Operation.Get(change.key(), Consistency.ONE)).within(READ_MILLIS),
         nearest -> {
           if (hasValueOf(change, nearest)) {
             client.accept(nearest);
@@ -230,7 +234,7 @@ final class WatchHub implements NodeListener {
 
   private void readFromAll(KeyChange change, Consumer<Outcome> client) {
     reader.accept(
-        Request.of(new Operation.Get(change.key(), Consistency.LINEARIZABLE)),
+        Request.of(new Operation.Get(change.key(), Consistency.LINEARIZABLE)).within(READ_MILLIS),
         outcome -> {
           if (hasValueOf(change, outcome)) {
             early.remove(change.key());
