@@ -105,7 +105,7 @@ public final class BenchRun {
   /// end is also sent after it. Otherwise a stall at the end would not show in the result.
   private boolean isOver() {
     return switch (plan.load()) {
-      case Load.Closed _ -> clock.getAsLong() >= endNanos;
+      case Load.Closed _ -> sent > 0 && clock.getAsLong() >= endNanos;
       case Load.Open load -> Math.min(clock.getAsLong(), nextDueNanos(load)) >= endNanos;
       case Load.Fill _ -> sent == plan.keys();
     };

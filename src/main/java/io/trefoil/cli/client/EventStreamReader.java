@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /// Reads the server-sent events of a node.
 public final class EventStreamReader implements AutoCloseable {
@@ -108,11 +109,13 @@ public final class EventStreamReader implements AutoCloseable {
         request.header("Last-Event-ID", id);
       }
       HttpResponse<Stream<String>> response = http.send(request.build(), BodyHandlers.ofLines());
-      try (Stream<String> lines = response.body();
-          SilenceGuard guard = new SilenceGuard(lines, longestSilence)) {
+      try (Stream<String> body = response.body();
+          // The guard may close the body at any time, and a closed stream could not be begun.
+          Stream<String> lines = StreamSupport.stream(body.spliterator(), false);
+          SilenceGuard guard = new SilenceGuard(body, longestSilence)) {
         if (response.statusCode() != 200 || !ProblemReader.isFromNode(response)) {
-          String body = lines.limit(MOST_LINES).collect(Collectors.joining());
-          return Optional.of(ProblemReader.of(endpoint, call, response, body.getBytes(UTF_8)));
+          String text = lines.limit(MOST_LINES).collect(Collectors.joining());
+          return Optional.of(ProblemReader.of(endpoint, call, response, text.getBytes(UTF_8)));
         }
         var _ = lines.peek(_ -> guard.hear()).allMatch(line -> parseLine(line, event));
       }

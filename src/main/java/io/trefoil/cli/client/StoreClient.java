@@ -15,6 +15,7 @@ import java.util.List;
 /// node.
 public final class StoreClient implements AutoCloseable {
 
+  /// How long a connection may take, if there is another node to ask.
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   private final HttpClient http;
@@ -40,7 +41,7 @@ public final class StoreClient implements AutoCloseable {
         HttpClient.newBuilder()
             .version(Version.HTTP_1_1)
             .followRedirects(Redirect.NEVER)
-            .connectTimeout(CONNECT_TIMEOUT)
+            .connectTimeout(endpoints.size() > 1 ? CONNECT_TIMEOUT : timeout)
             .build();
   }
 

@@ -121,9 +121,9 @@ public final class LabSpeedCommand implements Callable<Integer> {
     long end = System.nanoTime() + (long) (seconds * NANOS_PER_SECOND);
     long started = cpuNanos();
     long events = 0;
-    while (System.nanoTime() < end) {
+    do {
       events += trial.run(SLICE);
-    }
+    } while (System.nanoTime() < end);
     return events / ((cpuNanos() - started) / NANOS_PER_SECOND);
   }
 

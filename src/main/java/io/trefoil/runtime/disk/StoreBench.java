@@ -184,7 +184,7 @@ public final class StoreBench {
     Path file = folder.resolve("store").resolve("benchmark.bare");
     try (FileChannel log =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      for (; System.nanoTime() - start < duration.toNanos(); syncs++) {
+      for (; syncs == 0 || System.nanoTime() - start < duration.toNanos(); syncs++) {
         int group = groups.get(syncs % groups.size());
         long begun = System.nanoTime();
         log.write(ByteBuffer.allocate(group * writeBytes));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,17 @@ class BenchRunTest {
 
       assertEquals(perSecond, result.operations());
       assertTrue(result.perSecond() <= perSecond, "the whole second counts");
+    }
+  }
+
+  @Test
+  void aStallAtTheStartLeavesSomethingToMeasure() throws IOException {
+    var nanos = new AtomicLong();
+    Duration second = Duration.ofSeconds(1);
+    try (FakeStore store = new FakeStore()) {
+      BenchPlan plan = plan(store, new Load.Closed(4, Duration.ZERO, second));
+
+      assertEquals(1, BenchRun.of(plan, () -> nanos.addAndGet(second.toNanos())).operations());
     }
   }
 
