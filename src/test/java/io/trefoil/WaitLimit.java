@@ -1,6 +1,9 @@
 package io.trefoil;
 
 import io.quarkus.test.junit.callback.QuarkusTestBeforeClassCallback;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
@@ -22,6 +25,12 @@ public final class WaitLimit implements LauncherSessionListener, QuarkusTestBefo
 
   /// The option that gives `put`, `get` and `delete` this deadline.
   public static final String OPTION = "--timeout=" + LONGEST.toSeconds();
+
+  /// The option that gives any command this deadline. It needs a file, which is put into a folder.
+  public static String headerOption(Path folder) throws IOException {
+    return "--header-file="
+        + Files.writeString(folder.resolve("deadline"), HEADER + ": " + DEADLINE);
+  }
 
   @Override
   public void launcherSessionOpened(LauncherSession session) {

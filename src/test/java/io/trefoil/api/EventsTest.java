@@ -119,7 +119,8 @@ class EventsTest {
     var reading =
         client
             .sendAsync(request, BodyHandlers.ofLines())
-            .whenComplete((response, _) -> response.body().forEach(lines::add));
+            .whenCompleteAsync(
+                (response, _) -> response.body().forEach(lines::add), Thread::startVirtualThread);
     await().atMost(WaitLimit.LONGEST).until(() -> lines.contains(":alive"));
     return reading;
   }

@@ -43,7 +43,7 @@ public final class RealNode implements QuarkusTestProfile {
     return Set.of(LongDeadline.class);
   }
 
-  /// Gives the same time to requests for a key that name none, such as those of the documents.
+  /// Gives the same time to requests for keys that name none, such as those of the documents.
   @Alternative
   @Singleton
   static class LongDeadline {
@@ -54,7 +54,7 @@ public final class RealNode implements QuarkusTestProfile {
 
     private static void add(RoutingContext http) {
       MultiMap headers = http.request().headers();
-      if (http.request().path().startsWith("/v1/kv/") && !headers.contains(WaitLimit.HEADER)) {
+      if (http.request().path().startsWith("/v1/kv") && !headers.contains(WaitLimit.HEADER)) {
         headers.add(WaitLimit.HEADER, WaitLimit.DEADLINE);
       }
       http.next();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.trefoil.Ports;
 import io.trefoil.cli.client.KeyPath;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
@@ -61,6 +62,11 @@ public final class FakeStore implements AutoCloseable {
     server.createContext("/", this::handle);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
+  }
+
+  /// A URL at which nothing listens. The port of a closed store may be given to another program.
+  public static String unusedEndpoint() {
+    return "http://localhost:" + Ports.free(1, 1);
   }
 
   /// Its URL.

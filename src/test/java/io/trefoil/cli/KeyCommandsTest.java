@@ -260,7 +260,7 @@ class KeyCommandsTest {
 
   @Test
   void aNodeThatIsAwayIsPassedOver() throws IOException {
-    String away = freedEndpoint();
+    String away = FakeStore.unusedEndpoint();
     assertEquals(0, captured.run("put", "a", "1", "-e", away + "," + store.endpoint()));
     assertEquals(3, captured.run("get", "a", "-e", away));
     assertEquals(
@@ -290,11 +290,5 @@ class KeyCommandsTest {
 
   private JsonNode json() throws IOException {
     return new ObjectMapper().readTree(captured.out());
-  }
-
-  private static String freedEndpoint() throws IOException {
-    try (FakeStore gone = new FakeStore()) {
-      return gone.endpoint();
-    }
   }
 }

@@ -86,8 +86,8 @@ class StopCommandsTest {
 
   @Test
   void aNodeThatIsNotThereIsNotWaitedFor() {
-    store.close();
-    assertEquals(3, run("prepare-stop", "n", "--wait", "3600"));
+    String nobody = FakeStore.unusedEndpoint();
+    assertEquals(3, captured.run("prepare-stop", "n", "--wait", "3600", "-e", nobody));
     assertTrue(captured.err().contains("cannot be reached"), captured.err());
   }
 

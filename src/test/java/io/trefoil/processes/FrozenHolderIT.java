@@ -33,11 +33,13 @@ class FrozenHolderIT {
   @TempDir private static Path home;
 
   private static RunningCluster cluster;
+  private static String deadline;
 
   @TempDir private Path folder;
 
   @BeforeAll
   static void start() throws IOException {
+    deadline = WaitLimit.headerOption(home);
     cluster = RunningCluster.start(1, home);
     assertEquals(0, new TestConsole().run("await-stable", WAIT, "-e", cluster.endpoints(1)));
   }
@@ -84,7 +86,7 @@ class FrozenHolderIT {
 
   private Process lock(String name, long ttl, Path file, String then) throws IOException {
     String script = "echo $TREFOIL_LOCK_TOKEN > " + file + "; " + then;
-    List<String> arguments = new ArrayList<>(List.of("lock", name, "--ttl=" + ttl));
+    List<String> arguments = new ArrayList<>(List.of("lock", name, "--ttl=" + ttl, deadline));
     arguments.addAll(List.of("-e", cluster.endpoints(1), "--", "sh", "-c", script));
     return Packaged.start(folder.resolve(file + ".out"), folder.resolve(file + ".err"), arguments);
   }

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
@@ -130,7 +129,8 @@ class LocalClusterIT {
   void withOneOfThreeLeftNothingIsDoneAndTheMissingNodesAreNamed() throws IOException {
     cluster.kill(3);
     assertEquals(3, captured.run("get", "before 7", "-e", cluster.endpoints(1)));
-    assertEquals(3, writeOnceTheDeathIsKnown(), captured.out());
+    String[] put = {"put", "a", "1", "--json", "-e", cluster.endpoints(1)};
+    assertEquals(3, Patient.runUntilKnown(captured, put), captured.out());
     JsonNode problem = json();
     assertEquals("quorum-unavailable", problem.path("problem").asText());
     assertEquals(503, problem.path("status").asInt());
@@ -144,17 +144,6 @@ class LocalClusterIT {
           .until(() -> RestAssured.get(health).asString().matches("(?s).*\"lease\": ?false.*"));
     }
     assertEquals(List.of("node-2", "node-3"), missing.stream().sorted().toList());
-  }
-
-  /// Until a node knows that another is dead, a write that was sent to it may have been done: its
-  /// outcome is unknown, and never a success.
-  ///
-  /// @return the first other exit code
-  private int writeOnceTheDeathIsKnown() {
-    String[] put = {"put", "a", "1", "--json", "-e", cluster.endpoints(1)};
-    return Awaitility.await()
-        .atMost(AGAIN)
-        .until(() -> captured.run(put), code -> code != ExitCode.UNKNOWN.code());
   }
 
   @Test

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.Patient;
@@ -120,13 +119,11 @@ class LossesIT {
   void oneOfThreeDoesNothingAndSaysWhy() throws IOException {
     cluster.kill(left.get(1));
     String last = cluster.endpoints(left.get(0));
-    assertEquals(3, captured.run("get", "client 0 key 0", "--json", "-e", last));
+    assertEquals(3, Patient.runUntilKnown(captured, "get", "client 0 key 0", "--json", "-e", last));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText(), captured.out());
-    String[] put = {"put", "unheard of", "1", "--json", "-e", last};
-    Awaitility.await()
-        .atMost(SOON)
-        .until(() -> captured.run(put), code -> code != ExitCode.UNKNOWN.code());
+    assertEquals(
+        3, Patient.runUntilKnown(captured, "put", "unheard of", "1", "--json", "-e", last));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText(), captured.out());
   }

@@ -49,7 +49,9 @@ class NodeLogIT {
 
   @Test
   void withoutItNoLineIsAndNothingIsWarnedOf() throws Exception {
-    List<String> lines = serve(IN_MEMORY, "-Dquarkus.log.level=INFO");
+    // On a busy machine Vert.x would warn of a slow event loop.
+    String slowLoop = "-Dquarkus.vertx.max-event-loop-execute-time=" + WaitLimit.LONGEST;
+    List<String> lines = serve(IN_MEMORY, "-Dquarkus.log.level=INFO", slowLoop);
     List<String> odd = lines.stream().filter(l -> l.startsWith("{") || l.contains("WARN")).toList();
     assertEquals(List.of(), odd);
   }

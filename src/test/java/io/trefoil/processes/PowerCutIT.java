@@ -60,7 +60,8 @@ class PowerCutIT {
     int left = ALL.stream().filter(node -> !replicas.contains(node)).findFirst().orElseThrow();
 
     cluster.kill(replicas);
-    assertEquals(3, captured.run("get", "oak", "--json", "-e", cluster.endpoints(left)));
+    String[] get = {"get", "oak", "--json", "-e", cluster.endpoints(left)};
+    assertEquals(3, Patient.runUntilKnown(captured, get));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText());
 
@@ -72,6 +73,7 @@ class PowerCutIT {
 
   @Test
   void aPowerCutTakesNoAcknowledgedWrite() throws IOException {
+    String deadline = WaitLimit.headerOption(folder);
     for (int round = 1; round <= ROUNDS; round++) {
       Path records = records(round);
       Path acknowledged = folder.resolve("acknowledged-" + round);
@@ -84,6 +86,8 @@ class PowerCutIT {
                           records.toString(),
                           "--clients=16",
                           "--patience=0",
+                          WaitLimit.OPTION,
+                          deadline,
                           "--acknowledged=" + acknowledged,
                           "-e",
                           cluster.endpoints(1, 2, 3, 4)));

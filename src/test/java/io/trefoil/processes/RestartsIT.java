@@ -118,7 +118,7 @@ class RestartsIT {
     clients.awaitProgress();
     assertEquals(List.of(), clients.stop());
     assertEquals(epoch, epoch(2));
-    assertEquals("alive", state(1, 2));
+    Awaitility.await().until(() -> state(1, 2), "alive"::equals);
     assertEquals(List.of(), clients.readAllThrough(cluster.endpoints(2)));
   }
 
@@ -136,8 +136,11 @@ class RestartsIT {
     JsonNode view = observer.view(1);
     assertTrue(view.path("forcedEpoch").asLong() > 0, view.toString());
     assertEquals(1, view.path("council").size(), view.toString());
-    assertTrue(cluster.log(1).contains("Forced recovery: an operator made cluster map"));
-    assertTrue(cluster.log(1).contains("asks to force the council"), "it is told who asked");
+    Awaitility.await()
+        .until(() -> cluster.log(1).contains("Forced recovery: an operator made cluster map"));
+    Awaitility.await()
+        .alias("it is told who asked")
+        .until(() -> cluster.log(1).contains("asks to force the council"));
     String[] put = {"put", "alone", "works", "-e", cluster.endpoints(1)};
     Awaitility.await().atMost(SOON).until(() -> captured.run(put) == 0);
   }

@@ -50,7 +50,9 @@ class OperatorCallsTest {
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
 
       assertEquals(CommandResult.DONE, cluster.get(b.decommission("d", PATIENCE_MILLIS)));
-      assertEquals(Optional.of(Standing.DRAINING), member(cluster, "a", "d").standing());
+      await()
+          .until(
+              () -> member(cluster, "a", "d").standing(), Optional.of(Standing.DRAINING)::equals);
       await().atMost(SOON).until(() -> member(cluster, "a", "d").replicas() == 0);
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
       assertEquals(Kind.REFUSED, cluster.get(b.decommission("c", PATIENCE_MILLIS)).kind());

@@ -143,7 +143,12 @@ public final class TestCluster implements AutoCloseable {
     return get(facade(name).execute(Request.of(operation).within(60_000)));
   }
 
-  /// The same, and again while it is not done: a node that has stalled may have no lease.
+  /// The same for a write that waits for all voters, also for one that is suspected.
+  public Outcome writeToAll(String name, Operation write) {
+    return get(facade(name).execute(new Request(write, Request.Ack.ALL, 0, 60_000)));
+  }
+
+  /// The same as [#ask], and again while it is not done: a node that has stalled may have no lease.
   public Outcome insist(String name, Operation operation) {
     return await()
         .pollDelay(Duration.ZERO)

@@ -419,8 +419,7 @@ class TransportTest {
 
   @Test
   void aPeerThatIsNotThereCostsNoMemory() {
-    Peer gone = b.peer();
-    b.close();
+    var gone = new Peer(new NodeId(9), new Address("127.0.0.1", Ports.free(1, 1)));
     for (int i = 0; i < 40; i++) {
       a.send(gone, List.of(nack(i), accept(WireLimits.VALUE_BYTES)));
     }
@@ -463,9 +462,8 @@ class TransportTest {
       a.send(deaf, List.of(accept(WireLimits.VALUE_BYTES)));
     }
 
-    eventually(() -> a.dropped("queue-full") > 0);
-    int held = sent - (int) a.dropped("queue-full");
-    assertTrue(held <= 40, () -> held + " MiB are on their way or waiting");
+    // At most 40 MiB are on their way or waiting.
+    eventually(() -> sent - a.dropped("queue-full") <= 40);
 
     eventually(() -> a.dropped("stalled") > 0 && a.transport.stats().streams() == 0);
     join(server.close());

@@ -1,6 +1,7 @@
 package io.trefoil.api.memory;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -109,12 +110,13 @@ class ReadMemoryTest {
   @Test
   void nobodyWaitsForEver() {
     memory = new ReadMemory(() -> {}, 100, MANY, Duration.ofMillis(1));
-    ask();
+    ReadMemory.Share all = memory.begin();
+    all.keep(100);
     ask();
     await().atMost(WaitLimit.LONGEST).until(() -> refused.size() == 1);
-    work.getFirst().complete("done");
-    ask();
-    assertEquals(2, served.size(), "the refused one holds nothing");
+    all.close();
+    assertEquals(List.of(), served);
+    assertDoesNotThrow(() -> memory.begin().keep(100), "the refused one holds nothing");
   }
 
   @Test

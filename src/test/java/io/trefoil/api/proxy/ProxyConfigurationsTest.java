@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
+import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import io.trefoil.api.RealNode;
 import java.io.BufferedReader;
@@ -22,6 +23,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,33 +59,39 @@ class ProxyConfigurationsTest {
         new String[] {"a%2Fb", "a%252Fb", "a%2F%2Fb", "%C3%A9%20x", "a+b", "..%2Fc"}) {
       assertEquals(204, write(proxy, key, request().body("via " + key)), key);
       assertEquals("via " + key, request().get("/v1/kv/" + key).asString());
-      assertEquals("via " + key, request().get(proxy.url() + "/v1/kv/" + key).asString());
+      assertEquals("via " + key, read(proxy, key, request()).asString());
     }
   }
 
-  /// A proxy does not know yet which nodes are down. Then it may answer itself, but only if nothing
-  /// was done.
   private static int write(RunningProxy proxy, String key, RequestSpecification request) {
+    return fromNode(() -> request.put(proxy.url() + "/v1/kv/" + key)).statusCode();
+  }
+
+  private static Response read(RunningProxy proxy, String key, RequestSpecification request) {
+    return fromNode(() -> request.get(proxy.url() + "/v1/kv/" + key));
+  }
+
+  /// A proxy may not know yet which nodes are down, or take a slow one for down. Then it may answer
+  /// itself, but only if nothing was done.
+  private static Response fromNode(Callable<Response> request) {
     return await()
-        .until(
-            () -> request.put(proxy.url() + "/v1/kv/" + key).statusCode(),
-            status -> status != 502 && status != 503);
+        .until(request, answer -> answer.statusCode() != 502 && answer.statusCode() != 503);
   }
 
   private static void compareAndSetWorksWithTheETagsThatTheProxySends(RunningProxy proxy) {
-    String url = proxy.url() + "/v1/kv/compared";
     assertEquals(204, write(proxy, "compared", request().body("first ".repeat(100))));
-    String tag = request().header("Accept-Encoding", "gzip").get(url).header("ETag");
+    String tag =
+        read(proxy, "compared", request().header("Accept-Encoding", "gzip")).header("ETag");
     assertEquals(204, write(proxy, "compared", request().header("If-Match", tag).body("second")));
     assertEquals(412, write(proxy, "compared", request().header("If-Match", tag).body("third")));
-    assertEquals("second", request().get(url).asString());
+    assertEquals("second", read(proxy, "compared", request()).asString());
   }
 
   private static void largeValuesPass(RunningProxy proxy) {
     byte[] value = new byte[900_000];
     new Random(1).nextBytes(value);
     assertEquals(204, write(proxy, "large", request().body(value)));
-    assertArrayEquals(value, request().get(proxy.url() + "/v1/kv/large").asByteArray());
+    assertArrayEquals(value, read(proxy, "large", request()).asByteArray());
   }
 
   private static void changesOfWatchedKeysComeAtOnce(RunningProxy proxy) throws IOException {

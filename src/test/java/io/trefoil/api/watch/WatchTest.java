@@ -79,7 +79,9 @@ class WatchTest {
                         .body("resumed", equalTo(true))
                         .extract()
                         .jsonPath(),
-                json -> json.getList("changes").size() == 2)
+                json ->
+                    json.getList("changes").size() == 2
+                        && json.getList("changes.event").contains("delete"))
             .getString("position");
     // A short poll gives the node only a second to begin.
     await()

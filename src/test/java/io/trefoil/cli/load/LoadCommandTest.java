@@ -79,10 +79,7 @@ class LoadCommandTest {
 
   @Test
   void whatWasNotDoneIsTriedAgainAtTheNextNode() throws IOException {
-    String away;
-    try (FakeStore gone = new FakeStore()) {
-      away = gone.endpoint();
-    }
+    String away = FakeStore.unusedEndpoint();
     Path file = records(20);
     String both = away + "," + store.endpoint();
     assertEquals(

@@ -26,4 +26,18 @@ public final class Patient {
             () -> console.run(arguments),
             code -> code != ExitCode.NOT_DONE.code() && code != ExitCode.UNKNOWN.code());
   }
+
+  /// Repeats a command with `--json` that is expected to fail, until the node has tried it and
+  /// knows the outcome. A node that has just stalled answers `not-ready` without trying. A write
+  /// has an unknown outcome while dead nodes count as alive.
+  ///
+  /// @return the exit code of the last run
+  public static int runUntilKnown(TestConsole console, String... arguments) {
+    return Awaitility.await()
+        .alias(String.join(" ", arguments))
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> console.run(arguments),
+            code -> code != ExitCode.UNKNOWN.code() && !console.out().contains("not-ready"));
+  }
 }

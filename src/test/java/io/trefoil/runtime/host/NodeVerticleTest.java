@@ -183,7 +183,7 @@ class NodeVerticleTest {
   void operationIsLoggedAtItsCoordinatorAndAtEachReplica() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
-      cluster.ask("b", put(RED));
+      cluster.writeToAll("b", put(RED));
 
       await().atMost(WaitLimit.LONGEST).until(() -> cluster.operations.size() == 4);
       List<String> sorted = cluster.operations.stream().sorted().toList();

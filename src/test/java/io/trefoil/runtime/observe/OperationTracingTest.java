@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +58,8 @@ class OperationTracingTest {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.traceWith(tracer);
       cluster.startAll();
-      cluster.ask("b", new Operation.Put(APPLE, Value.of(new byte[] {1}), new Condition.Always()));
+      cluster.writeToAll(
+          "b", new Operation.Put(APPLE, Value.of(new byte[] {1}), new Condition.Always()));
       await().until(() -> named("voter accept").size() == 3);
 
       SpanData whole = only("trefoil write");
@@ -81,11 +83,21 @@ class OperationTracingTest {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.traceWith(tracer);
       cluster.startAll();
-      cluster.ask("a", new Operation.Put(APPLE, Value.of(new byte[] {1}), new Condition.Absent()));
-      await().until(() -> named("voter accept").size() == 3);
-      assertEquals(Set.of("a", "b", "c"), voters("voter prepare"));
+      // A voter that is suspected is not asked for a promise.
+      await().until(() -> votersThatPrepareACreate(cluster), Set.of("a", "b", "c")::equals);
+      assertEquals(3, named("voter accept").size());
       assertEquals("success", text(only("trefoil create"), "trefoil.outcome"));
     }
+  }
+
+  private Set<String> votersThatPrepareACreate(TestCluster cluster) {
+    spans.reset();
+    Key key = new Key(UUID.randomUUID().toString());
+    cluster.writeToAll(
+        "a", new Operation.Put(key, Value.of(new byte[] {1}), new Condition.Absent()));
+    // The node answers this after the turn in which it has ended the last spans.
+    cluster.get(cluster.facade("a").cluster());
+    return voters("voter prepare");
   }
 
   @Test
