@@ -110,7 +110,7 @@ public final class EventStreamReader implements AutoCloseable {
       }
       HttpResponse<Stream<String>> response = http.send(request.build(), BodyHandlers.ofLines());
       try (Stream<String> body = response.body();
-          // The guard may close the body at any time, and a closed stream could not be begun.
+          // The guard may close the body at any time. A closed Stream refuses to be read.
           Stream<String> lines = StreamSupport.stream(body.spliterator(), false);
           SilenceGuard guard = new SilenceGuard(body, longestSilence)) {
         if (response.statusCode() != 200 || !ProblemReader.isFromNode(response)) {

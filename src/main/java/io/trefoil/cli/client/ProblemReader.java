@@ -18,6 +18,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class ProblemReader {
 
   private static final String PREFIX = "urn:trefoil:problem:";
+  private static final String CONNECT_TIMEOUT = "the connection timed out";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private ProblemReader() {}
@@ -57,7 +58,7 @@ final class ProblemReader {
   /// The problem of a request that got no answer.
   static RequestProblem of(URI endpoint, HttpCall call, IOException thrown) {
     return switch (thrown) {
-      case HttpConnectTimeoutException _ -> unreachable(endpoint, "the connection timed out");
+      case HttpConnectTimeoutException _ -> unreachable(endpoint, CONNECT_TIMEOUT);
       case ConnectException e when e.getCause() instanceof UnresolvedAddressException ->
           unreachable(endpoint, "its host name cannot be resolved");
       case ConnectException _ -> unreachable(endpoint, "the connection was refused");
@@ -68,6 +69,11 @@ final class ProblemReader {
       case HttpTimeoutException _ -> noAnswer(endpoint, call, "did not answer in time");
       default -> noAnswer(endpoint, call, "closed the connection before it answered");
     };
+  }
+
+  /// Whether no connection was made in time.
+  static boolean isConnectTimeout(RequestProblem problem) {
+    return problem.equals(unreachable(problem.endpoint(), CONNECT_TIMEOUT));
   }
 
   /// What was wrong at first. The messages of later exceptions begin with the names of classes.

@@ -12,10 +12,9 @@ import java.util.List;
 
 /// An HTTP/1.1 client for the store, safe for many threads. Any node can answer any request. A
 /// request is sent to the next node only if the last one did nothing, and at most once to each
-/// node.
+/// node. Only a connection to the last node that timed out is tried a second time.
 public final class StoreClient implements AutoCloseable {
 
-  /// How long a connection may take, if there is another node to ask.
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   private final HttpClient http;
@@ -41,7 +40,7 @@ public final class StoreClient implements AutoCloseable {
         HttpClient.newBuilder()
             .version(Version.HTTP_1_1)
             .followRedirects(Redirect.NEVER)
-            .connectTimeout(endpoints.size() > 1 ? CONNECT_TIMEOUT : timeout)
+            .connectTimeout(CONNECT_TIMEOUT)
             .build();
   }
 
@@ -63,7 +62,11 @@ public final class StoreClient implements AutoCloseable {
       }
       answer = send(next, call);
     }
-    return answer;
+    // The time for a connection also ends if this process stalls. Nothing was sent then.
+    return answer instanceof Answer.Failed(RequestProblem problem)
+            && ProblemReader.isConnectTimeout(problem)
+        ? send(endpoints.getLast(), call)
+        : answer;
   }
 
   /// Asks one node once.

@@ -46,7 +46,7 @@ class NodeLauncher {
 
   private static final Logger LOG = Logger.getLogger(NodeLauncher.class);
 
-  /// How long an orderly shutdown may take after a failure; then the process is halted.
+  /// How long each step of a shutdown may take. After a failure the process is then halted.
   private static final long LAST_SECONDS = 15;
 
   /// How long to wait until the last answers have left the process.
