@@ -67,8 +67,13 @@ class ProxyConfigurationsTest {
     return fromNode(() -> request.put(proxy.url() + "/v1/kv/" + key)).statusCode();
   }
 
+  /// A read must reach the live node at once. Only HAProxy takes a node for down if one health
+  /// check is slow, and then has none left.
   private static Response read(RunningProxy proxy, String key, RequestSpecification request) {
-    return fromNode(() -> request.get(proxy.url() + "/v1/kv/" + key));
+    String url = proxy.url() + "/v1/kv/" + key;
+    return proxy.kind == RunningProxy.Kind.HAPROXY
+        ? fromNode(() -> request.get(url))
+        : request.get(url);
   }
 
   /// A proxy may not know yet which nodes are down, or take a slow one for down. Then it may answer

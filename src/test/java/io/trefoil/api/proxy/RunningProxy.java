@@ -93,6 +93,8 @@ final class RunningProxy implements AutoCloseable {
     }
   }
 
+  final Kind kind;
+
   private final int port = Ports.free(1, 1);
   private final Process process;
 
@@ -100,6 +102,7 @@ final class RunningProxy implements AutoCloseable {
   ///
   /// @param node the HTTP port of the node that works
   RunningProxy(Kind kind, int node, Path folder) throws IOException {
+    this.kind = kind;
     Path configuration = folder.resolve("configuration");
     String documented =
         documented(kind)

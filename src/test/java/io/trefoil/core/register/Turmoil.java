@@ -323,7 +323,7 @@ final class Turmoil
         long call = history.invoke(left--, (int) id.bits(), operation, nanos);
         boolean isRead = operation instanceof Operation.Get;
         if (isRead || !isRepeating || random.nextBoolean()) {
-          ask(call, Request.of(operation));
+          ask(call, requestOf(call, operation, 0));
         } else {
           long timeout = Request.DEFAULT_TIMEOUT_MILLIS * 1_000_000;
           var write = new Repeated(call, operation, nanos + IDEMPOTENCY.toNanos() - timeout);
@@ -336,10 +336,13 @@ final class Turmoil
     void repeat(Repeated write) {
       long request = ++requests;
       repeated.put(request, write);
-      Request plain = Request.of(write.operation());
-      ask(
-          request,
-          new Request(plain.operation(), plain.ack(), write.call() + 1, plain.timeoutMillis()));
+      ask(request, requestOf(write.call(), write.operation(), write.call() + 1));
+    }
+
+    /// Every eighth call waits for all voters.
+    private Request requestOf(long call, Operation operation, long idempotency) {
+      Request.Ack ack = call % 8 == 7 ? Request.Ack.ALL : Request.Ack.QUORUM;
+      return new Request(operation, ack, idempotency, Request.DEFAULT_TIMEOUT_MILLIS);
     }
 
     /// A request waits while the process is frozen.
