@@ -769,7 +769,7 @@ components:
       in: header
       description: |
         Which replicas must acknowledge a write before the answer. `quorum` waits for a majority. `all`
-        waits for all replicas until the timeout; then a majority is enough.
+        waits for all replicas, for at least nine tenths of the timeout; then a majority is enough.
       schema: {type: string, enum: [quorum, all], default: quorum}
       example: quorum
     TimeToLive:
@@ -1064,8 +1064,8 @@ components:
             outcome: none
     DiskFull:
       description: |
-        The disks of too many of the key's replicas are full. Nothing was changed. Reads and deletes still
-        work.
+        Too few of the key's live replicas have space. `missing` names those whose disk is full. Nothing was
+        changed. Reads and deletes still work.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1074,7 +1074,7 @@ components:
             title: Too few replicas have space for the value
             status: 507
             detail: >-
-              The disks of 2 of the key's replicas are full; reads and deletes still work.
+              Too few of the key's live replicas have space; reads and deletes still work.
             outcome: none
             missing: [node-2, node-3]
     Encoded:

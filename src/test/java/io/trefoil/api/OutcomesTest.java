@@ -86,7 +86,7 @@ class OutcomesTest extends ApiTest {
             507,
             "disk-full",
             "none")
-        .body("detail", containsString("The disks of 2 of the key's replicas are full"));
+        .body("detail", containsString("Too few of the key's live replicas have space"));
   }
 
   @ParameterizedTest

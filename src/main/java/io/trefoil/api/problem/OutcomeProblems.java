@@ -56,9 +56,8 @@ public final class OutcomeProblems {
           "This node stood still, and the time for the request may have ended meanwhile.";
       case Reason.Overloaded _ -> "This node is at its limit of simultaneous operations.";
       case Reason.Forgotten _ -> "The outcome could not be determined.";
-      case Reason.DiskFull(List<NodeId> full) ->
-          "The disks of %d of the key's replicas are full; reads and deletes still work."
-              .formatted(full.size());
+      case Reason.DiskFull _ ->
+          "Too few of the key's live replicas have space; reads and deletes still work.";
     };
   }
 

@@ -86,6 +86,28 @@ class FullDiskTest {
     cluster.assertClean();
   }
 
+  /// A value that only one voter has stored could not be completed. Then reads would fail too.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void withOneFullDiskAndOneDeadNodeNothingIsWrittenButAllIsRead(long seed) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
+    Key key = new Key("key");
+    assertInstanceOf(Outcome.Done.class, cluster.ask(0, Cluster.put(key, "old", ALWAYS)));
+    fill(cluster, 100, true, 1);
+    cluster.crash(2);
+    cluster.await(
+        Duration.ofSeconds(10),
+        "both have noticed it",
+        () -> !cluster.isAlive(0, 2) && !cluster.isAlive(1, 2));
+
+    for (int host = 0; host < 2; host++) {
+      Outcome refused = cluster.ask(host, Cluster.put(key, "new " + host, ALWAYS));
+      assertInstanceOf(Outcome.Found.class, cluster.ask(host, get(key)));
+      assertEquals(Set.of(id(cluster, 1)), fullNodes(refused));
+    }
+    cluster.assertClean();
+  }
+
   private static void fill(Cluster cluster, int usePercent, boolean isExhausted, int... hosts) {
     for (int host : hosts) {
       var notice = new Notice.DiskMeasured(usePercent, isExhausted);

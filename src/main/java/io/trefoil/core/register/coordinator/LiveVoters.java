@@ -39,14 +39,14 @@ final class LiveVoters {
     return voters.all().stream().allMatch(v -> isAlive(v) && !directory.isFull(v));
   }
 
-  /// The voters with a full disk, if the others are no quorum: then no value can be stored. Else
-  /// none.
+  /// The voters with a full disk, if no quorum is left without them: then no value can be stored.
+  /// Else none. Only the voters of [#quorumOf] count.
   List<NodeId> tooManyFull(ReplicaSet voters) {
     List<NodeId> full = voters.all().stream().filter(directory::isFull).toList();
     if (full.isEmpty()) {
       return full;
     }
-    List<NodeId> others = voters.all().stream().filter(v -> !full.contains(v)).toList();
+    List<NodeId> others = quorumOf(voters).stream().filter(v -> !full.contains(v)).toList();
     return Quorum.isMet(voters, others) ? List.of() : full;
   }
 
