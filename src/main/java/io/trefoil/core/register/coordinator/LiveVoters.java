@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The voters that membership holds to be alive. They are asked first, and they decide whether a
-/// put is blind. That never changes which answers make a quorum.
+/// put is blind, or refused for lack of space. That never changes which answers make a quorum.
 final class LiveVoters {
 
   private final NodeId self;

@@ -36,7 +36,7 @@ public interface ClusterDirectory {
   long runOf(NodeId node);
 
   /// Whether a node is alive, according to membership. This decides which nodes are asked first and
-  /// whether a put is blind, never which answers count.
+  /// whether a put is blind or refused for lack of space, never which answers count.
   boolean isReachable(NodeId node);
 
   /// Whether a node takes no new values because its disk is full, according to membership.
