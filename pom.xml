@@ -495,7 +495,7 @@
         <version>${surefire-plugin.version}</version>
         <configuration>
           <forkCount>${trefoil.processes-at-once}</forkCount>
-          <!-- So that the longest class, LossesIT, is not the last one to begin. -->
+          <!-- So that the longest classes, those in io.trefoil.faults, begin early. -->
           <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.short-test-flags}</argLine>
           <systemPropertyVariables>

@@ -1,4 +1,4 @@
-package io.trefoil.processes;
+package io.trefoil.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
