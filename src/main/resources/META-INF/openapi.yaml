@@ -625,8 +625,9 @@ paths:
       summary: Wait until a member can be stopped
       description: |
         Answers when every partition has a quorum of complete copies without the member, and the council
-        has a majority. The stop is then reserved for 30 s, or until the member is back: during this time
-        no second needed member may stop. This request does not stop the member; send SIGTERM for that.
+        has a majority. The member must not be needed for writes because another disk is full. The stop is
+        then reserved for 30 s, or until the member is back: during this time no second needed member may
+        stop. This request does not stop the member; send SIGTERM for that.
       responses:
         '204':
           description: The member can be stopped now.

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
     header = "Wait until a member can safely be stopped for a short time.",
     description =
         "A member can be stopped when every partition has a quorum of complete copies without it,"
-            + " and the council has a majority. The stop is then reserved for 30 s: during this"
-            + " time no second needed member may stop. If no node can be reached, the command ends"
-            + " at once.",
+            + " and the council has a majority. It must not be needed for writes because another"
+            + " disk is full. The stop is then reserved for 30 s: during this time no second needed"
+            + " member may stop. If no node can be reached, the command ends at once.",
     footer = {
       "  trefoil prepare-stop node-2 --wait 300    # then stop it with SIGTERM",
       "  trefoil prepare-stop                      # the node whose name is in TREFOIL_NODE_NAME"

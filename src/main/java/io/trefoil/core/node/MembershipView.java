@@ -85,8 +85,8 @@ final class MembershipView implements NodeView {
             metadata.zone(),
             metadata.weight(),
             metadata.address());
-    return new Liveness(
-        member, presence(claim.state()), membership.unreachableNanos(claim.subject(), now));
+    long unreachableNanos = membership.unreachableNanos(claim.subject(), now);
+    return new Liveness(member, presence(claim.state()), unreachableNanos, metadata.isFull());
   }
 
   private static Presence presence(MemberState state) {

@@ -206,7 +206,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     private Liveness see(Site other) {
       boolean there = other.machine.isPresent() && !doubted.containsKey(other);
       long since = there ? 0 : doubted.getOrDefault(other, nanos - other.downSinceNanos);
-      return new Liveness(other.member(), there ? Presence.ALIVE : other.down, since);
+      return new Liveness(other.member(), there ? Presence.ALIVE : other.down, since, false);
     }
 
     @Override

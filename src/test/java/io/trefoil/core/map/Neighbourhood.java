@@ -36,7 +36,7 @@ public final class Neighbourhood implements NodeView {
   /// Replaces what was seen of a node.
   public void see(MapMember member, Presence presence, Duration since) {
     byId.removeIf(observed -> observed.member().id().equals(member.id()));
-    byId.add(new Liveness(member, presence, since.toNanos()));
+    byId.add(new Liveness(member, presence, since.toNanos(), false));
   }
 
   @Override

@@ -56,7 +56,7 @@ final class SteadyStateCost implements NodeView {
 
   private SteadyStateCost(ClusterMap map, Optional<Liveness> exception) {
     this.map = map;
-    map.members().forEach(member -> liveness.add(new Liveness(member, Presence.ALIVE, 0)));
+    map.members().forEach(member -> liveness.add(new Liveness(member, Presence.ALIVE, 0, false)));
     exception.ifPresent(
         other -> {
           liveness.removeIf(seen -> seen.member().id().equals(other.member().id()));
@@ -87,8 +87,8 @@ final class SteadyStateCost implements NodeView {
     var nodes = IntStream.rangeClosed(1, members + 1).mapToObj(SteadyStateCost::member).toList();
     var settings = new GenesisSettings(3, new Partitions(partitions), 3, ClusterMap.DEFAULT_TOKENS);
     var map = settings.found(1, nodes.subList(0, members));
-    var dead = new Liveness(map.members().getLast(), Presence.DEAD, 1_000_000_000);
-    var joiner = new Liveness(nodes.getLast(), Presence.ALIVE, 0);
+    var dead = new Liveness(map.members().getLast(), Presence.DEAD, 1_000_000_000, false);
+    var joiner = new Liveness(nodes.getLast(), Presence.ALIVE, 0, false);
     new SteadyStateCost(map, Optional.empty()).print("all alive");
     new SteadyStateCost(map, Optional.of(dead)).print("one dead");
     new SteadyStateCost(map, Optional.of(joiner)).print("one joins");

@@ -86,6 +86,57 @@ class SafeStopTest {
     cluster.assertClean();
   }
 
+  /// The keys of a full node cannot be written while another of their voters is away.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aNodeIsNotSparedUntilTheFullDiskOfAnotherHasSpace(long seed) {
+    Cluster cluster = stableWithFullDisks(seed, 1);
+    assertEquals(
+        Optional.of(
+            "%d partitions would take no new values; %s has a full disk"
+                .formatted(
+                    cluster.node(0).map().orElseThrow().replicaSets().size(), name(cluster, 1))),
+        answer(cluster, 0, 2).orElseThrow().refusal());
+
+    measure(cluster, 1, 50);
+    assertTrue(isSpared(cluster, 0, 2));
+    stop(cluster, 2);
+    write(cluster, 0, 10);
+    cluster.assertClean();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aNodeWithAFullDiskIsSpared(long seed) {
+    Cluster cluster = stableWithFullDisks(seed, 1);
+    assertTrue(isSpared(cluster, 0, 1));
+    stop(cluster, 1);
+    write(cluster, 0, 10);
+    cluster.assertClean();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void everyNodeCanBeSparedWhileNothingCanBeWrittenAnyway(long seed) {
+    for (int host = 0; host < 3; host++) {
+      assertTrue(isSpared(stableWithFullDisks(seed, 0, 1), 0, host), "host " + host);
+    }
+  }
+
+  private static Cluster stableWithFullDisks(long seed, int... full) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
+    cluster.await(AWAY, "it is stable", () -> isStable(cluster, 0));
+    for (int host : full) {
+      measure(cluster, host, 100);
+    }
+    return cluster;
+  }
+
+  private static void measure(Cluster cluster, int host, int usePercent) {
+    cluster.world.tell(cluster.world.host(host), new Notice.DiskMeasured(usePercent, false));
+    cluster.run(Duration.ofSeconds(3));
+  }
+
   /// Announces that the node will be back, waits until the others know, and stops it.
   private static void stop(Cluster cluster, int host) {
     cluster.world.tell(cluster.world.host(host), new Notice.Restarting(AWAY));
@@ -102,6 +153,11 @@ class SafeStopTest {
   }
 
   private boolean isSpared(Cluster cluster, int asked, int stopping) {
+    return answer(cluster, asked, stopping).filter(it -> it.refusal().isEmpty()).isPresent();
+  }
+
+  /// Asks a node whether another may be stopped; empty if no answer comes.
+  private Optional<Event.OrderAnswered> answer(Cluster cluster, int asked, int stopping) {
     long number = ++commands;
     String name = name(cluster, stopping);
     var command = new Command.PrepareStop(number, name);
@@ -109,7 +165,10 @@ class SafeStopTest {
     cluster.run(Duration.ofMillis(700));
     return cluster.said.stream()
         .map(Cluster.Said::event)
-        .anyMatch(new Event.OrderAnswered(number, Optional.empty())::equals);
+        .filter(Event.OrderAnswered.class::isInstance)
+        .map(Event.OrderAnswered.class::cast)
+        .filter(answer -> answer.number() == number)
+        .findFirst();
   }
 
   private static String name(Cluster cluster, int host) {

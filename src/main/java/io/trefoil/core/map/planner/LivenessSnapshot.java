@@ -36,6 +36,11 @@ public final class LivenessSnapshot {
     return is(node, Presence.ALIVE);
   }
 
+  /// Whether a node is alive, and its disk takes no new values.
+  boolean isFull(NodeId node) {
+    return isAlive(node) && byId.get(node).isFull();
+  }
+
   /// Whether a node announced that it left for good.
   boolean hasLeft(NodeId node) {
     return is(node, Presence.LEFT);

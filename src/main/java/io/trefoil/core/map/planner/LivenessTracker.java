@@ -22,7 +22,7 @@ public final class LivenessTracker {
     for (var member : map.members()) {
       if (!byId.containsKey(member.id())) {
         long since = missedSince.computeIfAbsent(member.id(), _ -> now.nanos());
-        byId.put(member.id(), new Liveness(member, Presence.DEAD, now.nanos() - since));
+        byId.put(member.id(), new Liveness(member, Presence.DEAD, now.nanos() - since, false));
       }
     }
     return new LivenessSnapshot(byId);

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// What would be missing if only some members stayed: quorums of complete copies, and the council's
-/// majority. Pure.
+/// What would be missing if only some members stayed: quorums of complete copies, the council's
+/// majority, and space for new values. Pure.
 final class StopCheck {
 
   private final ClusterMap map;
@@ -53,6 +56,37 @@ final class StopCheck {
     }
     away.remove(leaver);
     return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + causes());
+  }
+
+  /// The partitions that take new values only as long as a member runs, as a sentence with the
+  /// names of the full disks; empty if there are none. A partition that refuses values already does
+  /// not count. So a member with a full disk can be stopped, to give it a larger one.
+  Optional<String> missingSpace(NodeId leaver, LivenessSnapshot snapshot) {
+    if (!snapshot.isAlive(leaver) || snapshot.isFull(leaver)) {
+      return Optional.empty();
+    }
+    Predicate<NodeId> after = node -> staying.contains(node) && !snapshot.isFull(node);
+    List<ReplicaSet> blocked =
+        map.replicaSets().stream()
+            .filter(set -> isQuorum(set, after.or(leaver::equals)) && !isQuorum(set, after))
+            .toList();
+    if (blocked.isEmpty()) {
+      return Optional.empty();
+    }
+    String full =
+        blocked.stream()
+            .flatMap(set -> set.all().stream())
+            .filter(snapshot::isFull)
+            .distinct()
+            .map(node -> name(node) + " has a full disk")
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return Optional.of(blocked.size() + " partitions would take no new values; " + full);
+  }
+
+  private static boolean isQuorum(ReplicaSet set, Predicate<NodeId> counts) {
+    return Stream.of(set.old(), set.target())
+        .allMatch(voters -> voters.stream().filter(counts).count() * 2 > voters.size());
   }
 
   /// Whether nothing would be lost if the others never returned. What a new voter has is also on a

@@ -52,7 +52,8 @@ public final class StopReservations {
     map.members().stream().map(MapMember::id).filter(snapshot::isAlive).forEach(staying::add);
     staying.removeAll(leaves.keySet());
     staying.remove(leaver);
-    var missing = new StopCheck(map, reports, staying).missing(leaver);
+    var check = new StopCheck(map, reports, staying);
+    var missing = check.missing(leaver).or(() -> check.missingSpace(leaver, snapshot));
     if (missing.isEmpty()) {
       leaves.put(leaver, new Leave(nanos + RESERVED.toNanos(), reports.lastOf(leaver)));
     }

@@ -6,7 +6,8 @@ package io.trefoil.core.map.protocol;
 /// @param member the node as it describes itself, with an active standing
 /// @param presence whether it answers
 /// @param forNanos how long it has not answered; 0 if it does
-public record Liveness(MapMember member, Presence presence, long forNanos) {
+/// @param isFull whether its disk takes no new values
+public record Liveness(MapMember member, Presence presence, long forNanos, boolean isFull) {
 
   /// Whether a node answers.
   public enum Presence {

@@ -11,6 +11,7 @@ import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.Neighbourhood;
 import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
@@ -19,10 +20,13 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.Partitions;
+import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +98,33 @@ final class StopReservationsTest {
     assertEquals(Optional.empty(), reservations.ask("node-3", map, snapshot, reports, 0));
     reports.take(members[2].id(), report(2), 0);
     assertTrue(reservations.ask("node-2", map, snapshot, reports, 0).isPresent());
+  }
+
+  /// The partition moves from nodes 1, 2, 3 to nodes 1, 2, 4. Only the target has the full disk.
+  @Test
+  void aFullDiskKeepsOnlyThoseMembersThatItsPartitionsNeed() {
+    var members = IntStream.rangeClosed(1, 5).mapToObj(StopReservationsTest::member).toList();
+    var founded = new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8).found(7, members);
+    var moving = ReplicaSet.of(1, ids(1, 2, 3)).moving(2, ids(1, 2, 4));
+    var map = founded.next(members, ids(1, 2, 3), Collections.nCopies(PARTITIONS, moving));
+    var seen =
+        members.stream()
+            .map(each -> new Liveness(each, Presence.ALIVE, 0, each.equals(member(4))))
+            .toList();
+    var snapshot = new LivenessTracker().observe(map, seen, new Now(0, 0));
+    for (NodeId leaver : ids(1, 2, 3, 4, 5)) {
+      var staying = new TreeSet<>(ids(1, 2, 3, 4, 5));
+      staying.remove(leaver);
+      assertEquals(
+          ids(1, 2).contains(leaver)
+              ? Optional.of("8 partitions would take no new values; node-4 has a full disk")
+              : Optional.empty(),
+          new StopCheck(map, new CopyReports(), staying).missingSpace(leaver, snapshot));
+    }
+  }
+
+  private static List<NodeId> ids(int... nodes) {
+    return IntStream.of(nodes).mapToObj(NodeId::new).toList();
   }
 
   private static MapMember member(int node) {
