@@ -553,7 +553,7 @@
                     </configurationParameters>
                   </properties>
                   <excludes>
-                    <!-- In AllQuarkusTests. -->
+                    <!-- In ApiTests and AdditionalQuarkusTests. -->
                     <exclude>io/trefoil/MetricsTest.java</exclude>
                     <exclude>io/trefoil/api/**</exclude>
                     <exclude>io/trefoil/cli/ManyKeysTest.java</exclude>
@@ -574,8 +574,8 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- Time is virtual here, so pauses do not matter. -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g</argLine>
+                  <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (docs/decisions/0043). -->
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500</argLine>
                   <includes>
                     <include>io/trefoil/cli/simulate/DocumentedRunsTest.java</include>
                     <include>io/trefoil/cli/simulate/SimulateCommandTest.java</include>

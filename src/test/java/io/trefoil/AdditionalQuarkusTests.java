@@ -5,13 +5,10 @@ import org.junit.platform.suite.api.SelectClasses;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/// The tests that start Quarkus. Maven gives a suite to one process as a whole. So Quarkus is built
-/// and started once for each profile, and the other process runs the other tests meanwhile. The
-/// suite takes longest, so its name is the first in the alphabet.
-///
-/// `pom.xml` leaves out the same classes where it lists the other tests.
+/// The tests that start Quarkus and are not in [ApiTests]. They run in another process, at the same
+/// time.
 @Suite
-@SelectPackages("io.trefoil.api")
+@SelectPackages("io.trefoil.api.access")
 @SelectClasses(
     names = {
       "io.trefoil.MetricsTest",
@@ -21,4 +18,4 @@ import org.junit.platform.suite.api.Suite;
       "io.trefoil.helm.MonitoringTest"
     })
 @IncludeClassNamePatterns(".*Test")
-class AllQuarkusTests {}
+class AdditionalQuarkusTests {}
