@@ -3,6 +3,7 @@ package io.trefoil.core.map.planner;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// What would be missing if only some members stayed: quorums of complete copies, the council's
 /// majority, and space for new values. Pure.
@@ -85,8 +85,7 @@ final class StopCheck {
   }
 
   private static boolean isQuorum(ReplicaSet set, Predicate<NodeId> counts) {
-    return Stream.of(set.old(), set.target())
-        .allMatch(voters -> voters.stream().filter(counts).count() * 2 > voters.size());
+    return Quorum.isMet(set, set.all().stream().filter(counts).toList());
   }
 
   /// Whether nothing would be lost if the others never returned. What a new voter has is also on a

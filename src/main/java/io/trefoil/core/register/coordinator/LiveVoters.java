@@ -2,7 +2,7 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.Quorum;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.trefoil.core.register.coordinator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.register.protocol.Quorum;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.ring.Quorum;
 import java.util.List;
 import java.util.Optional;
 

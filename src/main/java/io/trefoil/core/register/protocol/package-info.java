@@ -1,3 +1,3 @@
-/// What other packages may see of the register machine: messages, alarms, writes, settings,
-/// quorums. Nothing here decides anything.
+/// What other packages may see of the register machine: messages, alarms, writes, settings. Nothing
+/// here decides anything.
 package io.trefoil.core.register.protocol;

@@ -3,7 +3,7 @@ package io.trefoil.core.watch.client;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.Quorum;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.List;

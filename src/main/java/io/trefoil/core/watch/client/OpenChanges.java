@@ -7,7 +7,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.Quorum;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchPosition;

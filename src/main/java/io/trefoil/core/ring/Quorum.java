@@ -1,7 +1,6 @@
-package io.trefoil.core.register.protocol;
+package io.trefoil.core.ring;
 
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.ring.ReplicaSet;
 import java.util.Collection;
 import java.util.List;
 

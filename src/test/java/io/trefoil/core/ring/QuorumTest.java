@@ -1,9 +1,8 @@
-package io.trefoil.core.register.protocol;
+package io.trefoil.core.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
