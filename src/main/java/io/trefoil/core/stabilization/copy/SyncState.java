@@ -4,13 +4,9 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /// The state of this node's copy of a partition that it votes for, in one epoch of the voters: with
@@ -37,14 +33,32 @@ public final class SyncState {
   private final BitSet unfinished;
   private boolean complete;
   private boolean inSync;
-  private final List<NodeId> sources;
-  private final Set<NodeId> everSynced = new LinkedHashSet<>();
-  private final Map<NodeId, Long> syncedRuns = new LinkedHashMap<>();
-  private final Set<NodeId> scrubbing = new LinkedHashSet<>();
-  private final Map<NodeId, Long> runs = new LinkedHashMap<>();
-  private final Map<NodeId, Long> equalNanos = new LinkedHashMap<>();
-  private final Map<NodeId, Long> begunNanos = new LinkedHashMap<>();
+  private final List<Source> sources = new ArrayList<>();
   public long copiedBytes;
+
+  /// What is known of one co-voter. A node has thousands of these.
+  private static final class Source {
+    final NodeId id;
+    boolean wasSynced;
+    boolean isScrubbing;
+
+    /// Its latest run that is known.
+    long run = Long.MIN_VALUE;
+
+    /// Its run with which this copy is synced; empty while it is not.
+    OptionalLong syncedRun = OptionalLong.empty();
+
+    OptionalLong equalNanos = OptionalLong.empty();
+    Optional<Long> begunNanos = Optional.empty();
+
+    Source(NodeId id) {
+      this.id = id;
+    }
+
+    boolean isSynced() {
+      return syncedRun.isPresent();
+    }
+  }
 
   /// The state before any comparison.
   ///
@@ -56,12 +70,13 @@ public final class SyncState {
     this.partition = partition;
     this.set = set;
     this.self = self;
-    this.sources = new ArrayList<>(set.all());
     if (isSoleVoter()) {
-      syncedRuns.put(self, FIRST_RUN);
-      scrubbing.add(self);
+      Source own = new Source(self);
+      own.syncedRun = OptionalLong.of(FIRST_RUN);
+      own.isScrubbing = true;
+      sources.add(own);
     } else {
-      sources.remove(self);
+      set.all().stream().filter(node -> !node.equals(self)).map(Source::new).forEach(sources::add);
     }
     this.complete = isTrusted || !isNeeded() || isMajoritySynced();
     update();
@@ -73,7 +88,7 @@ public final class SyncState {
   /// copies.
   static SyncState ofFounder(int partition, ReplicaSet set, NodeId self, BitSet unfinished) {
     SyncState state = new SyncState(partition, set, self, true, unfinished);
-    List.copyOf(state.sources).forEach(source -> state.synced(source, FIRST_RUN));
+    state.sources.forEach(source -> state.synced(source, FIRST_RUN));
     return state;
   }
 
@@ -97,7 +112,7 @@ public final class SyncState {
   }
 
   private boolean isMajoritySynced() {
-    long own = set.old().stream().filter(n -> n.equals(self) || everSynced.contains(n)).count();
+    long own = set.old().stream().filter(n -> n.equals(self) || wasSynced(n)).count();
     return own * 2 > set.old().size();
   }
 
@@ -107,7 +122,7 @@ public final class SyncState {
   }
 
   private void update() {
-    inSync = !set.isMoving() && syncedRuns.keySet().containsAll(sources);
+    inSync = !set.isMoving() && sources.stream().allMatch(Source::isSynced);
     unfinished.set(partition, !complete || !inSync);
   }
 
@@ -120,31 +135,36 @@ public final class SyncState {
   ///
   /// @param isReachable whether a node can be asked now
   public Optional<NodeId> source(Predicate<NodeId> isReachable) {
-    Optional<NodeId> missing =
-        sources.stream().filter(this::needsSync).filter(isReachable).findFirst();
-    return missing.or(
-        () -> sources.stream().filter(this::needsComparison).filter(isReachable).findFirst());
+    return first(this::needsSync, isReachable).or(() -> first(this::needsComparison, isReachable));
+  }
+
+  private Optional<NodeId> first(Predicate<Source> isDue, Predicate<NodeId> isReachable) {
+    return sources.stream().filter(isDue).map(source -> source.id).filter(isReachable).findFirst();
   }
 
   /// Records that a comparison with a source begins.
   public void begun(NodeId source, long nanos) {
-    begunNanos.put(source, nanos);
+    find(source).ifPresent(found -> found.begunNanos = Optional.of(nanos));
   }
 
   /// When the last comparison with a source began; empty if there was none in this epoch.
   public Optional<Long> begunNanos(NodeId source) {
-    return Optional.ofNullable(begunNanos.get(source));
+    return find(source).flatMap(found -> found.begunNanos);
   }
 
   /// Records that everything a source had accepted is here.
   ///
   /// @param run the source's run when it was compared
   public void synced(NodeId source, long run) {
-    everSynced.add(source);
+    find(source).ifPresent(found -> synced(found, run));
+  }
+
+  private void synced(Source source, long run) {
+    source.wasSynced = true;
     complete |= isMajoritySynced();
-    scrubbing.remove(source);
-    if (runs.getOrDefault(source, run) <= run) {
-      syncedRuns.put(source, run);
+    source.isScrubbing = false;
+    if (source.run <= run) {
+      source.syncedRun = OptionalLong.of(run);
     }
     update();
   }
@@ -153,34 +173,41 @@ public final class SyncState {
   ///
   /// @param sinceNanos when the comparison began
   public void foundEqual(NodeId source, long sinceNanos) {
-    equalNanos.put(source, sinceNanos);
+    find(source).ifPresent(found -> found.equalNanos = OptionalLong.of(sinceNanos));
   }
 
   /// The time up to which everything accepted here is known to be on all voters; empty if not
   /// known.
   public OptionalLong equalUntilNanos() {
-    return !set.isMoving() && equalNanos.keySet().containsAll(sources)
-        ? equalNanos.values().stream().mapToLong(nanos -> nanos - 1).min()
+    return !set.isMoving() && sources.stream().allMatch(source -> source.equalNanos.isPresent())
+        ? sources.stream().mapToLong(source -> source.equalNanos.getAsLong() - 1).min()
         : OptionalLong.empty();
   }
 
   /// Puts a source that could not be used behind the others.
   public void failed(NodeId source) {
-    sources.remove(source);
-    sources.add(source);
+    find(source).filter(sources::remove).ifPresent(sources::add);
   }
 
   /// Records that a co-voter may hold something that is missing here.
   public void markOutOfSync(NodeId other) {
-    syncedRuns.remove(other);
+    find(other).ifPresent(this::markOutOfSync);
+  }
+
+  private void markOutOfSync(Source other) {
+    other.syncedRun = OptionalLong.empty();
     update();
   }
 
   /// Records a co-voter's current run. If the last comparison was with an older run, the co-voter
   /// is no longer in sync.
   public void observedRun(NodeId other, long run) {
-    runs.merge(other, run, Math::max);
-    if (syncedRuns.getOrDefault(other, run) < run) {
+    find(other).ifPresent(found -> observedRun(found, run));
+  }
+
+  private void observedRun(Source other, long run) {
+    other.run = Math.max(other.run, run);
+    if (other.syncedRun.orElse(run) < run) {
       markOutOfSync(other);
     }
   }
@@ -188,17 +215,30 @@ public final class SyncState {
   /// Marks all co-voters for another comparison, without changing the state.
   public void scrub() {
     if (isInSync()) {
-      scrubbing.addAll(sources);
+      sources.forEach(source -> source.isScrubbing = true);
     }
   }
 
-  private boolean needsSync(NodeId other) {
-    return !set.isMoving()
-        ? !syncedRuns.containsKey(other)
-        : !isComplete() && set.old().contains(other) && !everSynced.contains(other);
+  private Optional<Source> find(NodeId node) {
+    for (Source source : sources) {
+      if (source.id.equals(node)) {
+        return Optional.of(source);
+      }
+    }
+    return Optional.empty();
   }
 
-  private boolean needsComparison(NodeId other) {
-    return needsSync(other) || scrubbing.contains(other);
+  private boolean wasSynced(NodeId node) {
+    return find(node).filter(source -> source.wasSynced).isPresent();
+  }
+
+  private boolean needsSync(Source other) {
+    return !set.isMoving()
+        ? !other.isSynced()
+        : !isComplete() && set.old().contains(other.id) && !other.wasSynced;
+  }
+
+  private boolean needsComparison(Source other) {
+    return needsSync(other) || other.isScrubbing;
   }
 }
