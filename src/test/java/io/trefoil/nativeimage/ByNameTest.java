@@ -23,9 +23,7 @@ class ByNameTest {
   private static final Set<String> KNOWN =
       Set.of(
           // In a static initializer, so the builder reads it.
-          "api.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
-          // Quarkus registers these files (PackagedIT).
-          "api.SwaggerPage.read -> Class.getResourceAsStream",
+          "api.description.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).
@@ -42,9 +40,8 @@ class ByNameTest {
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
           "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
           "cli.batch.BatchClient$Batch.call -> ObjectMapper.writeValueAsBytes",
-          // The libraries of RocksMetadataTest.
-          "storage.rocks.RocksLibrary.find -> ClassLoader.getResource",
-          "storage.rocks.RocksLibraryFeature.compressed -> ClassLoader.getResourceAsStream");
+          // RocksDB's library (RocksMetadataTest), and the files of the Swagger page (PackagedIT).
+          "files.PackagedFile.find -> ClassLoader.getResource");
 
   private static final JavaClasses SINNER = new ClassFileImporter().importClasses(Sinner.class);
 

@@ -1,17 +1,13 @@
 package io.trefoil.storage.rocks;
 
+import io.trefoil.files.PackagedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URL;
-import java.net.URLConnection;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
@@ -23,9 +19,6 @@ import org.rocksdb.util.Environment;
 /// The names of the files are computed when needed and not kept in static fields: a native
 /// executable would contain the names for the machine that it was built on.
 public final class RocksLibrary {
-
-  /// What follows the name of a compressed library.
-  static final String COMPRESSED = ".gz";
 
   private static boolean isLoaded;
 
@@ -77,7 +70,7 @@ public final class RocksLibrary {
     }
     Files.createDirectories(folder);
     Path draft = Files.createTempFile(folder, loaded(), ".new");
-    try (InputStream in = open()) {
+    try (InputStream in = packaged().open()) {
       Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
     }
     Files.move(draft, folder.resolve(loaded()), StandardCopyOption.ATOMIC_MOVE);
@@ -85,51 +78,12 @@ public final class RocksLibrary {
 
   private static boolean hasCopy(Path folder) throws IOException {
     Path copy = folder.resolve(loaded());
-    return Files.exists(copy) && Files.size(copy) == size();
+    return Files.exists(copy) && Files.size(copy) == packaged().size();
   }
 
-  /// The library as it is in the jar. A native executable has it compressed
-  /// ([RocksLibraryFeature]).
-  private static InputStream open() throws IOException {
-    URL whole = find(packaged());
-    return whole == null ? new GZIPInputStream(compressed().openStream()) : whole.openStream();
-  }
-
-  private static long size() throws IOException {
-    URL whole = find(packaged());
-    if (whole != null) {
-      return whole.openConnection().getContentLengthLong();
-    }
-    URLConnection file = compressed().openConnection();
-    try (InputStream in = file.getInputStream()) {
-      return sizeOf(in, file.getContentLengthLong());
-    }
-  }
-
-  /// The size of what a compressed file holds. The file ends with it, lowest byte first.
-  ///
-  /// @param length the size of the compressed file
-  static int sizeOf(InputStream compressed, long length) throws IOException {
-    compressed.skipNBytes(length - Integer.BYTES);
-    return ByteBuffer.wrap(compressed.readNBytes(Integer.BYTES))
-        .order(ByteOrder.LITTLE_ENDIAN)
-        .getInt();
-  }
-
-  private static URL compressed() throws IOException {
-    URL found = find(packaged() + COMPRESSED);
-    if (found == null) {
-      throw new IOException("no library for this platform in the package");
-    }
-    return found;
-  }
-
-  private static URL find(String resource) {
-    return RocksDB.class.getClassLoader().getResource(resource);
-  }
-
-  private static String packaged() {
-    return Environment.getJniLibraryFileName("rocksdb");
+  private static PackagedFile packaged() {
+    String name = Environment.getJniLibraryFileName("rocksdb");
+    return new PackagedFile(RocksDB.class.getClassLoader(), name);
   }
 
   /// The name that `RocksDB.loadLibrary(List)` looks for, which is another than the packaged one.

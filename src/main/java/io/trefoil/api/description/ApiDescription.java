@@ -1,4 +1,4 @@
-package io.trefoil.api;
+package io.trefoil.api.description;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.trefoil.api.http.ProblemAnswers;
