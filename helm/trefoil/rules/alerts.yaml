@@ -1,11 +1,14 @@
 # Alerts, as a list of Prometheus rules. The chart replaces the names between at signs. Each alert has a
 # page in docs/runbooks.
 - alert: TrefoilNodeDown
-  expr: up{job="@JOB@",namespace="@NAMESPACE@"} == 0
+  # A pod answers while it opens its store, but the node's own metrics are missing.
+  expr: >-
+    up{job="@JOB@",namespace="@NAMESPACE@"} == 0
+    or (up{job="@JOB@",namespace="@NAMESPACE@"} unless on(instance) trefoil_lease{job="@JOB@",namespace="@NAMESPACE@"})
   for: 2m
   labels: {severity: warning}
   annotations:
-    summary: "{{ $labels.pod }} does not answer."
+    summary: "{{ $labels.pod }} does not answer, or its node has not started."
     runbook_url: "@RUNBOOKS@/TrefoilNodeDown.md"
 - alert: TrefoilPodMissing
   expr: count(up{job="@JOB@",namespace="@NAMESPACE@"}) < @REPLICAS@

@@ -2,9 +2,11 @@ package io.trefoil.runtime;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.Readiness;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// The latest status of a node. Written by the event loop that hosts it, read by any thread.
 @Singleton
@@ -13,15 +15,31 @@ public class NodeStatus {
   /// An event loop without a heartbeat for this long is stuck.
   private static final long STUCK_NANOS = 10_000_000_000L;
 
+  /// A start that takes this long is stuck. The chart's startup probe waits as long.
+  private static final long STUCK_START_NANOS = 300_000_000_000L;
+
+  private final LongSupplier nanos;
   private volatile NodeId id = NodeId.NONE;
   private volatile String name = "";
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean draining;
-  private volatile long heartbeatNanos = System.nanoTime();
+  private volatile long heartbeatNanos;
   private volatile Optional<String> failure = Optional.empty();
   private volatile Readiness readiness =
       new Readiness(false, "The node is starting.", Map.of("epoch", 0L));
+
+  /// The status of a node that begins to start now.
+  @Inject
+  public NodeStatus() {
+    this(System::nanoTime);
+  }
+
+  /// @param nanos monotonic time
+  NodeStatus(LongSupplier nanos) {
+    this.nanos = nanos;
+    this.heartbeatNanos = nanos.getAsLong();
+  }
 
   /// The node's identity; [NodeId#NONE] until its data directory has been read.
   NodeId id() {
@@ -48,9 +66,10 @@ public class NodeStatus {
     return readiness;
   }
 
-  /// Whether the event loop runs and nothing has failed for good.
+  /// Whether the node starts or its event loop runs, and nothing has failed for good.
   public boolean isLive() {
-    return failure.isEmpty() && System.nanoTime() - heartbeatNanos < STUCK_NANOS;
+    long limit = bound ? STUCK_NANOS : STUCK_START_NANOS;
+    return failure.isEmpty() && nanos.getAsLong() - heartbeatNanos < limit;
   }
 
   /// Why the node stopped for good, as a sentence; empty while it has not.
@@ -58,15 +77,14 @@ public class NodeStatus {
     return failure;
   }
 
-  /// Sets the node's identity and name.
-  public void setIdentity(NodeId nodeId, String nodeName) {
-    id = nodeId;
+  /// Sets the operator's name for the node.
+  public void setName(String nodeName) {
     name = nodeName;
   }
 
   /// Notes that the event loop runs. To be called several times a second.
   public void heartbeat() {
-    heartbeatNanos = System.nanoTime();
+    heartbeatNanos = nanos.getAsLong();
   }
 
   /// Notes why the node stopped for good; the first reason stays.
@@ -93,8 +111,11 @@ public class NodeStatus {
     return draining;
   }
 
-  /// Notes that the sockets are bound.
-  public void setBound() {
+  /// Notes that the node has read its identity and bound its sockets. Its event loop must send
+  /// heartbeats from now on.
+  public void setBound(NodeId nodeId) {
+    id = nodeId;
+    heartbeat();
     bound = true;
   }
 

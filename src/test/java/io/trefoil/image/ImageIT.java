@@ -150,18 +150,18 @@ class ImageIT {
     }
   }
 
-  /// Starts the image as the chart does and waits until it lives.
+  /// Starts the image as the chart does and waits until its node has started.
   private Container serve(List<String> variables) throws Exception {
     int http = Ports.free(1, 1);
     List<String> command = new ArrayList<>(image.texts("Entrypoint"));
     command.addAll(List.of("serve", "--name=pod", "--http-port=" + http, "--peer-port=0"));
     Container node = start(variables, command);
     try (HttpClient client = HttpClient.newHttpClient()) {
-      URI live = URI.create("http://localhost:" + http + "/q/health/live");
+      URI started = URI.create("http://localhost:" + http + "/q/health/started");
       Awaitility.await()
           .atMost(WaitLimit.LONGEST)
           .ignoreExceptions()
-          .until(() -> !node.isAlive() || status(client, live) == 200);
+          .until(() -> !node.isAlive() || status(client, started) == 200);
       assertTrue(node.isAlive(), node.log());
       return node;
     } catch (Throwable e) {

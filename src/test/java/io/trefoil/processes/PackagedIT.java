@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
@@ -79,14 +78,10 @@ class PackagedIT {
     }
   }
 
-  /// It gets as far as the port.
   @Test
-  void aNodeNeedsNoTemporaryFolder() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0)) {
-      List<String> serve = new ArrayList<>(List.of(serve("-Djava.io.tmpdir=/sys/missing")));
-      serve.add("-Dquarkus.http.port=" + taken.getLocalPort());
-      assertEquals(1, run(serve.toArray(String[]::new)));
-      assertTrue(err().endsWith("(quarkus.http.port)\n"), err());
+  void aNodeNeedsNoTemporaryFolder() throws IOException {
+    try (SingleNode node = new SingleNode(folder, "-Djava.io.tmpdir=/sys/missing")) {
+      node.awaitReady();
     }
   }
 

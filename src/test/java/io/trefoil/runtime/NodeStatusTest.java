@@ -4,20 +4,42 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.Readiness;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeStatusTest {
 
-  private final NodeStatus status = new NodeStatus();
+  private Duration now = Duration.ZERO;
+  private final NodeStatus status = new NodeStatus(() -> now.toNanos());
 
   @Test
   void startingNodeIsLiveAndNotReady() {
     assertTrue(status.isLive());
     assertFalse(status.readiness().ready());
     assertFalse(status.isBound());
+  }
+
+  @Test
+  void aStartMayTakeMinutesButNotForEver() {
+    now = Duration.ofMinutes(4);
+    assertTrue(status.isLive());
+    now = Duration.ofMinutes(6);
+    assertFalse(status.isLive());
+  }
+
+  @Test
+  void aStartedNodeIsLiveOnlyWithHeartbeats() {
+    now = Duration.ofMinutes(4);
+    status.setBound(NodeId.NONE);
+    assertTrue(status.isLive());
+    now = now.plusSeconds(11);
+    assertFalse(status.isLive());
+    status.heartbeat();
+    assertTrue(status.isLive());
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
@@ -64,13 +65,16 @@ public class AotTrainingApplication implements QuarkusApplication {
   private static final List<HttpCall> PAGES =
       List.of(HttpCall.get("/q/health"), HttpCall.get("/q/metrics"));
 
+  private final NodeLauncher launcher;
   private final NodeFacade node;
   private final TrefoilSettings settings;
   private final Vertx vertx;
 
   /// An application that uses this process's node.
   @Inject
-  AotTrainingApplication(NodeFacade node, TrefoilSettings settings, Vertx vertx) {
+  AotTrainingApplication(
+      NodeLauncher launcher, NodeFacade node, TrefoilSettings settings, Vertx vertx) {
+    this.launcher = launcher;
     this.node = node;
     this.settings = settings;
     this.vertx = vertx;
@@ -81,6 +85,7 @@ public class AotTrainingApplication implements QuarkusApplication {
   /// @param arguments the URL of the node
   @Override
   public int run(String... arguments) throws InterruptedException {
+    launcher.start();
     List<TrainingPeer> peers =
         IntStream.range(1, NODES).mapToObj(i -> new TrainingPeer(settings, i, vertx)).toList();
     peers.forEach(TrainingPeer::start);

@@ -7,8 +7,8 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/// Liveness: the node's event loop runs, and neither node nor store has failed. It ignores the
-/// state of the cluster: to restart this process would not bring other nodes back.
+/// Liveness: the node starts or its event loop runs, and neither node nor store has failed. It
+/// ignores the state of the cluster: to restart this process would not bring other nodes back.
 @Liveness
 @Singleton
 public class LoopCheck implements HealthCheck {

@@ -38,11 +38,11 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
 
-/// Starts this process's node when the application starts, and stops it when the application stops.
-/// If the node cannot start, the application stops with an explanation. If the node fails later,
-/// the process ends with exit code 1.
+/// Starts this process's node, and stops it when the application stops. The settings are checked
+/// before HTTP is served. The node starts afterwards, so probes are answered while its store is
+/// opened. If the node fails later, the process ends with exit code 1.
 @Singleton
-class NodeLauncher {
+public class NodeLauncher {
 
   private static final Logger LOG = Logger.getLogger(NodeLauncher.class);
 
@@ -61,7 +61,9 @@ class NodeLauncher {
   private final MeterRegistry meters;
   private final OpenTelemetry telemetry;
   private final List<LogQueue> logs = new ArrayList<>();
+  private NodeConfiguration configuration;
   private NodeLoop node;
+  private boolean isStopping;
 
   /// A launcher of one node.
   @Inject
@@ -78,26 +80,45 @@ class NodeLauncher {
     this.meters = meters;
   }
 
-  /// Returns when the node's sockets are bound.
-  void start(@Observes StartupEvent event) {
+  /// Reads the settings. If one is wrong, the application stops before it listens.
+  void prepare(@Observes StartupEvent event) {
     boolean isNative = vertx.isNativeTransportEnabled();
     LOG.infof("Sockets are served by %s", isNative ? "the native transport" : "NIO");
     warnOfFewDescriptors(FileDescriptors.ofThisProcess());
     try {
       EnvironmentCheck.check(System.getenv());
-      NodeConfiguration configuration = new SettingsReader(settings, new LocalHost()).read(http());
-      NodeServices services =
-          new NodeServices(
-              NodeFacade.ADDRESS,
-              status,
-              meters,
-              settings.tracing().endpoint().map(_ -> telemetry.getTracer("io.trefoil")),
-              Logger.getLogger(OperationLog.CATEGORY)::info,
-              NodeLauncher::exit);
-      node = NodeLoop.start(vertx, new NodeVerticle(configuration, services));
+      configuration = new SettingsReader(settings, new LocalHost()).read(http());
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
+    }
+    status.setName(configuration.node().name());
+    // Tests inside Quarkus run no command that could start the node.
+    if (LaunchMode.current() == LaunchMode.TEST) {
+      start();
+    }
+  }
+
+  /// Starts the node, and returns when its sockets are bound. A shutdown waits for this. If one has
+  /// begun already, nothing is started.
+  ///
+  /// @throws ConfigurationException with a sentence for the operator, if the data directory or the
+  ///   port for peers cannot be used
+  public synchronized void start() {
+    if (isStopping) {
+      return;
+    }
+    NodeServices services =
+        new NodeServices(
+            NodeFacade.ADDRESS,
+            status,
+            meters,
+            settings.tracing().endpoint().map(_ -> telemetry.getTracer("io.trefoil")),
+            Logger.getLogger(OperationLog.CATEGORY)::info,
+            NodeLauncher::exit);
+    try {
+      node = NodeLoop.start(vertx, new NodeVerticle(configuration, services));
     } catch (CompletionException failed) {
+      status.fail("The node did not start.");
       throw startError(failed.getCause());
     }
     for (String logger : List.of("", OperationLog.CATEGORY)) {
@@ -118,7 +139,8 @@ class NodeLauncher {
   /// tells its peers that it stops. It serves clients during the shutdown delay, so that load
   /// balancers and clients can turn to other nodes. Then it finishes the open operations and closes
   /// its store. Only after that are connections closed.
-  void drain(@Observes ShutdownDelayInitiatedEvent event) {
+  synchronized void drain(@Observes ShutdownDelayInitiatedEvent event) {
+    isStopping = true;
     if (node == null) {
       return;
     }
@@ -137,12 +159,12 @@ class NodeLauncher {
   }
 
   /// Stops the node, unless [#drain] did.
-  void stop(@Observes ShutdownEvent event) {
+  synchronized void stop(@Observes ShutdownEvent event) {
     runStep(() -> await(stopNode()));
     logs.forEach(LogQueue::close);
     logs.clear();
     if (LaunchMode.current() == LaunchMode.NORMAL) {
-      endSoon(0);
+      endSoon(status.failure().isPresent() ? 1 : 0);
     }
   }
 

@@ -174,8 +174,6 @@ public final class NodeVerticle extends AbstractVerticle {
             new HostContext(
                 context, store, configuration.sync(), transport::send, listener, onFailure));
     warnOfDamage(recoveredState.damaged());
-    services.status().setIdentity(node.id(), settings.name());
-    services.status().setBound();
     callHandler =
         new CallHandler(vertx, configuration.node().cluster(), node, host, commands, watches);
     calls = vertx.eventBus().localConsumer(services.address(), callHandler::handle);
@@ -188,6 +186,7 @@ public final class NodeVerticle extends AbstractVerticle {
     DiskWatch disk = new DiskWatch(vertx, store, host, metrics);
     ticker = new NodeTicker(vertx, node, host, services.status(), metrics, resolver, disk);
     ticker.start();
+    services.status().setBound(node.id());
   }
 
   private List<NodeListener> listeners(NodeMetrics metrics) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.TestCluster;
 import io.trefoil.runtime.health.LoopCheck;
@@ -149,7 +150,7 @@ class ReadinessTest {
   @Test
   void aNodeWhoseStorageFailsIsNeitherReadyNorLiveAndSaysWhich() {
     NodeStatus status = new NodeStatus();
-    status.setBound();
+    status.setBound(NodeId.NONE);
     status.fail("The store cannot be written: no space left");
 
     for (HealthCheckResponse told :
