@@ -14,6 +14,7 @@ import os
 import pathlib
 import shutil
 import signal
+import socket
 import statistics
 import subprocess
 import tempfile
@@ -24,6 +25,13 @@ TOP = pathlib.Path(__file__).resolve().parent.parent
 TREFOIL = str(TOP / "trefoil")
 TICKS = os.sysconf("SC_CLK_TCK")
 PAGE = os.sysconf("SC_PAGE_SIZE")
+
+# How long a cluster gets to finish its work before it counts as idle.
+REST_SECONDS = 20
+
+# For the limits of the disk and of loopback.
+BARE_SECONDS = 2
+SMALL = bytes(100)
 
 
 class Cluster:
@@ -144,6 +152,41 @@ def resident_mib(store):
     return max(sizes)
 
 
+def idle_percent(store, seconds):
+    """The share of one core that a node uses without clients."""
+    time.sleep(REST_SECONDS)
+    before = cpu_seconds(store)
+    time.sleep(seconds)
+    return 100 * (cpu_seconds(store) - before) / seconds / len(store.endpoints)
+
+
+def per_second(step):
+    """How often a step is done in a second, one after the other."""
+    count, end = 0, time.monotonic() + BARE_SECONDS
+    while time.monotonic() < end:
+        step()
+        count += 1
+    return count / BARE_SECONDS
+
+
+def bare_syncs():
+    """How many small values per second the disk appends and syncs, one after the other."""
+    with tempfile.TemporaryFile(buffering=0) as file:
+        return per_second(lambda: (file.write(SMALL), os.fdatasync(file.fileno())))
+
+
+def bare_round_trips():
+    """How many small values per second go to another process over loopback and come back, one after the other."""
+    with socket.create_server(("127.0.0.1", 0)) as server, socket.create_connection(server.getsockname()) as client:
+        client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        with server.accept()[0] as served:
+            served.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            echo = subprocess.Popen(["cat"], stdin=served, stdout=served)
+        rate = per_second(lambda: (client.sendall(SMALL), client.recv(len(SMALL), socket.MSG_WAITALL)))
+    echo.wait()
+    return rate
+
+
 def bench(store, *options):
     """One run of 'trefoil bench', as a list of measurements."""
     command = [TREFOIL, "bench", "--json", "--store", store.kind, "--endpoints", ",".join(store.endpoints), *options]
@@ -153,20 +196,20 @@ def bench(store, *options):
 
 
 def measure(store, label, results, *options):
-    """Measures, and adds operations per second, p99 in milliseconds, and CPU time per 1,000 operations."""
+    """Measures, and adds operations per second, p99 and p99.9 in milliseconds, CPU time per 1,000, and failures."""
     before = cpu_seconds(store)
     windows = bench(store, *options)
     cpu = cpu_seconds(store) - before
     count = sum(w["reads"]["count"] + w["writes"]["count"] for w in windows)
     for number, window in enumerate(windows):
         name = label if len(windows) == 1 else f"{label}, window {number + 1}"
-        slowest = max(window["reads"]["p99Micros"], window["writes"]["p99Micros"]) / 1000
+        slowest = [max(window["reads"][part], window["writes"][part]) / 1000 for part in ("p99Micros", "p999Micros")]
         results.setdefault(name, {}).setdefault(store.kind, []).append(
-            (window["operationsPerSecond"], slowest, 1000 * cpu / max(1, count), window["failed"]))
+            (window["operationsPerSecond"], *slowest, 1000 * cpu / max(1, count), window["failed"]))
 
 
 def run(store, options, results, facts):
-    keys = ["--keys", str(options.keys)]
+    keys = ["--keys", str(options.keys), "--value-bytes", str(options.value_bytes)]
     window = ["--warm-up", "0", "--seconds", str(options.seconds)]
     several = ["--clients", ",".join(["64"] * options.windows)]
 
@@ -179,6 +222,9 @@ def run(store, options, results, facts):
     for label, mix, clients in (("mixed", 50, 16), ("write", 0, 64), ("read", 100, 64), ("mixed", 50, 1)):
         measure(store, f"warm, {label} {clients}", results, "--clients", str(clients), "--mix", str(mix), *keys, *window)
     fact("resident memory of the largest node, MiB", resident_mib(store))
+    measure(store, "overloaded, mixed 1,000", results, "--clients", "1000", *keys, *window)
+    measure(store, "directly after that, mixed 64", results, "--clients", "64", *keys, *window)
+    fact("CPU of an idle node, % of a core", idle_percent(store, 2 * options.seconds))
     store.stop()
     fact("start with its data, s", store.start())
     measure(store, "after a restart of all, mixed 64", results, *several, *keys, *window)
@@ -191,6 +237,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0])
     parser.add_argument("--rounds", type=int, default=1, help="how often both are measured")
     parser.add_argument("--keys", type=int, default=100_000, help="the number of keys")
+    parser.add_argument("--value-bytes", type=int, default=100, help="the size of each value")
     parser.add_argument("--seconds", type=int, default=10, help="the length of each window")
     parser.add_argument("--windows", type=int, default=4, help="windows one after the other where a store is cold")
     parser.add_argument("--only", choices=["etcd", "trefoil"], help="measure only one of them")
@@ -212,21 +259,23 @@ def main():
     def cell(values, part):
         return statistics.median(value[part] for value in values)
 
-    print("| 3 nodes, 1 machine | Trefoil | etcd | ratio | Trefoil p99 ms | etcd p99 ms "
+    print("| 3 nodes, 1 machine | Trefoil | etcd | ratio | Trefoil p99, p99.9 ms | etcd p99, p99.9 ms "
           "| Trefoil CPU s per 1,000 | etcd CPU s per 1,000 | failed: Trefoil / etcd |")
     print("| --- | --- | --- | --- | --- | --- | --- | --- | --- |")
     for label, row in results.items():
         mine, theirs = row.get("trefoil"), row.get("etcd")
         text = [f"{cell(mine, 0):,.0f}/s" if mine else "", f"{cell(theirs, 0):,.0f}/s" if theirs else "",
                 f"{cell(mine, 0) / cell(theirs, 0):.2f}" if mine and theirs else ""]
-        for part, form in ((1, "{:.0f}"), (2, "{:.2f}")):
-            text += [form.format(cell(values, part)) if values else "" for values in (mine, theirs)]
-        text.append(" / ".join(str(sum(v[3] for v in values)) for values in (mine, theirs) if values))
+        text += [f"{cell(values, 1):.0f}, {cell(values, 2):.0f}" if values else "" for values in (mine, theirs)]
+        text += [f"{cell(values, 3):.2f}" if values else "" for values in (mine, theirs)]
+        text.append(" / ".join(str(sum(v[4] for v in values)) for values in (mine, theirs) if values))
         print(f"| {label} | " + " | ".join(text) + " |")
     print("\n| | Trefoil | etcd |\n| --- | --- | --- |")
     for label, row in facts.items():
         print(f"| {label} | " + " | ".join(
             f"{statistics.median(row[kind]):.1f}" if kind in row else "" for kind in ("trefoil", "etcd")) + " |")
+    print(f"\nWithout a store, {len(SMALL)} bytes one after the other: the disk syncs {bare_syncs():,.0f}/s, "
+          f"and loopback makes {bare_round_trips():,.0f} round trips/s.")
 
 
 if __name__ == "__main__":
