@@ -102,7 +102,7 @@ upgrade() {
   local more=()
   [ -z "$values" ] || more=(-f "$values")
   h upgrade --install "$release" "$chart" "${more[@]}" \
-    --set "image.repository=${image%:*},image.tag=${image##*:}" --timeout "$timeout" "$@" >/dev/null
+    --set-string "image.repository=${image%:*},image.tag=${image##*:}" --timeout "$timeout" "$@" >/dev/null
 }
 
 # Every pod of the set's present template is ready.

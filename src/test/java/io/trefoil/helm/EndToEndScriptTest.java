@@ -95,6 +95,15 @@ class EndToEndScriptTest {
         scaled);
   }
 
+  /// With `--set`, Helm would take the tag for a number, and the chart would refuse it.
+  @Test
+  void aTagOfDigitsIsPassedAsText() throws Exception {
+    standIn("kubectl", "case \"$*\" in *'get namespace'*) exit 1 ;; esac");
+    standIn("helm", "exit 1");
+    run(IMAGE);
+    assertTrue(calls().contains(" --set-string image.repository=trefoil,image.tag=1 "), calls());
+  }
+
   @Test
   void aRecordThatIsMissingFailsIt() throws Exception {
     HelmProgram.require("kubectl");
