@@ -10,14 +10,14 @@ Needs Python 3.9 and Linux. Everything listens on 127.0.0.1 only.
 """
 
 import argparse
-import contextlib
-import http.client
 import os
 import socket
 import statistics
 import subprocess
 import tempfile
 import time
+
+from compare import answers
 
 LONGEST_SECONDS = 60
 POLL_SECONDS = 0.001
@@ -33,12 +33,7 @@ def free_port():
 
 
 def is_up(port, check):
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=5)) as connection:
-        try:
-            connection.request("GET", f"/q/health/{check}")
-            return connection.getresponse().status == 200
-        except OSError:
-            return False
+    return answers(f"http://127.0.0.1:{port}/q/health/{check}")
 
 
 class Node:
