@@ -2,8 +2,10 @@ package io.trefoil.api;
 
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.HttpSecurityPolicy;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Access;
 import io.trefoil.api.access.AccessLog;
@@ -25,6 +27,7 @@ import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -55,6 +58,18 @@ public class AccessPolicy implements HttpSecurityPolicy {
     this.log = log;
   }
 
+  /// Removes the handler with which Quarkus answers a wrong token, because it gives no explanation.
+  /// While it is there, Quarkus also looks for a resource for each request, which takes long. This
+  /// filter runs directly after the one that sets the handler.
+  void register(@Observes Filters filters) {
+    filters.register(
+        http -> {
+          http.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);
+          http.next();
+        },
+        SecurityHandlerPriorities.AUTHENTICATION);
+  }
+
   @Override
   public Uni<CheckResult> checkPermission(
       RoutingContext http, Uni<SecurityIdentity> identity, AuthorizationRequestContext context) {
@@ -67,9 +82,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
     return authenticated.map(_ -> check(http));
   }
 
-  /// Quarkus would answer a wrong token by itself, without an explanation.
   private Uni<SecurityIdentity> askProvider(RoutingContext http, Uni<SecurityIdentity> identity) {
-    http.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);
     return identity
         .onFailure()
         .transform(failure -> log.refused(http.request(), problemOf(failure)))

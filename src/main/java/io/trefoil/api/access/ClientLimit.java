@@ -44,8 +44,12 @@ public final class ClientLimit {
         .orElseGet(() -> networkOf(from));
   }
 
+  /// An address of IPv4 counts whole, so it need not be parsed for each request.
   private static String networkOf(SocketAddress from) {
     String address = String.valueOf(from.hostAddress());
+    if (address.indexOf(':') < 0) {
+      return address;
+    }
     try {
       return ClientNetwork.of(InetAddress.ofLiteral(address.split("%", 2)[0]));
     } catch (IllegalArgumentException _) {

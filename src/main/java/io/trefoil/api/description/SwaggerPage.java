@@ -16,6 +16,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Serves the files of the page `/q/swagger-ui` from the packaged program. Quarkus would copy them
 /// to the temporary folder, and a node must start without one. In tests and in Quarkus's
@@ -23,7 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 @Singleton
 public class SwaggerPage {
 
-  private static final String PATH = "/q/swagger-ui/(?<file>[a-z0-9-]+\\.(?:html|js|css|png|ico))";
+  private static final String ROOT = "/q/swagger-ui/";
+
+  /// It is not part of the route: the router would try it on every request.
+  private static final Pattern FILE =
+      Pattern.compile(ROOT + "([a-z0-9-]+\\.(?:html|js|css|png|ico))");
 
   /// Where the build of Quarkus puts them.
   static final String FOLDER =
@@ -33,22 +39,18 @@ public class SwaggerPage {
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
   void register(@Observes Router router) {
-    router
-        .routeWithRegex(PATH)
-        .method(HttpMethod.GET)
-        .method(HttpMethod.HEAD)
-        .handler(this::answer);
+    router.route(ROOT + "*").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(this::answer);
   }
 
   private void answer(RoutingContext http) {
-    String name = http.pathParam("file");
-    byte[] file = files.computeIfAbsent(name, SwaggerPage::read);
+    Matcher path = FILE.matcher(http.normalizedPath());
+    byte[] file = path.matches() ? files.computeIfAbsent(path.group(1), SwaggerPage::read) : null;
     if (file == null) {
       http.next();
       return;
     }
     http.response()
-        .putHeader(HttpHeaders.CONTENT_TYPE, MimeMapping.getMimeTypeForFilename(name))
+        .putHeader(HttpHeaders.CONTENT_TYPE, MimeMapping.getMimeTypeForFilename(path.group(1)))
         .end(new NoBoundChecksBuffer(Unpooled.wrappedBuffer(file)));
   }
 

@@ -2,6 +2,7 @@ package io.trefoil.core.clock;
 
 import io.trefoil.core.model.NodeId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// How long each peer takes to answer, and after which time a question to it counts as lost. The
@@ -53,6 +54,15 @@ public final class AnswerTimes {
   public long timeoutNanos(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     return estimate == null ? FIRST_NANOS : estimate.timeoutNanos();
+  }
+
+  /// The shortest timeout of these peers, in nanoseconds; [#LEAST_NANOS] if there are none.
+  public long shortestTimeoutNanos(List<NodeId> peers) {
+    long shortest = peers.isEmpty() ? LEAST_NANOS : MOST_NANOS;
+    for (NodeId peer : peers) {
+      shortest = Math.min(shortest, timeoutNanos(peer));
+    }
+    return shortest;
   }
 
   private static final class Estimate {

@@ -89,7 +89,16 @@ record EffectAdapter<M, A, W>(
 
   /// Where the machine's effects go.
   Sink<M, A, W> to(Outlet outlet) {
-    return effect -> emit(effect, outlet);
+    return new Adapted<>(this, outlet);
+  }
+
+  /// Not a lambda: one is made for every input, and Java's quick compiler makes those slowly.
+  private record Adapted<M, A, W>(EffectAdapter<M, A, W> adapter, Outlet outlet)
+      implements Sink<M, A, W> {
+    @Override
+    public void emit(Effect<M, A, W> effect) {
+      adapter.emit(effect, outlet);
+    }
   }
 
   private void emit(Effect<M, A, W> effect, Outlet outlet) {

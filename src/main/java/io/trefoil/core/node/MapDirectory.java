@@ -45,14 +45,16 @@ final class MapDirectory implements ClusterDirectory {
 
   @Override
   public int partitionOf(Key key) {
-    return maps.map().map(map -> map.partitions().of(key)).orElse(0);
+    Optional<ClusterMap> map = maps.map();
+    return map.isPresent() ? map.get().partitions().of(key) : 0;
   }
 
   @Override
   public Optional<ReplicaSet> replicaSet(int partition) {
-    return maps.map()
-        .filter(map -> partition >= 0 && partition < map.partitions().count())
-        .map(map -> map.replicaSet(partition));
+    Optional<ClusterMap> map = maps.map();
+    return map.isPresent() && partition >= 0 && partition < map.get().partitions().count()
+        ? Optional.of(map.get().replicaSet(partition))
+        : Optional.empty();
   }
 
   @Override
@@ -81,9 +83,14 @@ final class MapDirectory implements ClusterDirectory {
   }
 
   private Address address(NodeId node) {
-    return membership
-        .addressOf(node)
-        .or(() -> maps.map().flatMap(map -> map.member(node)).map(MapMember::address))
+    Optional<Address> known = membership.addressOf(node);
+    return known.isPresent() ? known.get() : listedAddress(node);
+  }
+
+  private Address listedAddress(NodeId node) {
+    return maps.map()
+        .flatMap(map -> map.member(node))
+        .map(MapMember::address)
         .orElse(self.address());
   }
 

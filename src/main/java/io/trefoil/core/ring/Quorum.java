@@ -17,7 +17,7 @@ public final class Quorum {
 
   /// Whether the voters other than these could still be a quorum.
   public static boolean isPossibleWithout(ReplicaSet set, Collection<NodeId> nodes) {
-    return isMet(set, set.all().stream().filter(n -> !nodes.contains(n)).toList());
+    return isMet(set, set.where(node -> !nodes.contains(node)));
   }
 
   /// Whether every quorum contains at least one of these nodes, now and for as long as all of them

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The voters of one partition. While the partition moves, both the old and the target voters vote.
 ///
@@ -135,6 +136,19 @@ public record ReplicaSet(
   /// All voters, old and new, in ring order, without duplicates.
   public List<NodeId> all() {
     return union(old, target);
+  }
+
+  /// The voters for which something holds, in the order of [#all]. Every operation asks this
+  /// several times, and a stream takes much longer than its three elements.
+  public List<NodeId> where(Predicate<NodeId> holds) {
+    List<NodeId> all = all();
+    List<NodeId> found = new ArrayList<>(all.size());
+    for (int i = 0; i < all.size(); i++) {
+      if (holds.test(all.get(i))) {
+        found.add(all.get(i));
+      }
+    }
+    return found;
   }
 
   /// Whether a node votes.

@@ -35,6 +35,11 @@ public record ClientRights(String name, List<Grant> grants) {
 
   /// Whether one of the grants is enough.
   public boolean allow(Need need) {
-    return grants.stream().anyMatch(grant -> grant.allows(need));
+    for (Grant grant : grants) {
+      if (grant.allows(need)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -60,7 +60,6 @@ public record Grant(Role role, String prefix) {
   }
 
   boolean allows(Need need) {
-    return role.includes(need.role())
-        && need.keys().filter(keys -> !keys.startsWith(prefix)).isEmpty();
+    return role.includes(need.role()) && need.keys().orElse(prefix).startsWith(prefix);
   }
 }

@@ -8,6 +8,7 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.ScanPage;
@@ -46,6 +47,7 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
   private final AlarmClock<Alarm> alarms;
   private final CommitLoop commits;
   private final Map<Long, OpenRequest> openRequests = new HashMap<>();
+  private final Sink<Envelope, Alarm, Write> effects = this::apply;
   private final long origin = System.nanoTime();
   private long lastNumber;
   private long packets;
@@ -195,7 +197,7 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
       return;
     }
     try {
-      node.on(input, new Now(nanos(), System.currentTimeMillis()), this::apply);
+      node.on(input, new Now(nanos(), System.currentTimeMillis()), effects);
     } catch (RuntimeException | Error thrown) {
       LOG.errorf(thrown, "The node failed while it handled %s", input.getClass().getSimpleName());
       fail("The node failed: " + thrown);

@@ -21,6 +21,12 @@ public interface NodeListener {
   /// @param nanos how long it took
   default void operationEnded(long number, Request request, Outcome outcome, long nanos) {}
 
+  /// Whether this listener needs [Event.Step] and [Event.ReplicaServed]. Each operation has about
+  /// ten of these, so [NodeListeners] gives them to no other listener.
+  default boolean followsOperations() {
+    return false;
+  }
+
   /// The node or its transport announces an event.
   default void announced(Event event) {}
 

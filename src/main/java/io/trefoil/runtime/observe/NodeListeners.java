@@ -7,25 +7,43 @@ import io.trefoil.core.operation.Request;
 import java.util.List;
 
 /// Several listeners as one.
-public record NodeListeners(List<NodeListener> all) implements NodeListener {
+public final class NodeListeners implements NodeListener {
+
+  private final List<NodeListener> all;
+  private final List<NodeListener> ofOperations;
+
+  /// Joins listeners. They are told in this order.
+  public NodeListeners(List<NodeListener> all) {
+    this.all = List.copyOf(all);
+    this.ofOperations = all.stream().filter(NodeListener::followsOperations).toList();
+  }
 
   @Override
   public void operationBegan(long number, Request request, Context parent) {
-    all.forEach(listener -> listener.operationBegan(number, request, parent));
+    for (NodeListener listener : all) {
+      listener.operationBegan(number, request, parent);
+    }
   }
 
   @Override
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
-    all.forEach(listener -> listener.operationEnded(number, request, outcome, nanos));
+    for (NodeListener listener : all) {
+      listener.operationEnded(number, request, outcome, nanos);
+    }
   }
 
   @Override
   public void announced(Event event) {
-    all.forEach(listener -> listener.announced(event));
+    boolean isOfOperation = event instanceof Event.Step || event instanceof Event.ReplicaServed;
+    for (NodeListener listener : isOfOperation ? ofOperations : all) {
+      listener.announced(event);
+    }
   }
 
   @Override
   public void writesCommitted(int writes, long nanos) {
-    all.forEach(listener -> listener.writesCommitted(writes, nanos));
+    for (NodeListener listener : all) {
+      listener.writesCommitted(writes, nanos);
+    }
   }
 }

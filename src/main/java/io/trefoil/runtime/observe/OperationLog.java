@@ -54,6 +54,11 @@ public final class OperationLog implements NodeListener {
   }
 
   @Override
+  public boolean followsOperations() {
+    return true;
+  }
+
+  @Override
   public void announced(Event event) {
     if (event instanceof Event.ReplicaServed served) {
       StringBuilder line = new StringBuilder(192);

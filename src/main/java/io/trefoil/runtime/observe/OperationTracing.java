@@ -93,6 +93,11 @@ public final class OperationTracing implements NodeListener {
   }
 
   @Override
+  public boolean followsOperations() {
+    return true;
+  }
+
+  @Override
   public void announced(Event event) {
     if (event instanceof Event.Step step) {
       OpenTrace trace = open.get(step.number());

@@ -104,9 +104,8 @@ final class CommitThread {
     boolean ending = false;
     while (!(ending && rest.isEmpty())) {
       List<List<PendingWrite>> turns = new ArrayList<>();
-      turns.add(rest);
       ending |= collect(turns, rest.isEmpty() && !ending);
-      List<PendingWrite> all = new ArrayList<>();
+      List<PendingWrite> all = new ArrayList<>(rest);
       turns.forEach(all::addAll);
       int end = groupEnd(all);
       rest = all.subList(end, all.size());
@@ -126,7 +125,7 @@ final class CommitThread {
         turns.add(first);
       }
       waiting.drainTo(turns);
-      return turns.stream().skip(1).anyMatch(List::isEmpty);
+      return turns.contains(List.of());
     } catch (InterruptedException _) {
       return true;
     }

@@ -25,10 +25,6 @@ public final class Lease {
   /// @param lead the least that was seen since
   private record ReceivedGrant(long nanos, long lead) {
 
-    ReceivedGrant seen(long laterLead) {
-      return laterLead < lead ? new ReceivedGrant(nanos, laterLead) : this;
-    }
-
     long age(Now now) {
       return now.nanos() - nanos + Math.max(0, now.leadNanos() - lead);
     }
@@ -53,8 +49,11 @@ public final class Lease {
   public boolean isHeld(List<NodeId> council, Now now) {
     int granting = 0;
     for (NodeId member : council) {
-      ReceivedGrant grant =
-          grants.computeIfPresent(member, (_, known) -> known.seen(now.leadNanos()));
+      ReceivedGrant grant = grants.get(member);
+      if (grant != null && now.leadNanos() < grant.lead) {
+        grant = new ReceivedGrant(grant.nanos, now.leadNanos());
+        grants.put(member, grant);
+      }
       if (grant != null && grant.age(now) < lengthNanos) {
         granting++;
       }

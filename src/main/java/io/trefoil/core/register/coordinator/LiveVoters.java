@@ -6,6 +6,7 @@ import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The voters that membership holds to be alive. They are asked first, and they decide whether a
 /// put is blind, or refused for lack of space. That never changes which answers make a quorum.
@@ -13,10 +14,14 @@ final class LiveVoters {
 
   private final NodeId self;
   private final ClusterDirectory directory;
+  private final Predicate<NodeId> isAlive;
+  private final Predicate<NodeId> isFull;
 
   LiveVoters(NodeId self, ClusterDirectory directory) {
     this.self = self;
     this.directory = directory;
+    this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
+    this.isFull = directory::isFull;
   }
 
   /// Whether the live voters are a quorum.
@@ -26,7 +31,7 @@ final class LiveVoters {
 
   /// Whether every voter is alive.
   boolean areAllAlive(ReplicaSet voters) {
-    return voters.all().stream().allMatch(this::isAlive);
+    return of(voters).size() == voters.all().size();
   }
 
   /// Whether the live voters are a quorum without some of them.
@@ -36,13 +41,13 @@ final class LiveVoters {
 
   /// Whether every voter is alive and has space for values.
   boolean areAllAliveWithSpace(ReplicaSet voters) {
-    return voters.all().stream().allMatch(v -> isAlive(v) && !directory.isFull(v));
+    return areAllAlive(voters) && voters.where(isFull).isEmpty();
   }
 
   /// The voters with a full disk, if no quorum is left without them: then no value can be stored.
   /// Else none. Only the voters of [#quorumOf] count.
   List<NodeId> tooManyFull(ReplicaSet voters) {
-    List<NodeId> full = voters.all().stream().filter(directory::isFull).toList();
+    List<NodeId> full = voters.where(isFull);
     if (full.isEmpty()) {
       return full;
     }
@@ -57,7 +62,12 @@ final class LiveVoters {
 
   /// Whether every live voter has answered.
   boolean haveAnswered(Tally tally) {
-    return tally.missing().stream().noneMatch(directory::isReachable);
+    for (NodeId voter : tally.voters().all()) {
+      if (!tally.hasAnswered(voter) && directory.isReachable(voter)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// The live voters, or all voters if the live ones are no quorum.
@@ -80,10 +90,6 @@ final class LiveVoters {
   }
 
   private List<NodeId> of(ReplicaSet voters) {
-    return voters.all().stream().filter(this::isAlive).toList();
-  }
-
-  private boolean isAlive(NodeId voter) {
-    return voter.equals(self) || directory.isReachable(voter);
+    return voters.where(isAlive);
   }
 }

@@ -99,8 +99,10 @@ final class OpenOperations {
 
   /// The open operation that an answer or alarm belongs to, if it is still in that round.
   Optional<OpenOperation> find(RoundId roundId) {
-    return Optional.ofNullable(open.get(roundId.operation()))
-        .filter(operation -> operation.round == roundId.round());
+    OpenOperation operation = open.get(roundId.operation());
+    return operation != null && operation.round == roundId.round()
+        ? Optional.of(operation)
+        : Optional.empty();
   }
 
   /// Opens an operation, unless it was delegated to this node and is known already.
@@ -332,11 +334,7 @@ final class OpenOperations {
     int doublings = Math.min(operation.repeats, RETRY_DOUBLINGS);
     long least = AnswerTimes.LEAST_NANOS << doublings;
     long transferMillis = Value.transferMillis(operation.questionBytes());
-    long shortest =
-        operation.phase.unanswered(operation.tally).stream()
-            .mapToLong(answerTimes::timeoutNanos)
-            .min()
-            .orElse(least);
+    long shortest = answerTimes.shortestTimeoutNanos(operation.phase.unanswered(operation.tally));
     return Duration.ofNanos(Math.max(least, shortest)).plusMillis(transferMillis << doublings);
   }
 

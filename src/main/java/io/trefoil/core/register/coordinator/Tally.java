@@ -77,7 +77,7 @@ final class Tally {
 
   /// The voters that gave no answer at all.
   List<NodeId> missing() {
-    return voters.all().stream().filter(v -> !hasAnswered(v)).toList();
+    return voters.where(voter -> !hasAnswered(voter));
   }
 
   /// What the voters that answered a [Reported] hold.
@@ -138,12 +138,11 @@ final class Tally {
   /// Whether a quorum reports this ballot as accepted last. Then its record is chosen.
   boolean isChosen(Ballot ballot) {
     List<NodeId> holders = new ArrayList<>(voters.all().size());
-    granted.forEach(
-        (voter, answer) -> {
-          if (acceptedBallot(answer).equals(ballot)) {
-            holders.add(voter);
-          }
-        });
+    for (Map.Entry<NodeId, Answer> grant : granted.entrySet()) {
+      if (acceptedBallot(grant.getValue()).equals(ballot)) {
+        holders.add(grant.getKey());
+      }
+    }
     return Quorum.isMet(voters, holders);
   }
 
@@ -159,10 +158,12 @@ final class Tally {
   /// The record that was accepted under that ballot.
   Optional<Record> newestRecord() {
     Ballot highest = highestAccepted();
-    return granted.values().stream()
-        .filter(answer -> acceptedBallot(answer).equals(highest))
-        .findFirst()
-        .flatMap(Tally::recordOf);
+    for (Answer answer : granted.values()) {
+      if (acceptedBallot(answer).equals(highest)) {
+        return recordOf(answer);
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Record> recordOf(Answer answer) {

@@ -33,6 +33,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
+import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -250,13 +251,13 @@ public final class Replica {
   /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its copy
   /// is damaged, or if the key is not of that partition at all.
   private long votingEpoch(KeyLocation location) {
-    return directory
-        .replicaSet(location.partition())
-        .filter(set -> set.contains(self))
-        .filter(_ -> !copies.isDamaged(location.partition()))
-        .filter(_ -> directory.partitionOf(location.key()) == location.partition())
-        .map(set -> set.epoch())
-        .orElse(0L);
+    Optional<ReplicaSet> voters = directory.replicaSet(location.partition());
+    boolean votes =
+        voters.isPresent()
+            && voters.get().contains(self)
+            && !copies.isDamaged(location.partition())
+            && directory.partitionOf(location.key()) == location.partition();
+    return votes ? voters.get().epoch() : 0;
   }
 
   private void serve(Entry entry, Caller from, Ask ask, RegisterTurn turn) {
