@@ -12,6 +12,7 @@ import argparse
 import json
 import os
 import pathlib
+import select
 import shutil
 import signal
 import socket
@@ -25,6 +26,9 @@ TOP = pathlib.Path(__file__).resolve().parent.parent
 TREFOIL = str(TOP / "trefoil")
 TICKS = os.sysconf("SC_CLK_TCK")
 PAGE = os.sysconf("SC_PAGE_SIZE")
+
+# The rows for warm nodes: their name, the percentage of reads, and the number of clients.
+WARM = (("mixed", 50, 16), ("mixed", 50, 64), ("write", 0, 64), ("read", 100, 64), ("mixed", 50, 1))
 
 # How long a cluster gets to finish its work before it counts as idle.
 REST_SECONDS = 20
@@ -62,6 +66,10 @@ class Cluster:
 
     def start(self):
         self.start_nodes()
+        return self.await_ready()
+
+    def await_ready(self):
+        """Returns how many seconds it took."""
         began = time.monotonic()
         while not all(answers(f"http://{endpoint}{self.ready}") for endpoint in self.endpoints):
             if time.monotonic() - began > 120:
@@ -79,10 +87,12 @@ class Cluster:
             os.kill(pid, signal.SIGKILL)
 
     def kill_last(self):
-        """Kills the node of the last endpoint, and returns its command."""
+        """Kills the node of the last endpoint. Returns its command once its ports and files are free."""
         port = self.endpoints[-1].split(":")[1]
         (pid, command), = (node for node in self.nodes() if any(word.endswith(port) for word in node[1]))
-        os.kill(pid, signal.SIGKILL)
+        with open(os.pidfd_open(pid)) as ended:
+            os.kill(pid, signal.SIGKILL)
+            select.select([ended], [], [])
         return [word for word in command if word]
 
     def start_again(self, command):
@@ -195,14 +205,17 @@ def bench(store, *options):
     return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True, env=light).stdout)
 
 
-def measure(store, label, results, *options):
-    """Measures, and adds operations per second, p99 and p99.9 in milliseconds, CPU time per 1,000, and failures."""
+def measure(store, label, results, *options, first=0):
+    """Measures, and adds operations per second, p99 and p99.9 in milliseconds, CPU time per 1,000, and failures.
+
+    Windows before the one with the index first only warm the client. The CPU time is that of all windows.
+    """
     before = cpu_seconds(store)
     windows = bench(store, *options)
     cpu = cpu_seconds(store) - before
     count = sum(w["reads"]["count"] + w["writes"]["count"] for w in windows)
-    for number, window in enumerate(windows):
-        name = label if len(windows) == 1 else f"{label}, window {number + 1}"
+    for number, window in enumerate(windows[first:]):
+        name = label if len(windows) == first + 1 else f"{label}, window {number + 1}"
         slowest = [max(window["reads"][part], window["writes"][part]) / 1000 for part in ("p99Micros", "p999Micros")]
         results.setdefault(name, {}).setdefault(store.kind, []).append(
             (window["operationsPerSecond"], *slowest, 1000 * cpu / max(1, count), window["failed"]))
@@ -219,10 +232,13 @@ def run(store, options, results, facts):
     fact("start of an empty cluster, s", store.start())
     measure(store, f"first {options.keys:,} writes, 32 clients", results, "--fill", "--clients", "32", *keys)
     measure(store, "after that, mixed 64", results, *several, *keys, *window)
-    for label, mix, clients in (("mixed", 50, 16), ("write", 0, 64), ("read", 100, 64), ("mixed", 50, 1)):
-        measure(store, f"warm, {label} {clients}", results, "--clients", str(clients), "--mix", str(mix), *keys, *window)
+    if options.warm_up:
+        bench(store, "--clients", "64", *keys, "--warm-up", "0", "--seconds", str(options.warm_up))
+    for label, mix, clients in WARM:
+        measure(store, f"warm, {label} {clients}", results, "--clients", f"{clients},{clients}", "--mix", str(mix),
+                *keys, *window, first=1)
     fact("resident memory of the largest node, MiB", resident_mib(store))
-    measure(store, "overloaded, mixed 1,000", results, "--clients", "1000", *keys, *window)
+    measure(store, "overloaded, mixed 1,000", results, "--clients", "1000,1000", *keys, *window, first=1)
     measure(store, "directly after that, mixed 64", results, "--clients", "64", *keys, *window)
     fact("CPU of an idle node, % of a core", idle_percent(store, 2 * options.seconds))
     store.stop()
@@ -230,6 +246,7 @@ def run(store, options, results, facts):
     measure(store, "after a restart of all, mixed 64", results, *several, *keys, *window)
     store.start_again(store.kill_last())
     measure(store, "after a kill of one, mixed 64", results, *several, *keys, *window)
+    store.await_ready()
     store.stop()
 
 
@@ -240,6 +257,7 @@ def main():
     parser.add_argument("--value-bytes", type=int, default=100, help="the size of each value")
     parser.add_argument("--seconds", type=int, default=10, help="the length of each window")
     parser.add_argument("--windows", type=int, default=4, help="windows one after the other where a store is cold")
+    parser.add_argument("--warm-up", type=int, default=120, help="seconds of load before the rows for warm nodes")
     parser.add_argument("--only", choices=["etcd", "trefoil"], help="measure only one of them")
     options = parser.parse_args()
     stores = [kind for kind in (Etcd, Trefoil) if options.only in (None, kind.kind)]
