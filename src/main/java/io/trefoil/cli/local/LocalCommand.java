@@ -104,7 +104,7 @@ public final class LocalCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try {
       return new LocalRun(console, output.json())
-          .run(plan(), NodeCommandLine.ofThisProcess(heap, nodes), fresh, patience())
+          .run(plan(), NodeCommandLine.ofThisProcess(heap), fresh, patience())
           .code();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());

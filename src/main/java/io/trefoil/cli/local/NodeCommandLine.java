@@ -32,11 +32,6 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
   private static final List<String> LINUX_FLAGS =
       List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
 
-  /// With fewer than two processors per node, only Java's quick compiler is used. The nodes then
-  /// start sooner, and are faster in their first seconds. Later they are a fifth slower
-  /// (docs/decisions/0043).
-  private static final String ONLY_QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
-
   /// The file next to the jar that has the options of Java for every node.
   private static final String FLAGS = "java.flags";
 
@@ -45,13 +40,11 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
   /// The command for the program that is running now.
   ///
   /// @param heap the maximum heap size of each node, as for `-Xmx`
-  /// @param nodes how many nodes will run on this machine
   /// @throws IllegalStateException if this program runs neither as an executable nor from its jar
-  public static NodeCommandLine ofThisProcess(String heap, int nodes) {
+  public static NodeCommandLine ofThisProcess(String heap) {
     List<String> command = new ArrayList<>();
-    boolean hasFastAes;
-    if (ImageMode.current() == ImageMode.NATIVE_RUN) {
-      hasFastAes = System.getProperty("os.arch").equals("amd64");
+    boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
+    if (isNative) {
       command.add(ProcessHandle.current().info().command().orElseThrow());
       command.add("-Xmx" + heap);
     } else {
@@ -63,10 +56,6 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
       if (System.getProperty("os.name").equals("Linux")) {
         command.addAll(LINUX_FLAGS);
       }
-      hasFastAes = Runtime.getRuntime().availableProcessors() >= 2 * nodes;
-      if (!hasFastAes) {
-        command.add(ONLY_QUICK_COMPILER);
-      }
       Path cache = jar.resolveSibling(AOT_CACHE);
       if (Files.exists(cache)) {
         command.add("-XX:AOTCache=" + cache);
@@ -75,6 +64,7 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
       command.add("-jar");
       command.add(jar.toString());
     }
+    boolean hasFastAes = !isNative || System.getProperty("os.arch").equals("amd64");
     return new NodeCommandLine(List.copyOf(command), hasFastAes);
   }
 
