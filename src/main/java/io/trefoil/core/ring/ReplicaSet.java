@@ -138,8 +138,8 @@ public record ReplicaSet(
     return union(old, target);
   }
 
-  /// The voters for which something holds, in the order of [#all]. Every operation asks this
-  /// several times, and a stream takes much longer than its three elements.
+  /// A new list of the voters for which something holds, in the order of [#all]. Every operation
+  /// asks this several times, and a stream takes much longer than its three elements.
   public List<NodeId> where(Predicate<NodeId> holds) {
     List<NodeId> all = all();
     List<NodeId> found = new ArrayList<>(all.size());

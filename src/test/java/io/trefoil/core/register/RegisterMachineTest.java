@@ -61,10 +61,78 @@ class RegisterMachineTest {
     assertEquals(3, done(put).acknowledgements() + 1, "two of three suffice");
 
     long get = network.ask(1, get());
-    assertEquals(3, count(Read.class));
+    assertEquals(List.of(1, 0), askedToRead(), "itself, and one more for a quorum");
     network.deliver(f -> !(f.message() instanceof Prepare));
     assertEquals(Optional.of("a"), found(get));
     assertEquals(0, network.packets.size(), "nothing else was needed");
+  }
+
+  @Test
+  void aReadAsksTheThirdVoterAtOnceIfTwoDiffer() {
+    network.hide(0);
+    write(3, put("a"));
+    network.show(0);
+
+    long get = network.ask(3, get());
+    network.deliver(f -> to(f) != 2);
+    assertEquals(List.of(2), askedToRead());
+    network.deliver(f -> !(f.message() instanceof Prepare));
+    assertEquals(Optional.of("a"), found(get));
+  }
+
+  @Test
+  void aReadAsksTheThirdVoterAtOnceIfOneDoesNotVote() {
+    write(3, put("a"));
+    network.machine(0).damage(0);
+
+    long get = network.ask(3, get());
+    network.deliver(_ -> true);
+    assertEquals(Optional.of("a"), found(get));
+  }
+
+  @Test
+  void aReadAsksTheThirdVoterIfOneIsLateAndTheNextReadAvoidsThatOne() {
+    write(3, put("a"));
+
+    long get = network.ask(3, get());
+    assertEquals(List.of(0, 1), askedToRead());
+    network.run(30, f -> to(f) != 0);
+    assertEquals(Optional.of("a"), found(get));
+
+    network.ask(3, get());
+    assertEquals(List.of(1, 2), askedToRead());
+  }
+
+  /// A voter that has not answered yet has a timeout of 100 ms.
+  @Test
+  void aReadWithLittleTimeAsksTheThirdVoterBeforeItsDeadline() {
+    long get = network.ask(3, Request.of(get()).within(40));
+    network.run(50, f -> to(f) != 0);
+    assertEquals(Optional.empty(), found(get));
+  }
+
+  @Test
+  void aReadAsksNoVoterThatIsHeldDead() {
+    network.hide(0);
+    network.ask(3, get());
+    assertEquals(List.of(1, 2), askedToRead());
+  }
+
+  /// Its own answer comes sooner than any other, and must not make the others look late.
+  @Test
+  void aVoterWaitsForAnotherAsLongAsThatOneUsuallyTakes() {
+    for (int i = 0; i < 20; i++) {
+      network.ask(0, put("a"));
+      network.deliver(f -> to(f) == 0);
+      network.pass(60);
+      network.deliver(_ -> true);
+    }
+    network.run(100);
+
+    network.ask(0, get());
+    network.deliver(f -> to(f) == 0);
+    network.pass(50);
+    assertEquals(List.of(1), askedToRead());
   }
 
   @Test
@@ -744,7 +812,7 @@ class RegisterMachineTest {
     read(3);
 
     assertEquals(List.of(3_000_000L, 3_000_000L, 3_000_000L), took(OperationKind.CREATE));
-    assertEquals(List.of(0L, 0L, 0L), took(OperationKind.READ));
+    assertEquals(List.of(0L, 0L), took(OperationKind.READ));
   }
 
   @Test
@@ -755,7 +823,7 @@ class RegisterMachineTest {
     Packet<RegisterMessage> repeated = network.packets.getFirst();
     network.settle();
     network.deliver(repeated);
-    assertEquals(3, served(OperationKind.READ, true));
+    assertEquals(2, served(OperationKind.READ, true));
     network.ask(3, new Operation.Delete(new Key("other"), new Condition.Present()));
     network.settle();
     assertEquals(3, served(OperationKind.DELETE, false));
@@ -867,6 +935,14 @@ class RegisterMachineTest {
 
   private long count(Class<?> type) {
     return network.packets.stream().filter(f -> type.isInstance(f.message())).count();
+  }
+
+  /// The nodes to which a read is on its way.
+  private List<Integer> askedToRead() {
+    return network.packets.stream()
+        .filter(f -> f.message() instanceof Read)
+        .map(RegisterNetwork::to)
+        .toList();
   }
 
   private Version write(int node, Operation operation) {

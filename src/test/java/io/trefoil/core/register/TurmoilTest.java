@@ -54,7 +54,7 @@ class TurmoilTest {
 
   @ParameterizedTest
   @CsvSource({
-    "BUILD_ON_CHOSEN, false, 56000",
+    "BUILD_ON_CHOSEN, false, 14000",
     "RESOLVE_BY_MEMORY, false, 9000",
     "RESOLVE_BEFORE_RETRY, false, 0",
     "BLIND_ABOVE_PROMISE, false, 0",

@@ -1,5 +1,6 @@
 package io.trefoil.core.register.coordinator;
 
+import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Event;
@@ -22,6 +23,7 @@ import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
 import io.trefoil.core.register.protocol.RegisterMessage.Delegated;
+import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
@@ -61,11 +63,12 @@ public final class Coordinator {
     this.clock = clock;
     this.directory = directory;
     KeyQueue queue = new KeyQueue();
-    this.live = new LiveVoters(self, directory);
+    AnswerTimes answerTimes = new AnswerTimes();
+    this.live = new LiveVoters(self, directory, answerTimes);
     this.settler = new SettleBatcher(directory);
     this.operations =
         new OpenOperations(
-            directory, live, clock, settler, queue, rules, settings.memoryBytes() / 2);
+            directory, live, answerTimes, clock, settler, queue, rules, settings.memoryBytes() / 2);
     this.change = new PreparedChange(self, directory, operations, live, queue, random, rules);
     this.parts = new Phase.Parts(operations, change, live);
   }
@@ -293,6 +296,9 @@ public final class Coordinator {
       operations.answered(operation, from, turn);
       operation.tally.add(from, answer);
       announce(operation, from, operation.tally.granted().containsKey(from), turn);
+      if (answer instanceof WrongEpoch) {
+        operations.askOthers(operation, turn);
+      }
       operation.phase.advance(operation, false, parts, turn);
     }
   }

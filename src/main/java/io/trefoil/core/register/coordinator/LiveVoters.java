@@ -1,9 +1,12 @@
 package io.trefoil.core.register.coordinator;
 
+import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,11 +20,16 @@ final class LiveVoters {
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
 
-  LiveVoters(NodeId self, ClusterDirectory directory) {
+  /// This node first, then the others by how long they take to answer.
+  private final Comparator<NodeId> nearestFirst;
+
+  LiveVoters(NodeId self, ClusterDirectory directory, AnswerTimes answerTimes) {
     this.self = self;
     this.directory = directory;
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
     this.isFull = directory::isFull;
+    this.nearestFirst =
+        Comparator.comparingLong(voter -> voter.equals(self) ? 0 : answerTimes.timeoutNanos(voter));
   }
 
   /// Whether the live voters are a quorum.
@@ -74,6 +82,28 @@ final class LiveVoters {
   List<NodeId> quorumOf(ReplicaSet voters) {
     List<NodeId> live = of(voters);
     return Quorum.isMet(voters, live) ? live : voters.all();
+  }
+
+  /// The nearest live voters that are a quorum, or all voters if the live ones are none. Voters
+  /// that answer within the shortest timeout are equally near, and are taken in ring order.
+  List<NodeId> nearestQuorumOf(ReplicaSet voters) {
+    List<NodeId> live = of(voters);
+    live.sort(nearestFirst);
+    List<NodeId> nearest = new ArrayList<>(live.size());
+    for (NodeId voter : live) {
+      nearest.add(voter);
+      if (Quorum.isMet(voters, nearest)) {
+        return nearest;
+      }
+    }
+    return voters.all();
+  }
+
+  /// Some nodes without this one.
+  List<NodeId> othersOf(List<NodeId> nodes) {
+    List<NodeId> others = new ArrayList<>(nodes);
+    others.remove(self);
+    return others;
   }
 
   /// This node if it votes, else the first live voter, else all voters.

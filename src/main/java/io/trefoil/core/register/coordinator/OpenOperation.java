@@ -3,6 +3,7 @@ package io.trefoil.core.register.coordinator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
@@ -17,6 +18,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -62,6 +64,9 @@ final class OpenOperation {
   Tally tally;
   int round;
   int repeats;
+
+  /// The nodes that were asked in this round.
+  List<NodeId> asked = List.of();
 
   /// When this round's question was first asked, on this node's monotonic clock.
   long askedNanos;

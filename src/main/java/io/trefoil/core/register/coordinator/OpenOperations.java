@@ -24,6 +24,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class OpenOperations {
   private final KeyQueue queue;
   private final Set<Rule> rules;
   private final Delegations delegations = new Delegations();
-  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final AnswerTimes answerTimes;
   private final Map<Long, OpenOperation> open = new LinkedHashMap<>();
   private final long mostLingeringBytes;
   private long lingeringBytes;
@@ -54,6 +55,7 @@ final class OpenOperations {
   OpenOperations(
       ClusterDirectory directory,
       LiveVoters live,
+      AnswerTimes answerTimes,
       HybridClock clock,
       SettleBatcher settler,
       KeyQueue queue,
@@ -62,6 +64,7 @@ final class OpenOperations {
     this.mostLingeringBytes = mostLingeringBytes;
     this.directory = directory;
     this.live = live;
+    this.answerTimes = answerTimes;
     this.clock = clock;
     this.settler = settler;
     this.queue = queue;
@@ -162,25 +165,40 @@ final class OpenOperations {
     return clock.wallMillis(now);
   }
 
-  /// Begins a round: a new phase whose question is asked.
+  /// Begins a round: a new phase whose question is asked. The first wait depends only on the other
+  /// nodes, because this one always answers sooner.
   void ask(OpenOperation operation, Phase phase, RegisterTurn turn) {
     begin(operation, phase);
     operation.askedNanos = turn.nanos();
-    send(operation, phase.recipients(operation.tally, live), turn);
-    wakeForRepeat(operation, turn);
+    operation.asked = phase.recipients(operation.tally, live);
+    send(operation, operation.asked, turn);
+    Duration usual = retryAfter(operation, live.othersOf(operation.asked));
+    wake(operation, phase.firstWait(usual, operation.left(turn.now())), turn);
   }
 
-  /// Repeats the question of this round to the voters that should have answered by now.
+  /// Asks the voters that were not asked in this round yet.
+  void askOthers(OpenOperation operation, RegisterTurn turn) {
+    List<NodeId> others = new ArrayList<>(operation.phase.unanswered(operation.tally));
+    others.removeAll(operation.asked);
+    operation.asked = operation.tally.voters().all();
+    send(operation, others, turn);
+  }
+
+  /// Repeats the question of this round to the voters that should have answered by now, and asks
+  /// those that were left out.
   void askAgain(OpenOperation operation, RegisterTurn turn) {
     operation.repeats++;
     long waited = turn.nanos() - operation.askedNanos;
+    List<NodeId> unanswered = operation.phase.unanswered(operation.tally);
     List<NodeId> overdue =
-        operation.phase.unanswered(operation.tally).stream()
+        unanswered.stream()
+            .filter(operation.asked::contains)
             .filter(voter -> answerTimes.timeoutNanos(voter) <= waited)
             .toList();
     overdue.forEach(answerTimes::lost);
     send(operation, overdue, turn);
-    wakeForRepeat(operation, turn);
+    askOthers(operation, turn);
+    wake(operation, retryAfter(operation, unanswered), turn);
   }
 
   /// A voter answered the question of this round.
@@ -318,23 +336,19 @@ final class OpenOperations {
     operation.tally = new Tally(voters(operation));
   }
 
-  private void wakeForRepeat(OpenOperation operation, RegisterTurn turn) {
-    wake(operation, retryAfter(operation), turn);
-  }
-
   private static void wake(OpenOperation operation, Duration after, RegisterTurn turn) {
     Duration left = operation.left(turn.now());
     turn.wake(
         new RegisterAlarm.RepeatDue(operation.roundId()), after.compareTo(left) < 0 ? after : left);
   }
 
-  /// How long the next answer is waited for: the shortest timeout of the voters that have not
-  /// answered, and each time at least twice as long. Large values get longer, for their transfer.
-  private Duration retryAfter(OpenOperation operation) {
+  /// How long the next answer is waited for: the shortest timeout of the awaited voters, and each
+  /// time at least twice as long. Large values get longer, for their transfer.
+  private Duration retryAfter(OpenOperation operation, List<NodeId> awaited) {
     int doublings = Math.min(operation.repeats, RETRY_DOUBLINGS);
     long least = AnswerTimes.LEAST_NANOS << doublings;
     long transferMillis = Value.transferMillis(operation.questionBytes());
-    long shortest = answerTimes.shortestTimeoutNanos(operation.phase.unanswered(operation.tally));
+    long shortest = answerTimes.shortestTimeoutNanos(awaited);
     return Duration.ofNanos(Math.max(least, shortest)).plusMillis(transferMillis << doublings);
   }
 

@@ -6,6 +6,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.ring.Quorum;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,14 @@ sealed interface Phase
   /// The nodes that are asked first: the live voters, or all voters if the live ones are no quorum.
   default List<NodeId> recipients(Tally tally, LiveVoters live) {
     return live.quorumOf(tally.voters());
+  }
+
+  /// How long the first answers are waited for.
+  ///
+  /// @param usual by the timeouts of the recipients
+  /// @param left the time until the deadline
+  default Duration firstWait(Duration usual, Duration left) {
+    return usual;
   }
 
   /// The nodes that are asked again after a while: the voters that have not answered.

@@ -6,6 +6,7 @@ import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,10 +33,25 @@ sealed interface ReadPhase extends Phase {
   /// A linearizable read. If a quorum reports the same accepted ballot, its record is chosen, and
   /// nothing later was acknowledged before the read began. Otherwise the read becomes a
   /// [PreparedChange] with the identity function, which completes any unfinished write.
+  ///
+  /// Only the nearest quorum is asked at first. The other voters are asked if these differ, refuse
+  /// or are late (docs/decisions/0047).
   record Reading() implements ReadPhase {
     @Override
     public OperationKind kind() {
       return OperationKind.READ;
+    }
+
+    @Override
+    public List<NodeId> recipients(Tally tally, LiveVoters live) {
+      return live.nearestQuorumOf(tally.voters());
+    }
+
+    /// The other voters get half of the time at least.
+    @Override
+    public Duration firstWait(Duration usual, Duration left) {
+      Duration half = Duration.ofNanos(left.toNanos() / 2);
+      return usual.compareTo(half) < 0 ? usual : half;
     }
 
     @Override
@@ -47,6 +63,8 @@ sealed interface ReadPhase extends Phase {
         finishWithNewest(operation, parts.operations(), turn);
       } else if (tally.isQuorum() && (isChosen || late || parts.live().haveAnswered(tally))) {
         parts.change().enter(operation, turn);
+      } else if (tally.isQuorum()) {
+        parts.operations().askOthers(operation, turn);
       }
     }
   }

@@ -11,6 +11,7 @@ import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,14 +71,15 @@ public final class PendingRepair {
     this.pending = pending;
   }
 
-  /// Repairs the oldest.
+  /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
+  /// with the same keys share the work.
   public void repairDue(RegisterTurn turn) {
-    List<PendingKeys.Entry> old = pending.olderThan(turn.nanos() - PATIENCE.toNanos(), EXAMINED);
     group.clear();
     int bytes = 0;
-    for (PendingKeys.Entry entry : old) {
+    for (Due due : due(turn.now())) {
+      PendingKeys.Entry entry = due.entry();
       boolean hasRoom = group.size() < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
-      if (hasRoom && isMine(entry, turn.now()) && coordinator.repair(entry.key(), turn)) {
+      if (hasRoom && coordinator.repair(entry.key(), turn)) {
         pending.postpone(entry, turn.now());
         group.add(entry.key());
         bytes += entry.valueBytes();
@@ -100,10 +102,22 @@ public final class PendingRepair {
     }
   }
 
-  private boolean isMine(PendingKeys.Entry entry, Now now) {
-    Optional<ReplicaSet> set = directory.replicaSet(entry.partition());
-    long rank = set.map(voters -> (long) voters.all().indexOf(self)).orElse(-1L);
-    long waited = now.nanos() - entry.sinceNanos() - PATIENCE.toNanos() - entry.transferNanos();
-    return rank >= 0 && waited >= rank * PATIENCE_PER_RANK.toNanos();
+  /// @param nanos since when this node should repair the key, on the monotonic clock
+  private record Due(PendingKeys.Entry entry, long nanos) {}
+
+  /// The keys that this node should repair now, the earliest first.
+  private List<Due> due(Now now) {
+    List<Due> due = new ArrayList<>();
+    for (PendingKeys.Entry entry : pending.olderThan(now.nanos() - PATIENCE.toNanos(), EXAMINED)) {
+      Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
+      int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
+      long waitNanos = PATIENCE.toNanos() + rank * PATIENCE_PER_RANK.toNanos();
+      long dueNanos = entry.sinceNanos() + entry.transferNanos() + waitNanos;
+      if (rank >= 0 && dueNanos <= now.nanos()) {
+        due.add(new Due(entry, dueNanos));
+      }
+    }
+    due.sort(Comparator.comparingLong(Due::nanos));
+    return due;
   }
 }
