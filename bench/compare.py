@@ -208,12 +208,13 @@ def bench(store, *options):
 def measure(store, label, results, *options, first=0):
     """Measures, and adds operations per second, p99 and p99.9 in milliseconds, CPU time per 1,000, and failures.
 
-    Windows before the one with the index first only warm the client. The CPU time is that of all windows.
+    Windows before the one with the index first only warm the client. Their CPU time and their failures count, too.
     """
     before = cpu_seconds(store)
     windows = bench(store, *options)
     cpu = cpu_seconds(store) - before
     count = sum(w["reads"]["count"] + w["writes"]["count"] for w in windows)
+    windows[first]["failed"] += sum(w["failed"] for w in windows[:first])
     for number, window in enumerate(windows[first:]):
         name = label if len(windows) == first + 1 else f"{label}, window {number + 1}"
         slowest = [max(window["reads"][part], window["writes"][part]) / 1000 for part in ("p99Micros", "p999Micros")]
@@ -238,7 +239,7 @@ def run(store, options, results, facts):
         measure(store, f"warm, {label} {clients}", results, "--clients", f"{clients},{clients}", "--mix", str(mix),
                 *keys, *window, first=1)
     fact("resident memory of the largest node, MiB", resident_mib(store))
-    measure(store, "overloaded, mixed 1,000", results, "--clients", "1000,1000", *keys, *window, first=1)
+    measure(store, "overloaded, mixed 1,000", results, "--clients", "1000,1000", *keys, *window)
     measure(store, "directly after that, mixed 64", results, "--clients", "64", *keys, *window)
     fact("CPU of an idle node, % of a core", idle_percent(store, 2 * options.seconds))
     store.stop()

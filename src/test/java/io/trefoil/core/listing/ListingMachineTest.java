@@ -14,6 +14,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -31,6 +32,7 @@ import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +116,17 @@ class ListingMachineTest {
     net.site(3).crash();
     List<ListedKey> keys = list(ALL, Optional.empty(), 10).keys();
     assertEquals(List.of(new ListedKey(new Key("a"), Optional.empty(), 0)), keys);
+  }
+
+  @Test
+  void withoutTheRuleThatKeyIsMissingAlthoughItsDeletionIsNotChosen() {
+    net.rules = EnumSet.complementOf(EnumSet.of(Rule.NAME_OPEN_DELETIONS));
+    net.site(1).crash();
+    net.site(1).start();
+    hold("a", tombstone(2), 1);
+    hold("a", value(1), 3);
+    net.site(3).crash();
+    assertEquals(List.of(), list(ALL, Optional.empty(), 10).keys());
   }
 
   /// An expired value may be renewed by an update that found it in time.

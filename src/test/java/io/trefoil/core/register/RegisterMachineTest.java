@@ -103,6 +103,32 @@ class RegisterMachineTest {
     assertEquals(List.of(1, 2), askedToRead());
   }
 
+  @Test
+  void theThirdVoterHasItsOwnTimeAfterTwoDiffered() {
+    write(3, put("a"));
+    network.hide(0);
+    write(3, put("b"));
+    network.show(0);
+
+    long get = network.ask(3, get());
+    network.pass(15);
+    network.deliver(f -> to(f) != 2);
+    network.pass(15);
+    assertEquals(0, count(Prepare.class));
+    network.deliver(_ -> true);
+    assertEquals(Optional.of("b"), found(get));
+  }
+
+  @Test
+  void aVoterThatIsLateItselfAsksTheTwoOthersNextTime() {
+    write(0, put("a"));
+    network.ask(0, get());
+    network.run(30, f -> !(f.message() instanceof Read && to(f) == 0));
+
+    network.ask(0, get());
+    assertEquals(List.of(1, 2), askedToRead());
+  }
+
   /// A voter that has not answered yet has a timeout of 100 ms.
   @Test
   void aReadWithLittleTimeAsksTheThirdVoterBeforeItsDeadline() {

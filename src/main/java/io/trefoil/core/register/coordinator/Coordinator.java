@@ -296,7 +296,7 @@ public final class Coordinator {
       operations.answered(operation, from, turn);
       operation.tally.add(from, answer);
       announce(operation, from, operation.tally.granted().containsKey(from), turn);
-      if (answer instanceof WrongEpoch) {
+      if (answer instanceof WrongEpoch && operation.phase instanceof ReadPhase) {
         operations.askOthers(operation, turn);
       }
       operation.phase.advance(operation, false, parts, turn);

@@ -20,7 +20,7 @@ final class LiveVoters {
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
 
-  /// This node first, then the others by how long they take to answer.
+  /// By how long they take to answer. Among equals this node comes first.
   private final Comparator<NodeId> nearestFirst;
 
   LiveVoters(NodeId self, ClusterDirectory directory, AnswerTimes answerTimes) {
@@ -29,7 +29,8 @@ final class LiveVoters {
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
     this.isFull = directory::isFull;
     this.nearestFirst =
-        Comparator.comparingLong(voter -> voter.equals(self) ? 0 : answerTimes.timeoutNanos(voter));
+        Comparator.comparingLong(answerTimes::timeoutNanos)
+            .thenComparingInt(voter -> voter.equals(self) ? 0 : 1);
   }
 
   /// Whether the live voters are a quorum.

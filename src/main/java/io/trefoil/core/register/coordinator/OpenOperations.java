@@ -176,12 +176,23 @@ final class OpenOperations {
     wake(operation, phase.firstWait(usual, operation.left(turn.now())), turn);
   }
 
-  /// Asks the voters that were not asked in this round yet.
+  /// Asks the voters that were left out in this round, and waits for them anew. That counts as a
+  /// repetition: their answers do not show how long they take.
   void askOthers(OpenOperation operation, RegisterTurn turn) {
+    List<NodeId> others = takeLeftOut(operation);
+    if (!others.isEmpty()) {
+      operation.repeats++;
+      send(operation, others, turn);
+      wake(operation, retryAfter(operation, others), turn);
+    }
+  }
+
+  /// The voters that were not asked in this round. From now on they count as asked.
+  private static List<NodeId> takeLeftOut(OpenOperation operation) {
     List<NodeId> others = new ArrayList<>(operation.phase.unanswered(operation.tally));
     others.removeAll(operation.asked);
     operation.asked = operation.tally.voters().all();
-    send(operation, others, turn);
+    return others;
   }
 
   /// Repeats the question of this round to the voters that should have answered by now, and asks
@@ -197,7 +208,7 @@ final class OpenOperations {
             .toList();
     overdue.forEach(answerTimes::lost);
     send(operation, overdue, turn);
-    askOthers(operation, turn);
+    send(operation, takeLeftOut(operation), turn);
     wake(operation, retryAfter(operation, unanswered), turn);
   }
 
