@@ -166,7 +166,7 @@ final class OpenOperations {
   }
 
   /// Begins a round: a new phase whose question is asked. The first wait depends only on the other
-  /// nodes, because this one always answers sooner.
+  /// nodes, because this one usually answers sooner.
   void ask(OpenOperation operation, Phase phase, RegisterTurn turn) {
     begin(operation, phase);
     operation.askedNanos = turn.nanos();
