@@ -46,6 +46,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
@@ -70,6 +71,7 @@ public final class RegisterMachine
   private final CopyTable copies;
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
+  private long requests;
   private RegisterTurn turn = new RegisterTurn(new Now(0, 0), _ -> {});
 
   /// @param self this node
@@ -150,6 +152,11 @@ public final class RegisterMachine
   }
 
   @Override
+  public void listen(WriteListener listener) {
+    store.listen(listener);
+  }
+
+  @Override
   public void copying(int partition, boolean isCopying) {
     replica.copying(partition, isCopying);
     if (!isCopying) {
@@ -195,6 +202,21 @@ public final class RegisterMachine
   @Override
   public void foundEqual(int partition, long untilNanos) {
     pending.settle(partition, untilNanos);
+  }
+
+  @Override
+  public OptionalLong pendingSinceNanos(int partition) {
+    return pending.sinceNanos(partition);
+  }
+
+  @Override
+  public void catchingUp(NodeId voter) {
+    pendingRepair.waitFor(voter, turn.now());
+  }
+
+  @Override
+  public long requests() {
+    return requests;
   }
 
   @Override
@@ -249,6 +271,7 @@ public final class RegisterMachine
 
   /// A request that waited while this node was frozen has less time, or none.
   private void asked(long number, Request request) {
+    requests++;
     long left = request.timeoutMillis() - stalls.waitedMillis();
     if (!rules.contains(Rule.STOP_AT_DEADLINE)) {
       coordinator.asked(number, request, turn);

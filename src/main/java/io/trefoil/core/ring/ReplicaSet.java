@@ -5,7 +5,6 @@ import io.trefoil.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -166,8 +165,12 @@ public record ReplicaSet(
     if (old.equals(target)) {
       return old;
     }
-    var union = new LinkedHashSet<>(old);
-    union.addAll(target);
-    return new ArrayList<>(union);
+    var union = new ArrayList<>(old);
+    for (NodeId node : target) {
+      if (!union.contains(node)) {
+        union.add(node);
+      }
+    }
+    return union;
   }
 }

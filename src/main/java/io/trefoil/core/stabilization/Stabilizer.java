@@ -36,8 +36,8 @@ import java.util.Optional;
 /// co-voters' copies, and detects when they no longer do (docs/protocols/stabilization.md).
 ///
 /// Whenever the voters of a partition change, each voter reads its copy, compares bucket sums with
-/// a co-voter, and copies the buckets whose sums differ. Every comparison reads the disk, so there
-/// is no other state that has to be kept up to date.
+/// a co-voter, and copies the buckets whose sums differ. Later comparisons use the sums from
+/// that reading, which follow every write.
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final ClusterDirectory directory;
@@ -66,7 +66,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     this.scanner = new PartitionScanner(settings.pageBytes(), local);
     var priority = new ClientPriority(settings.policy().clientPatience(), local);
     this.sessions = new SyncSessions(settings, directory, local, table, queue, priority);
-    this.client = new SyncClient(settings, directory, local, sessions, scanner, priority);
+    this.client = new SyncClient(settings, directory, local, table, sessions, scanner, priority);
     this.server =
         new SyncServer(settings, directory, local, table, queue, sessions, scanner, priority);
     this.scrubber =
@@ -107,11 +107,6 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   /// not copied completely.
   public int partitionsToCopy() {
     return table.partitionsToCopy();
-  }
-
-  /// The number of partitions that are not in sync with every co-voter.
-  public int partitionsLeft() {
-    return table.partitionsLeft();
   }
 
   /// The bytes of registers copied from others since the start.

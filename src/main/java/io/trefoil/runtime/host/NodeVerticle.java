@@ -212,19 +212,32 @@ public final class NodeVerticle extends AbstractVerticle {
   /// Updates the node's status after each event that may change it, once the node has handled its
   /// current input.
   private final class StatusUpdater implements NodeListener {
+    private boolean isReportDue;
+
+    /// One input can bring thousands of events. They get one report.
+    private void reportSoon() {
+      if (!isReportDue) {
+        isReportDue = true;
+        context.runOnContext(
+            _ -> {
+              isReportDue = false;
+              ticker.report();
+            });
+      }
+    }
+
     @Override
     public void announced(Event event) {
       switch (event) {
         case Event.MapAdopted _ -> {
-          context.runOnContext(_ -> ticker.report());
+          reportSoon();
           node.map().flatMap(configuration.fixed()::conflict).ifPresent(NodeVerticle.this::fail);
         }
-        case Event.MemberChanged _,
-            Event.Isolated _,
-            Event.CopyFinished _,
-            Event.LeaseHeld _,
-            Event.LeaseLost _ ->
-            context.runOnContext(_ -> ticker.report());
+        case Event.MemberChanged _, Event.Isolated _, Event.LeaseHeld _, Event.LeaseLost _ ->
+            reportSoon();
+        case Event.CopyFinished _ -> {
+          // The next tick sees it. A report looks at all unfinished copies, and thousands finish.
+        }
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
                 "%s came back with an earlier copy of its disk. It does not vote, and begins anew"

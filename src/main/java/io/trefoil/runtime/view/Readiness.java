@@ -37,10 +37,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("epoch", node.maps().epoch());
     data.put("lease", node.mayVote());
-    data.put("partitionsToCopy", (long) node.stabilizer().partitionsToCopy());
+    long toCopy = node.stabilizer().partitionsToCopy();
+    data.put("partitionsToCopy", toCopy);
     data.put("bytesCopied", node.stabilizer().copiedBytes());
     data.put("diskUsePercent", (long) node.membership().self().metadata().diskUse());
-    bytesLeft(node).ifPresent(left -> data.put("bytesLeft", left));
+    bytesLeft(node, toCopy).ifPresent(left -> data.put("bytesLeft", left));
     if (!ready) {
       data.put("waitingFor", join(node.maps().waitingFor()));
     }
@@ -62,8 +63,7 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         false, "The node is draining: it finishes its open operations and stops.", details);
   }
 
-  private static OptionalLong bytesLeft(Node node) {
-    long toCopy = node.stabilizer().partitionsToCopy();
+  private static OptionalLong bytesLeft(Node node, long toCopy) {
     if (toCopy == 0) {
       return OptionalLong.of(0);
     }

@@ -16,6 +16,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.wire.proto.StabilizationProto;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 
 /// Encodes and decodes the messages by which a partition's voters compare and repair their copies.
@@ -54,7 +55,7 @@ public final class StabilizationCodec {
         .setPartition(compare.partition())
         .setEpoch(compare.epoch())
         .setRun(compare.run())
-        .addAllSums(compare.sums().list())
+        .addAllSums(encode(compare.sums()))
         .setFloor(ModelCodec.encode(compare.floor()))
         .build();
   }
@@ -75,7 +76,7 @@ public final class StabilizationCodec {
     var wire =
         StabilizationProto.ComparedCopies.newBuilder()
             .setRun(compared.run())
-            .addAllSums(compared.sums().list());
+            .addAllSums(encode(compared.sums()));
     if (!compared.floor().equals(Ballot.ZERO)) {
       wire.setFloor(ModelCodec.encode(compared.floor()));
     }
@@ -172,8 +173,18 @@ public final class StabilizationCodec {
     return new StoredRegister(ModelCodec.key(wire.getKey()), register.promising(promised));
   }
 
+  private static List<Long> encode(BucketSums sums) {
+    List<Long> wire = new ArrayList<>(BucketSums.BUCKETS);
+    for (long sum : sums.toArray()) {
+      wire.add(sum);
+    }
+    return wire;
+  }
+
   private static BucketSums sums(List<Long> wire) throws UndecodableException {
     unless(wire.size() == BucketSums.BUCKETS, "sums");
-    return BucketSums.of(wire);
+    long[] sums = new long[BucketSums.BUCKETS];
+    Arrays.setAll(sums, wire::get);
+    return BucketSums.of(sums);
   }
 }

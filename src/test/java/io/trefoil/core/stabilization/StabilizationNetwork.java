@@ -37,10 +37,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Stabilizers with disks in memory and links between them.
 public final class StabilizationNetwork
@@ -54,6 +56,7 @@ public final class StabilizationNetwork
 
   long copyBytesPerSecond = CopyPolicy.DEFAULT.bytesPerSecond();
   boolean areClientsWaiting;
+  long requestsPerSecond;
   Duration scrubEvery = Duration.ofHours(1);
   int pageBytes = 1 << 10;
   Set<Rule> rules = Rule.ALL;
@@ -112,6 +115,10 @@ public final class StabilizationNetwork
     final Map<Integer, NavigableMap<Key, Register>> disk = new TreeMap<>();
     final Map<Integer, Ballot> floors = new TreeMap<>();
     final Set<Integer> pending = new TreeSet<>();
+
+    /// By partition: since when a key is pending that a comparison clears.
+    final Map<Integer, Long> pendingNanos = new TreeMap<>();
+
     final Set<Integer> overflowed = new TreeSet<>();
 
     /// By partition: an overflow ends only by comparisons that began at this time or later.
@@ -128,6 +135,8 @@ public final class StabilizationNetwork
     final Map<Integer, Long> counted = new TreeMap<>();
     final List<Integer> dropped = new ArrayList<>();
     public boolean mayVote = true;
+    int scans;
+    private final List<WriteListener> listeners = new ArrayList<>();
     private List<ReplicaSet> view = List.of();
 
     Site(int number) {
@@ -135,7 +144,38 @@ public final class StabilizationNetwork
     }
 
     public void put(int partition, String key, Register register) {
-      disk.computeIfAbsent(partition, _ -> new TreeMap<>()).put(new Key(key), register);
+      beginPut(partition, key, register).run();
+    }
+
+    /// Begins a write, and returns what makes it durable.
+    Runnable beginPut(int partition, String text, Register register) {
+      Key key = new Key(text);
+      Register before = held(partition).getOrDefault(key, Register.EMPTY);
+      listeners.forEach(listener -> listener.writeBegan(partition, key, before, register));
+      return () -> {
+        disk.computeIfAbsent(partition, _ -> new TreeMap<>()).put(key, register);
+        listeners.forEach(listener -> listener.writeEnded(partition));
+      };
+    }
+
+    @Override
+    public void listen(WriteListener listener) {
+      listeners.add(listener);
+    }
+
+    @Override
+    public OptionalLong pendingSinceNanos(int partition) {
+      return Stream.ofNullable(pendingNanos.get(partition)).mapToLong(Long::longValue).min();
+    }
+
+    @Override
+    public void catchingUp(NodeId voter) {
+      // The registers look after their repairs.
+    }
+
+    @Override
+    public long requests() {
+      return now().nanos() * requestsPerSecond / Duration.ofSeconds(1).toNanos();
     }
 
     NavigableMap<Key, Register> held(int partition) {
@@ -157,6 +197,7 @@ public final class StabilizationNetwork
     @Override
     public void crash() {
       super.crash();
+      listeners.clear();
       copying.clear();
       pending.clear();
     }
@@ -190,6 +231,7 @@ public final class StabilizationNetwork
       if (!(scan.selection() instanceof Selection.OfPartition(int partition, var after))) {
         throw new AssertionError("stabilization goes by partitions");
       }
+      scans++;
       if (unreadable.contains(partition)) {
         return new Input.Unreadable<>(scan.ticket(), partition);
       }
@@ -221,13 +263,10 @@ public final class StabilizationNetwork
             floors.merge(partition, floor, Ballot::max);
             for (StoredRegister entry : entries) {
               Register theirs = entry.register();
-              disk.computeIfAbsent(partition, _ -> new TreeMap<>())
-                  .merge(
-                      entry.key(),
-                      theirs,
-                      (mine, _) ->
-                          (theirs.accepted().above(mine.accepted()) ? theirs : mine)
-                              .promising(mine.promised().max(theirs.promised())));
+              Register mine = held(partition).getOrDefault(entry.key(), Register.EMPTY);
+              Register newer = theirs.accepted().above(mine.accepted()) ? theirs : mine;
+              Ballot promised = mine.promised().max(theirs.promised());
+              put(partition, entry.key().text(), newer.promising(promised));
             }
             take(new Input.Persisted<>(ticket));
           });
@@ -263,6 +302,7 @@ public final class StabilizationNetwork
     @Override
     public void foundEqual(int partition, long untilNanos) {
       equal.put(partition, untilNanos);
+      pendingNanos.computeIfPresent(partition, (_, since) -> since <= untilNanos ? null : since);
       if (overflowedNanos.getOrDefault(partition, Long.MIN_VALUE) <= untilNanos) {
         overflowed.remove(partition);
       }

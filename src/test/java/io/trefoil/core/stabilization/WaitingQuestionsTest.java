@@ -7,7 +7,7 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.ring.ReplicaSet;
-import io.trefoil.core.stabilization.copy.CopyDigest;
+import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -30,8 +30,7 @@ class WaitingQuestionsTest {
     net.map(ReplicaSet.of(1, ids(1, 2, 3)));
     net.site(1).start();
     for (int number = 1; number <= 1_000; number++) {
-      var sums = CopyDigest.NONE.sums();
-      var question = new Compare(number, 0, 1, 1, sums, Ballot.ZERO);
+      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO);
       take(new Input.Heard<>(net.site(2).peer(), question));
     }
 

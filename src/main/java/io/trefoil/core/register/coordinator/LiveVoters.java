@@ -107,12 +107,12 @@ final class LiveVoters {
     return others;
   }
 
-  /// This node if it votes, else the first live voter, else all voters.
+  /// This node if it votes, else the nearest live voter, else all voters.
   List<NodeId> nearestOf(ReplicaSet voters) {
     if (voters.contains(self)) {
       return List.of(self);
     }
-    return firstOf(voters).map(List::of).orElseGet(voters::all);
+    return of(voters).stream().min(nearestFirst).map(List::of).orElseGet(voters::all);
   }
 
   /// The first live voter.

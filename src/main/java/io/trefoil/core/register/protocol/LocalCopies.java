@@ -1,14 +1,31 @@
 package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// This node's copies of whole partitions, as stabilization uses them: it compares them with those
 /// of other voters, and installs what is missing here.
 public interface LocalCopies extends CopyDamage {
+
+  /// Learns of every write that changes a register. The erasure of a whole copy is no such write.
+  interface WriteListener {
+
+    /// A register changes; its write is not durable yet.
+    void writeBegan(int partition, Key key, Register before, Register after);
+
+    /// The oldest write of a partition that had begun is durable.
+    void writeEnded(int partition);
+  }
+
+  /// Adds a listener for the writes from now on.
+  void listen(WriteListener listener);
 
   /// Begins or ends the copying of a partition from another voter. It lasts from before that voter
   /// is asked until all that it answered is durable here. No tombstone of the partition is
@@ -52,6 +69,17 @@ public interface LocalCopies extends CopyDamage {
   ///
   /// @param untilNanos on the monotonic clock
   void foundEqual(int partition, long untilNanos);
+
+  /// When the oldest record of a partition that is still pending here was accepted, on the
+  /// monotonic clock; empty if none is pending.
+  OptionalLong pendingSinceNanos(int partition);
+
+  /// Takes note that a restarted voter compares its copies. It fetches what it has missed, which is
+  /// cheaper than a repair of each key. So these repairs wait for a moment.
+  void catchingUp(NodeId voter);
+
+  /// How many requests of its clients this node has taken since its start.
+  long requests();
 
   /// Whether a client of this node has waited for longer than that, probably because of load.
   boolean isClientWaiting(Duration longer);

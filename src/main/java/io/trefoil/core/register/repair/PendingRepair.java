@@ -11,8 +11,11 @@ import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Repairs keys that have been pending here for long, because a coordinator died before it told all
@@ -22,7 +25,8 @@ import java.util.Optional;
 ///
 /// A voter that was away has missed many keys. They are repaired in groups, and the next group
 /// begins as soon as the last one has succeeded. So the pace follows what the voters can do. If a
-/// repair fails, the next group waits for the regular time.
+/// repair fails, the next group waits for the regular time. A voter that was restarted fetches
+/// these keys itself, and they are not repaired meanwhile.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.
@@ -46,6 +50,10 @@ public final class PendingRepair {
   /// [#BYTES_AT_ONCE] are repaired per second.
   private static final Duration STEP = Duration.ofMillis(100);
 
+  /// How long repairs wait after the last sign that a voter catches up: until the comparisons that
+  /// follow have cleared its keys.
+  private static final Duration CATCHING_UP = Duration.ofSeconds(2);
+
   /// How many keys are examined at once, and how many of them are repaired.
   private static final int EXAMINED = 4_096;
 
@@ -63,12 +71,20 @@ public final class PendingRepair {
   /// The keys whose repair began last; empty if no more were waiting.
   private final List<Key> group = new ArrayList<>();
 
+  /// The voters that catch up, and until when repairs wait for them, on the monotonic clock.
+  private final Map<NodeId, Long> awaitedUntilNanos = new LinkedHashMap<>();
+
   public PendingRepair(
       NodeId self, ClusterDirectory directory, Coordinator coordinator, PendingKeys pending) {
     this.self = self;
     this.directory = directory;
     this.coordinator = coordinator;
     this.pending = pending;
+  }
+
+  /// Repairs no key of a voter for a moment, because it catches up by itself.
+  public void waitFor(NodeId voter, Now now) {
+    awaitedUntilNanos.put(voter, now.nanos() + CATCHING_UP.toNanos());
   }
 
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
@@ -107,13 +123,16 @@ public final class PendingRepair {
 
   /// The keys that this node should repair now, the earliest first.
   private List<Due> due(Now now) {
+    awaitedUntilNanos.values().removeIf(until -> until <= now.nanos());
     List<Due> due = new ArrayList<>();
     for (PendingKeys.Entry entry : pending.olderThan(now.nanos() - PATIENCE.toNanos(), EXAMINED)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
       long waitNanos = PATIENCE.toNanos() + rank * PATIENCE_PER_RANK.toNanos();
       long dueNanos = entry.sinceNanos() + entry.transferNanos() + waitNanos;
-      if (rank >= 0 && dueNanos <= now.nanos()) {
+      if (rank >= 0
+          && dueNanos <= now.nanos()
+          && Collections.disjoint(awaitedUntilNanos.keySet(), voters.get().all())) {
         due.add(new Due(entry, dueNanos));
       }
     }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The keys that one replica accepted and that are not yet known to be on every voter, oldest
@@ -100,6 +101,16 @@ public final class PendingKeys {
     if (others.isEmpty()) {
       keys.remove(entry.partition);
     }
+  }
+
+  /// The earliest time up to which a partition must be settled to have fewer pending keys; empty if
+  /// it has none.
+  public OptionalLong sinceNanos(int partition) {
+    long since = overflowedNanos.getOrDefault(partition, Long.MAX_VALUE);
+    for (Key key : keys.getOrDefault(partition, Collections.emptySet())) {
+      since = Math.min(since, entries.get(key).sinceNanos);
+    }
+    return since == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(since);
   }
 
   /// The keys pending since then or earlier, oldest first.

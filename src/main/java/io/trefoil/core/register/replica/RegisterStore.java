@@ -10,6 +10,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.register.protocol.LocalCopies.WriteListener;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
@@ -48,6 +49,7 @@ public final class RegisterStore {
   private final Map<Long, Persisting> persisting = new LinkedHashMap<>();
   private final Map<Long, Continuation> writing = new LinkedHashMap<>();
   private final Map<Integer, Long> erasures = new LinkedHashMap<>();
+  private final List<WriteListener> listeners = new ArrayList<>();
   private final long mostWaiting;
   private List<AcceptedChange> changes = new ArrayList<>();
 
@@ -64,6 +66,11 @@ public final class RegisterStore {
     this.counter = counter;
     this.copies = copies;
     this.rules = rules;
+  }
+
+  /// Adds a listener for the writes from now on.
+  public void listen(WriteListener listener) {
+    listeners.add(listener);
   }
 
   /// The register, if it is in memory.
@@ -146,7 +153,7 @@ public final class RegisterStore {
   }
 
   private void persist(Entry entry, Register state, boolean isCopied, RegisterTurn turn) {
-    counter.change(entry.partition, entry.key, entry.latest, state);
+    writeBegan(entry, state);
     Indexed before = Indexed.of(entry.latest);
     entry.advance(state);
     waitingBytes += bytesOf(state);
@@ -154,6 +161,19 @@ public final class RegisterStore {
     entry.ticket = ticket;
     persisting.put(ticket, new Persisting(entry, state, isCopied, new ArrayList<>(1)));
     turn.persist(ticket, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
+  }
+
+  private void writeBegan(Entry entry, Register state) {
+    counter.change(entry.partition, entry.key, entry.latest, state);
+    for (WriteListener listener : listeners) {
+      listener.writeBegan(entry.partition, entry.key, entry.latest, state);
+    }
+  }
+
+  private void writeEnded(Entry entry) {
+    for (WriteListener listener : listeners) {
+      listener.writeEnded(entry.partition);
+    }
   }
 
   /// Answers once all states of the register so far are on disk.
@@ -182,12 +202,13 @@ public final class RegisterStore {
 
   /// Forgets a register that has nothing unwritten.
   void forget(Entry entry, RegisterWrite write, RegisterTurn turn) {
-    counter.change(entry.partition, entry.key, entry.latest, Register.EMPTY);
+    writeBegan(entry, Register.EMPTY);
     cache.remove(entry);
     Record record = entry.latest.record().orElseThrow();
     write(
         write,
         _ -> {
+          writeEnded(entry);
           if (record.value().isPresent()) {
             changes.add(new AcceptedChange(entry.partition, expired(entry), false));
           }
@@ -234,6 +255,7 @@ public final class RegisterStore {
       changes.add(new AcceptedChange(done.entry().partition, held, done.isCopied()));
     }
     done.entry().persisted(done.state());
+    writeEnded(done.entry());
     done.continuations().forEach(each -> each.resume(turn));
   }
 

@@ -5,18 +5,31 @@ import io.trefoil.core.stabilization.protocol.StabilizationAlarm.ClientPriorityD
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 
-/// Slows copying down in favour of clients. While a client of this node is kept waiting, sessions
-/// and page requests start only at intervals, and questions of other nodes are answered one at a
-/// time. Copying never stops, because data that is not copied is at risk.
+/// Limits comparing and copying to a share of this node's work while one of its clients is kept
+/// waiting. Each request of a client earns credit, and each piece of stabilization costs some. So
+/// the share is the same on slow and on fast machines. Without credit there is still one step in
+/// each interval, because data that is not copied is at risk.
 public final class ClientPriority {
 
-  /// The interval between two steps while clients wait. Longer: clients wait less, and copying
-  /// takes longer.
+  /// The interval between two steps without credit. Longer: clients wait less, and copying takes
+  /// longer.
   static final Duration STEP = Duration.ofMillis(20);
+
+  /// What a client's request earns. A question or a reading costs 1, which is about a tenth of the
+  /// work for a request. Higher: stable sooner, but clients get less meanwhile.
+  private static final int CREDIT_PER_REQUEST = 2;
+
+  /// So many registers cost 1 more.
+  private static final int REGISTERS_PER_CREDIT = 32;
+
+  /// The most that is saved or owed.
+  private static final int MOST_CREDIT = 128;
 
   private final Duration patience;
   private final LocalCopies local;
   private long steppedNanos;
+  private long requests;
+  private long credit;
 
   /// @param patience how long a client may wait before copying slows down
   public ClientPriority(Duration patience, LocalCopies local) {
@@ -24,23 +37,32 @@ public final class ClientPriority {
     this.local = local;
   }
 
-  /// Whether a client has waited for too long.
-  public boolean isClientWaiting() {
-    return local.isClientWaiting(patience);
+  /// Whether a client has waited for too long, and stabilization has had its share.
+  public boolean isShareUsed() {
+    long earned = CREDIT_PER_REQUEST * (local.requests() - requests);
+    requests = local.requests();
+    credit = Math.min(MOST_CREDIT, credit + earned);
+    return credit <= 0 && local.isClientWaiting(patience);
   }
 
   /// Whether the next step must wait. If so, an alarm is set for the time when it may go on.
   boolean mustWait(StabilizationTurn turn) {
     long left = STEP.toNanos() - (turn.nanos() - steppedNanos);
-    boolean isHeld = left > 0 && isClientWaiting();
+    boolean isHeld = isShareUsed() && left > 0;
     if (isHeld) {
       turn.wake(new ClientPriorityDue(), Duration.ofNanos(left));
     }
     return isHeld;
   }
 
-  /// Records that a step was taken.
+  /// Records that a step was taken: a session began, or asked for a page.
   void stepTaken(StabilizationTurn turn) {
     steppedNanos = turn.nanos();
+    handled(0);
+  }
+
+  /// Records a question, a page or a reading with so many registers.
+  public void handled(int registers) {
+    credit = Math.max(-MOST_CREDIT, credit - 1 - registers / REGISTERS_PER_CREDIT);
   }
 }

@@ -62,6 +62,7 @@ public final class Scrubber {
         .ifPresent(
             state -> {
               last = state.partition;
+              table.forgetSums(state);
               scrub(state);
             });
     scrubOverflowed();

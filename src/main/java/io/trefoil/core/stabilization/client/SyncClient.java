@@ -14,6 +14,7 @@ import io.trefoil.core.stabilization.client.SyncSession.Step.Reading;
 import io.trefoil.core.stabilization.copy.CopyDigest;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncState;
+import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.BudgetDue;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.RepeatDue;
@@ -53,6 +54,7 @@ public final class SyncClient {
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
   private final LocalCopies local;
+  private final SyncTable table;
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
   private final TokenBucket bucket;
@@ -64,12 +66,14 @@ public final class SyncClient {
       StabilizationSettings settings,
       ClusterDirectory directory,
       LocalCopies local,
+      SyncTable table,
       SyncSessions sessions,
       PartitionScanner scanner,
       ClientPriority priority) {
     this.settings = settings;
     this.directory = directory;
     this.local = local;
+    this.table = table;
     this.sessions = sessions;
     this.scanner = scanner;
     this.priority = priority;
@@ -84,7 +88,15 @@ public final class SyncClient {
   /// Opens as many sessions as allowed.
   public void fill(StabilizationTurn turn) {
     for (var next = sessions.openNext(turn); next.isPresent(); next = sessions.openNext(turn)) {
-      read(next.get(), Optional.empty(), turn);
+      SyncSession session = next.get();
+      table
+          .sumsOf(session.state)
+          .ifPresentOrElse(
+              sums -> {
+                sessions.measured(0);
+                compare(session, sums, turn);
+              },
+              () -> read(session, Optional.empty(), turn));
     }
   }
 
@@ -119,6 +131,8 @@ public final class SyncClient {
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
     bucket.spend(bytes - settings.pageBytes());
+    priority.handled(page.entries().size());
+    sessions.measured(bytes);
     install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
     resume(turn);
   }
@@ -202,11 +216,11 @@ public final class SyncClient {
     if (!sessions.isOpen(session) || !(session.step instanceof Reading(CopyDigest before))) {
       return;
     }
-    CopyDigest read = before.plus(registers, session.state.set.epoch());
-    local.read(session.state.partition, registers);
+    CopyDigest read = table.addToDigest(session.state, before, registers, last);
+    priority.handled(registers.size());
+    sessions.measured(read.bytes() - before.bytes());
     session.enter(new Reading(read), turn);
     if (last) {
-      local.counted(session.state.partition, read.keys(), read.bytes());
       compare(session, read.sums(), turn);
     } else {
       read(session, PartitionScanner.lastKey(registers), turn);

@@ -14,7 +14,7 @@ final class SyncSession {
   final long number;
   final SyncState state;
   final NodeId source;
-  Step step = new Step.Reading(CopyDigest.NONE);
+  Step step;
   final long begunNanos;
   long sinceNanos;
   int repeats;
@@ -42,7 +42,8 @@ final class SyncSession {
     record Installing(long ticket, long mask, Optional<Key> next) implements Step {}
   }
 
-  SyncSession(long number, SyncState state, NodeId source, long begunNanos) {
+  SyncSession(long number, SyncState state, NodeId source, Step step, long begunNanos) {
+    this.step = step;
     this.begunNanos = begunNanos;
     this.number = number;
     this.state = state;

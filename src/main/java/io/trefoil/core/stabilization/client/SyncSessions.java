@@ -10,15 +10,24 @@ import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.RepeatDue;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The open sessions: opens the next one, and updates the partition's state when one ends.
 public final class SyncSessions {
 
   private static final int RUN_SHIFT = 40;
+
+  /// How many times as many sessions may be open if the partitions are small. Such a session mostly
+  /// waits for answers.
+  private static final int MORE_IF_SMALL = 4;
+
+  /// A key that has been pending for so long is not on its way to the other voters any more.
+  private static final Duration LEFT_PENDING = Duration.ofSeconds(1);
 
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
@@ -28,6 +37,7 @@ public final class SyncSessions {
   private final ClientPriority priority;
   private final Map<Long, SyncSession> open = new LinkedHashMap<>();
   private long numbers;
+  private long limit;
 
   public SyncSessions(
       StabilizationSettings settings,
@@ -43,6 +53,15 @@ public final class SyncSessions {
     this.queue = queue;
     this.priority = priority;
     this.numbers = settings.run() << RUN_SHIFT;
+    this.limit = settings.sessions();
+  }
+
+  /// Takes note of the size of a part that was read or received. As many sessions may be open as
+  /// such parts fit into the memory for full pages. The limit falls at once, and rises by one.
+  void measured(long bytes) {
+    long fitting = (long) settings.sessions() * settings.pageBytes() / Math.max(1, bytes);
+    int most = MORE_IF_SMALL * settings.sessions();
+    limit = Math.clamp(Math.min(fitting, limit + 1), settings.sessions(), most);
   }
 
   /// The number of open sessions.
@@ -77,7 +96,7 @@ public final class SyncSessions {
 
   /// Opens the next session, if a partition is waiting and the limit allows it.
   Optional<SyncSession> openNext(StabilizationTurn turn) {
-    while (open.size() < settings.sessions() && !queue.isEmpty() && !priority.mustWait(turn)) {
+    while (open.size() < limit && !queue.isEmpty() && !priority.mustWait(turn)) {
       Optional<SyncSession> next =
           queue.poll().flatMap(table::find).flatMap(state -> open(state, turn));
       if (next.isPresent()) {
@@ -107,12 +126,16 @@ public final class SyncSessions {
   }
 
   /// Records that a source held an equal copy. Once that is known of all sources, the replica is
-  /// told.
+  /// told. If that would clear old pending keys, the other sources are compared next.
   ///
   /// @param sinceNanos when the comparison began here
   public void foundEqual(SyncState state, NodeId source, long sinceNanos) {
     state.foundEqual(source, sinceNanos);
     state.equalUntilNanos().ifPresent(until -> local.foundEqual(state.partition, until));
+    OptionalLong pending = local.pendingSinceNanos(state.partition);
+    if (pending.isPresent() && sinceNanos - pending.getAsLong() > LEFT_PENDING.toNanos()) {
+      state.compareAfter(pending.getAsLong());
+    }
   }
 
   /// Ends a session that cannot succeed now. The partition waits, and then starts with another
@@ -140,7 +163,8 @@ public final class SyncSessions {
       queue.postpone(state.partition, turn);
       return Optional.empty();
     }
-    SyncSession session = new SyncSession(number(), state, source.get(), turn.nanos());
+    var reading = new SyncSession.Step.Reading(table.beginDigest(state));
+    SyncSession session = new SyncSession(number(), state, source.get(), reading, turn.nanos());
     open.put(session.number, session);
     state.begun(session.source, turn.nanos());
     local.copying(state.partition, true);

@@ -17,7 +17,8 @@ import java.util.SequencedSet;
 /// check. A partition is in one queue at most.
 public final class WorkQueue {
 
-  /// How long a partition waits when none of its sources can be reached.
+  /// How long a partition waits when none of its sources can be reached, or while a co-voter copies
+  /// it from here.
   static final Duration RETRY = Duration.ofMillis(500);
 
   private final SequencedSet<Integer> incomplete = new LinkedHashSet<>();
@@ -36,7 +37,7 @@ public final class WorkQueue {
   }
 
   /// Takes a partition out of the queues for a while.
-  void postpone(int partition, StabilizationTurn turn) {
+  public void postpone(int partition, StabilizationTurn turn) {
     remove(partition);
     if (postponed.isEmpty()) {
       turn.wake(new RetryDue(), RETRY);
@@ -71,7 +72,7 @@ public final class WorkQueue {
   public void retry(SyncTable table, StabilizationTurn turn) {
     List<Integer> due =
         postponed.entrySet().stream()
-            .filter(waiting -> waiting.getValue() <= turn.nanos())
+            .takeWhile(waiting -> waiting.getValue() <= turn.nanos())
             .map(Map.Entry::getKey)
             .toList();
     for (int partition : due) {

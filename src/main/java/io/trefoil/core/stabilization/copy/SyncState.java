@@ -201,14 +201,26 @@ public final class SyncState {
 
   /// Records a co-voter's current run. If the last comparison was with an older run, the co-voter
   /// is no longer in sync.
-  public void observedRun(NodeId other, long run) {
-    find(other).ifPresent(found -> observedRun(found, run));
+  ///
+  /// @return whether it was in sync until now, and is no longer
+  public boolean observedRun(NodeId other, long run) {
+    return find(other).map(found -> observedRun(found, run)).orElse(false);
   }
 
-  private void observedRun(Source other, long run) {
+  private boolean observedRun(Source other, long run) {
     other.run = Math.max(other.run, run);
-    if (other.syncedRun.orElse(run) < run) {
+    boolean hasRestarted = other.syncedRun.orElse(run) < run;
+    if (hasRestarted) {
       markOutOfSync(other);
+    }
+    return hasRestarted;
+  }
+
+  /// Marks the co-voters for another comparison that were not found equal after a time, without
+  /// changing the state.
+  public void compareAfter(long nanos) {
+    for (Source source : sources) {
+      source.isScrubbing |= !set.isMoving() && source.equalNanos.orElse(nanos) <= nanos;
     }
   }
 

@@ -3,9 +3,11 @@ package io.trefoil.core.stabilization.copy;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.stabilization.protocol.BucketSums;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -23,6 +25,8 @@ public final class SyncTable {
   private final LocalCopies local;
   private final Set<Rule> rules;
   private final Map<Integer, SyncState> copies = new LinkedHashMap<>();
+
+  private final KeptSums kept = new KeptSums();
 
   /// The partitions of [#copies].
   private final BitSet voted = new BitSet();
@@ -43,6 +47,37 @@ public final class SyncTable {
     this.local = local;
     this.rules = rules;
     this.hasReturned = directory.partitions() > 0;
+    local.listen(kept);
+  }
+
+  /// The sums of a copy, if they are known without reading it.
+  public Optional<BucketSums> sumsOf(SyncState state) {
+    return kept.find(state.partition, state.set.epoch());
+  }
+
+  /// The digest of a copy whose reading begins now.
+  public CopyDigest beginDigest(SyncState state) {
+    return new CopyDigest(BucketSums.EMPTY, 0, 0, kept.writes(state.partition));
+  }
+
+  /// Takes the next part of a copy that is read from end to end.
+  ///
+  /// @param last whether it is the last part
+  /// @return the digest with that part
+  public CopyDigest addToDigest(
+      SyncState state, CopyDigest before, List<StoredRegister> registers, boolean last) {
+    CopyDigest digest = before.plus(registers, state.set.epoch());
+    local.read(state.partition, registers);
+    if (last) {
+      local.counted(state.partition, digest.keys(), digest.bytes());
+      kept.keep(state.partition, state.set.epoch(), digest.writes(), digest.sums());
+    }
+    return digest;
+  }
+
+  /// Has a copy read from disk for its next comparison.
+  public void forgetSums(SyncState state) {
+    kept.forget(state.partition);
   }
 
   /// The state of a partition's copy, if this node votes for the partition.
@@ -80,6 +115,7 @@ public final class SyncTable {
         changed.add(partition);
         find(partition).filter(this::wasComplete).ifPresent(this::remember);
         copies.remove(partition);
+        kept.forget(partition);
         voted.set(partition, set.isPresent());
         int number = partition;
         set.ifPresent(voters -> copies.put(number, copy(number, voters)));
@@ -141,11 +177,6 @@ public final class SyncTable {
             .count();
   }
 
-  /// The number of partitions that are not in sync with every co-voter.
-  public int partitionsLeft() {
-    return (int) unfinishedOr(new BitSet()).stream().filter(state -> !state.isInSync()).count();
-  }
-
   /// Whether a copy holds everything that was chosen before its epoch.
   public boolean isComplete(SyncState state) {
     return state.isComplete() && !local.isDamaged(state.partition);
@@ -181,6 +212,7 @@ public final class SyncTable {
 
   private SyncState copy(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
+      kept.keep(partition, voters.epoch(), 0, BucketSums.EMPTY);
       return SyncState.ofFounder(partition, voters, self, unfinished);
     }
     boolean trusted = !rules.contains(Rule.CATCH_UP_FIRST) && voters.old().contains(self);

@@ -34,9 +34,9 @@ public final class BucketSums {
   }
 
   /// Sums from their numbers, one for each bucket.
-  public static BucketSums of(List<Long> sums) {
-    Check.that(sums.size() == BUCKETS, "there is one sum for each bucket");
-    return new BucketSums(sums.stream().mapToLong(Long::longValue).toArray());
+  public static BucketSums of(long[] sums) {
+    Check.that(sums.length == BUCKETS, "there is one sum for each bucket");
+    return new BucketSums(sums.clone());
   }
 
   /// The bucket of a key, 0 to 63. It is taken from the lowest bits of the hash, the partition from
@@ -50,14 +50,7 @@ public final class BucketSums {
     long[] more = sums.clone();
     for (StoredRegister each : registers) {
       long token = Token.of(each.key());
-      Register register = each.register();
-      if (register.record().isPresent()) {
-        more[bucket(token)] += hash(token, register.accepted());
-        more[bucket(token)] += hashOfLog(token, register);
-      }
-      if (register.promised().above(register.accepted())) {
-        more[bucket(token)] += hash(mix(token), register.promised());
-      }
+      more[bucket(token)] += hash(token, each.register());
     }
     return new BucketSums(more);
   }
@@ -74,12 +67,27 @@ public final class BucketSums {
   }
 
   /// The numbers, one for each bucket.
-  public List<Long> list() {
-    return Arrays.stream(sums).boxed().toList();
+  public long[] toArray() {
+    return sums.clone();
   }
 
-  private static int bucket(long token) {
+  /// The bucket of the key with this token.
+  public static int bucket(long token) {
     return (int) (token & (BUCKETS - 1));
+  }
+
+  /// What a register adds to the sum of its bucket; 0 if it is empty.
+  ///
+  /// @param token that of its key
+  public static long hash(long token, Register register) {
+    long hash = 0;
+    if (register.record().isPresent()) {
+      hash += hash(token, register.accepted()) + hashOfLog(token, register);
+    }
+    if (register.promised().above(register.accepted())) {
+      hash += hash(mix(token), register.promised());
+    }
+    return hash;
   }
 
   /// A log that was accepted with its record is known by the record's ballot.

@@ -64,17 +64,7 @@ public final class SyncServer {
   ///
   /// @param sinceNanos when it began
   /// @param after the key behind which it goes on
-  private record Summing(CopyDigest digest, long sinceNanos, Optional<Key> after) {
-
-    static Summing begun(StabilizationTurn turn) {
-      return new Summing(CopyDigest.NONE, turn.nanos(), Optional.empty());
-    }
-
-    Summing plus(List<StoredRegister> registers, long epoch) {
-      return new Summing(
-          digest.plus(registers, epoch), sinceNanos, PartitionScanner.lastKey(registers));
-    }
-  }
+  private record Summing(CopyDigest digest, long sinceNanos, Optional<Key> after) {}
 
   public SyncServer(
       StabilizationSettings settings,
@@ -99,8 +89,17 @@ public final class SyncServer {
   public void compare(Peer from, Compare compare, StabilizationTurn turn) {
     Optional<SyncState> state = stateFor(from, compare, compare.partition(), compare.epoch(), turn);
     if (state.isPresent()) {
-      state.get().observedRun(from.id(), compare.run());
-      enqueue(new Question(from, compare, state.get()), turn);
+      if (state.get().observedRun(from.id(), compare.run())) {
+        local.catchingUp(from.id());
+      }
+      Question question = new Question(from, compare, state.get());
+      Optional<BucketSums> known = table.sumsOf(state.get());
+      if (known.isPresent()) {
+        priority.handled(0);
+        answerWithSums(question, compare, known.get(), turn.nanos(), turn);
+      } else {
+        enqueue(question, turn);
+      }
     }
   }
 
@@ -132,22 +131,29 @@ public final class SyncServer {
       waiting.add(question);
       work(turn);
     } else {
-      queue.add(question.state());
+      letAskerGoFirst(question.state(), turn);
     }
   }
 
   private void work(StabilizationTurn turn) {
-    int atOnce = priority.isClientWaiting() ? 1 : MAX_WORKING;
-    while (working.size() < atOnce && !waiting.isEmpty()) {
+    while (!waiting.isEmpty() && hasRoom()) {
       Question question = waiting.removeFirst();
       working.add(question);
       switch (question.message()) {
-        case Compare compare -> sum(question, compare, Summing.begun(turn), turn);
+        case Compare compare -> {
+          CopyDigest none = table.beginDigest(question.state());
+          sum(question, compare, new Summing(none, turn.nanos(), Optional.empty()), turn);
+        }
         case Fetch fetch -> collect(question, fetch, fetch.after(), List.of(), turn);
         case Compared _, Page _, EpochMismatch _ ->
             Check.that(false, "only questions are worked on");
       }
     }
+  }
+
+  /// Whether one more question may be worked on. One always may.
+  private boolean hasRoom() {
+    return working.isEmpty() || working.size() < MAX_WORKING && !priority.isShareUsed();
   }
 
   /// Sums up the rest of the copy and answers.
@@ -156,17 +162,13 @@ public final class SyncServer {
         question,
         before.after(),
         (registers, last, later) -> {
-          Summing summing = before.plus(registers, compare.epoch());
-          local.read(compare.partition(), registers);
+          CopyDigest digest = table.addToDigest(question.state(), before.digest(), registers, last);
           if (last) {
-            CopyDigest all = summing.digest();
-            local.counted(compare.partition(), all.keys(), all.bytes());
-            updateSyncState(question, compare, summing, later);
-            Ballot floor = local.floor(compare.partition());
-            var answer = new Compared(compare.number(), settings.run(), all.sums(), floor);
-            answer(question, answer, later);
+            answerWithSums(question, compare, digest.sums(), before.sinceNanos(), later);
+            finish(question, later);
           } else {
-            sum(question, compare, summing, later);
+            Optional<Key> after = PartitionScanner.lastKey(registers);
+            sum(question, compare, new Summing(digest, before.sinceNanos(), after), later);
           }
         },
         turn);
@@ -205,19 +207,27 @@ public final class SyncServer {
     return (mask >>> BucketSums.bucket(key) & 1) == 1;
   }
 
-  /// Uses the client's sums for this node's own state, too. If both copies are equal, everything
-  /// that the client had accepted is here, and everything accepted here before is there. If they
-  /// differ, the client may hold something that is missing here.
-  private void updateSyncState(
-      Question question, Compare compare, Summing own, StabilizationTurn turn) {
+  /// Answers with this node's sums, and uses the client's sums for this node's own state. If both
+  /// copies are equal, everything that the client had accepted is here, and everything accepted
+  /// here before is there. If they differ, the client may hold something that is missing here.
+  ///
+  /// @param sinceNanos the sums include all that was accepted here before this time
+  private void answerWithSums(
+      Question question, Compare compare, BucketSums own, long sinceNanos, StabilizationTurn turn) {
     SyncState state = question.state();
     NodeId client = question.from().id();
-    boolean differs = compare.sums().differing(own.digest().sums()) != 0;
-    if (!differs && !compare.floor().above(local.floor(state.partition))) {
-      sessions.foundEqual(state, client, own.sinceNanos());
+    Ballot floor = local.floor(state.partition);
+    turn.send(question.from(), new Compared(compare.number(), settings.run(), own, floor));
+    if (!own.equals(compare.sums())) {
+      if (!wasComparedRecently(state, client, turn)) {
+        state.markOutOfSync(client);
+      }
+      letAskerGoFirst(state, turn);
+    } else if (compare.floor().above(floor)) {
+      queue.add(state);
+    } else {
+      sessions.foundEqual(state, client, sinceNanos);
       sessions.synced(state, client, compare.run(), turn);
-    } else if (differs && !wasComparedRecently(state, client, turn)) {
-      state.markOutOfSync(client);
     }
   }
 
@@ -242,6 +252,7 @@ public final class SyncServer {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
             if (table.find(state.partition).filter(now -> now == state).isPresent()) {
+              priority.handled(registers.size());
               part.read(registers, last, later);
             } else {
               unreadable(later);
@@ -256,12 +267,26 @@ public final class SyncServer {
     scanner.read(state.partition, after, listener, turn);
   }
 
-  /// Answers. The partition goes to the end of the work queue, because the questions of others may
-  /// make its own comparison unnecessary.
+  /// Answers a question that was worked on, with something else than sums.
   private void answer(Question question, StabilizationMessage answer, StabilizationTurn turn) {
     turn.send(question.from(), answer);
+    table.find(question.state().partition).ifPresent(state -> letAskerGoFirst(state, turn));
+    finish(question, turn);
+  }
+
+  /// Delays this node's own comparison of a partition, unless votes depend on it. The asker is
+  /// about to fetch what it lacks. After that the copies are probably equal, and nothing has to be
+  /// fetched from it.
+  private void letAskerGoFirst(SyncState state, StabilizationTurn turn) {
+    if (state.isComplete() && state.needsComparison()) {
+      queue.postpone(state.partition, turn);
+    } else {
+      queue.add(state);
+    }
+  }
+
+  private void finish(Question question, StabilizationTurn turn) {
     working.remove(question);
-    table.find(question.state().partition).ifPresent(queue::add);
     work(turn);
   }
 }

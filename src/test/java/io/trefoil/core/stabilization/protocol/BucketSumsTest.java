@@ -29,7 +29,7 @@ class BucketSumsTest {
 
     assertEquals(forwards, backwards);
     assertEquals(0, forwards.differing(backwards));
-    assertEquals(forwards, BucketSums.of(forwards.list()));
+    assertEquals(forwards, BucketSums.of(forwards.toArray()));
   }
 
   @Test
