@@ -42,9 +42,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -139,12 +137,15 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     return context.table.all().stream().sorted(Comparator.comparing(Claim::subject)).toList();
   }
 
-  /// How many members are in each state, this node included. Does not sort, so that it can be
-  /// called often.
-  public Map<MemberState, Integer> countByState() {
-    Map<MemberState, Integer> counts = new EnumMap<>(MemberState.class);
-    context.table.all().forEach(claim -> counts.merge(claim.state(), 1, Integer::sum));
-    return counts;
+  /// How many members are in a state, this node included.
+  public int count(MemberState state) {
+    return context.table.count(state);
+  }
+
+  /// Grows when [#members] has another member, or one with another state, other fixed data, or a
+  /// disk that is full or no longer is.
+  public long changes() {
+    return context.table.changes();
   }
 
   /// The claim held about a node, if there is one.

@@ -50,6 +50,11 @@ final class MembershipView implements NodeView {
   }
 
   @Override
+  public long livenessChanges() {
+    return membership.changes();
+  }
+
+  @Override
   public Peer peer(NodeId node) {
     if (node.equals(self.id())) {
       return self;

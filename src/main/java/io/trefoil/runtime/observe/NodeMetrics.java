@@ -180,8 +180,7 @@ public final class NodeMetrics implements NodeListener {
     localHealth.set(node.membership().localHealth());
     clockOffset.set(node.clock().skewMillis());
     clockError.set(node.clock().errorMillis());
-    Map<MemberState, Integer> counts = node.membership().countByState();
-    members.forEach((state, gauge) -> gauge.set(counts.getOrDefault(state, 0)));
+    members.forEach((state, gauge) -> gauge.set(node.membership().count(state)));
   }
 
   /// Updates the gauges of the disk.

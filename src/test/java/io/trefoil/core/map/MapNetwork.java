@@ -88,6 +88,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     /// The nodes that it considers dead, though they may run, and since how many nanoseconds.
     final Map<Site, Long> doubted = new LinkedHashMap<>();
 
+    private long looks;
+
     /// The nodes whose packets do not arrive here.
     public final Set<NodeId> deafTo = new LinkedHashSet<>();
 
@@ -207,6 +209,12 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
       boolean there = other.machine.isPresent() && !doubted.containsKey(other);
       long since = there ? 0 : doubted.getOrDefault(other, nanos - other.downSinceNanos);
       return new Liveness(other.member(), there ? Presence.ALIVE : other.down, since, false);
+    }
+
+    /// Tests change what is seen in many ways, so it always counts as changed.
+    @Override
+    public long livenessChanges() {
+      return ++looks;
     }
 
     @Override

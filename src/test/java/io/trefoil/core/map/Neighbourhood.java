@@ -23,6 +23,8 @@ public final class Neighbourhood implements NodeView {
 
   CopyReport copyReport = CopyReport.nothing(1);
   boolean isolated;
+  public boolean isSteady;
+  private long looks;
 
   /// All of these answer.
   static Neighbourhood of(MapMember... members) {
@@ -42,6 +44,12 @@ public final class Neighbourhood implements NodeView {
   @Override
   public List<Liveness> liveness(Now now) {
     return byId.stream().filter(seen -> !unfound.contains(seen.member().id())).toList();
+  }
+
+  /// Tests change what is seen in many ways, so it counts as changed unless it [#isSteady].
+  @Override
+  public long livenessChanges() {
+    return isSteady ? looks : ++looks;
   }
 
   @Override

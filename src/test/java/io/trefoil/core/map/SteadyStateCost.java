@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 /// one node asking to join, whose map is not decided yet.
 final class SteadyStateCost implements NodeView {
 
+  private static final int WARM_UP_CLUSTERS = 1_000;
   private static final int MIN_SAMPLES = 3;
   private static final int MAX_SAMPLES = 30;
   private static final long MAX_NANOS = 2_000_000_000L;
@@ -78,9 +79,20 @@ final class SteadyStateCost implements NodeView {
   }
 
   public static void main(String[] args) {
+    warmUp();
     System.out.println("members partitions state     round ms  report ms");
     measure(1_000, 16_384);
     measure(10_000, 131_072);
+  }
+
+  /// A steward has run for a while, so Java has compiled its round.
+  private static void warmUp() {
+    var nodes = IntStream.rangeClosed(1, 10).mapToObj(SteadyStateCost::member).toList();
+    var map = new GenesisSettings(3, new Partitions(16), 3, 8).found(1, nodes);
+    var dead = new Liveness(map.members().getLast(), Presence.DEAD, 0, false);
+    for (int i = 0; i < WARM_UP_CLUSTERS; i++) {
+      new SteadyStateCost(map, i % 2 == 0 ? Optional.of(dead) : Optional.empty()).measure();
+    }
   }
 
   private static void measure(int members, int partitions) {
@@ -99,8 +111,13 @@ final class SteadyStateCost implements NodeView {
     return MapMember.active(new NodeId(number), "node-" + number, "", 1, address);
   }
 
-  /// Alternates rounds and reports, as they do in a cluster. Nobody falls silent.
   private void print(String state) {
+    System.out.printf(
+        "%7d %10d %s %s%n", map.members().size(), map.partitions().count(), state, measure());
+  }
+
+  /// Alternates rounds and reports, as they do in a cluster. Nobody falls silent.
+  private String measure() {
     var rounds = new ArrayList<Long>();
     var taken = new ArrayList<Long>();
     long begun = cpuNanos();
@@ -109,11 +126,9 @@ final class SteadyStateCost implements NodeView {
       nanos += MapMachine.ROUND.toNanos();
       liveness.forEach(seen -> report(seen.member()));
       rounds.add(timed(() -> take(new Input.Fired<>(new RoundDue(), 0))));
-      taken.add(timed(() -> report(map.members().get(rounds.size()))));
+      taken.add(timed(() -> report(map.members().get(rounds.size() % map.members().size()))));
     }
-    System.out.printf(
-        "%7d %10d %s %8.2f %10.3f%n",
-        map.members().size(), map.partitions().count(), state, median(rounds), median(taken));
+    return "%8.3f %10.3f".formatted(median(rounds), median(taken));
   }
 
   private static long timed(Runnable work) {
@@ -153,6 +168,11 @@ final class SteadyStateCost implements NodeView {
   @Override
   public List<Liveness> liveness(Now now) {
     return liveness;
+  }
+
+  @Override
+  public long livenessChanges() {
+    return 0;
   }
 
   @Override

@@ -4,6 +4,7 @@ import static io.trefoil.core.membership.OneNode.accused;
 import static io.trefoil.core.membership.OneNode.alive;
 import static io.trefoil.core.membership.OneNode.announced;
 import static io.trefoil.core.membership.OneNode.claim;
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,7 +134,7 @@ class PrecedenceTest {
             MemberState.DEAD, 1,
             MemberState.LEFT, 1,
             MemberState.RESTARTING, 1),
-        node.swim.countByState());
+        Stream.of(MemberState.values()).collect(toMap(state -> state, node.swim::count)));
   }
 
   @Test

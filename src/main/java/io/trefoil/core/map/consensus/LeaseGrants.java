@@ -8,10 +8,11 @@ import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// The leases that this council member has granted, and how they limit its votes.
@@ -44,7 +45,10 @@ public final class LeaseGrants {
   private final long leaseNanos;
   private final boolean forces;
   private final Set<Rule> rules;
-  private final TreeMap<NodeId, Long> granted = new TreeMap<>();
+
+  /// When each node last got a lease, the earliest first.
+  private final SequencedMap<NodeId, Long> granted = new LinkedHashMap<>();
+
   private Optional<ClusterMap> map = Optional.empty();
 
   /// The first epoch, as far as this node knows, of the present council, and the time since when it
@@ -86,7 +90,9 @@ public final class LeaseGrants {
 
   /// Removes the grants that have ended.
   public void forgetLapsed(long nanos) {
-    granted.values().removeIf(since -> isOver(since, nanos));
+    while (!granted.isEmpty() && isOver(granted.firstEntry().getValue(), nanos)) {
+      granted.pollFirstEntry();
+    }
   }
 
   /// The number of nodes that may hold a lease from this member.
@@ -106,7 +112,7 @@ public final class LeaseGrants {
             || isExcluded(node, nanos)
             || undecided.filter(this::mustOutlastLeases).isPresent();
     if (!withheld) {
-      granted.put(node, nanos);
+      granted.putLast(node, nanos);
     }
     return !withheld;
   }

@@ -78,7 +78,7 @@ public final class Council {
   private final RollbackDetector stores;
   private final Set<Rule> rules;
   private Optional<ClusterMap> map = Optional.empty();
-  private LivenessSnapshot snapshot = new LivenessSnapshot(new TreeMap<>());
+  private LivenessSnapshot snapshot = LivenessSnapshot.EMPTY;
   private ReplicationHealth health = ReplicationHealth.NONE;
   private Optional<AuditInput> lastAudit = Optional.empty();
 
@@ -177,7 +177,7 @@ public final class Council {
     reports.forgetSilent(map.get(), lease, turn.nanos());
     grants.forgetLapsed(turn.nanos());
     pendingOrders.forgetOld(turn.nanos());
-    snapshot = livenessTracker.observe(map.get(), view.liveness(turn.now()), turn.now());
+    snapshot = livenessTracker.observe(map.get(), view, turn.now());
     audit(map.get(), turn.nanos());
     boolean blind = late || view.isIsolated();
     paxos.pursue(blind ? Optional.empty() : proposal(map.get(), turn), turn);

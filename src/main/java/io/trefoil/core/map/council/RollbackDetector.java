@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// What this council member remembers of the other nodes' stores: how far each had come when its
@@ -46,6 +47,9 @@ public final class RollbackDetector {
   private final Set<Rule> rules;
   private final Ticket ticket;
   private final TreeMap<NodeId, Known> known = new TreeMap<>();
+
+  /// The known nodes that last came back with an earlier copy of their disk.
+  private final TreeSet<NodeId> outdated = new TreeSet<>();
 
   /// @param isMember whether a node is in the map
   /// @param remembered what was found on disk
@@ -82,7 +86,6 @@ public final class RollbackDetector {
     final long previous;
 
     final long sinceNanos;
-    boolean isOutdated;
 
     /// The highest number of a report. Only a higher one shows that the process still runs.
     long number;
@@ -129,8 +132,7 @@ public final class RollbackDetector {
       if (verdict == Verdict.CURRENT) {
         long previous = node.last.progress().start();
         remember(new Known(store, previous, turn.nanos()), isAnswered, turn);
-      } else if (verdict == Verdict.OUTDATED && !node.isOutdated) {
-        node.isOutdated = true;
+      } else if (verdict == Verdict.OUTDATED && outdated.add(from.id())) {
         turn.announce(new Event.DiskOutdated(from.id()));
       }
       return verdict;
@@ -142,6 +144,7 @@ public final class RollbackDetector {
     if (isAnswered) {
       makeRoomFor(node.last.node(), turn);
       known.put(node.last.node(), node);
+      outdated.remove(node.last.node());
       turn.persist(MapWrite.NOBODY_WAITS, node.last);
     }
   }
@@ -156,12 +159,13 @@ public final class RollbackDetector {
         .ifPresent(
             other -> {
               known.remove(other);
+              outdated.remove(other);
               turn.persist(MapWrite.NOBODY_WAITS, new Forgotten(other));
             });
   }
 
   private void reportedAgain(Known node, Remembered store, MapTurn turn) {
-    node.isOutdated = false;
+    outdated.remove(store.node());
     node.hasOutlivedRival =
         node.rival != 0 && turn.nanos() - node.rivalNanos > PACKET_LIFE.toNanos();
     if (store.progress().writes() > node.last.progress().writes()) {
@@ -195,12 +199,11 @@ public final class RollbackDetector {
 
   /// Whether a node last came back with an earlier copy of its disk.
   boolean isOutdated(NodeId node) {
-    var entry = known.get(node);
-    return entry != null && entry.isOutdated;
+    return outdated.contains(node);
   }
 
   /// The nodes that last came back with an earlier copy of their disk, in order of node id.
   List<NodeId> outdated() {
-    return known.keySet().stream().filter(this::isOutdated).toList();
+    return List.copyOf(outdated);
   }
 }

@@ -2,16 +2,19 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.CopyReport;
+import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -25,8 +28,16 @@ public final class CopyReports {
   /// The most nodes that report although they are no members.
   static final int GUESTS = 100;
 
-  private final TreeMap<NodeId, Heard> heard = new TreeMap<>();
+  /// The oldest report first.
+  private final SequencedMap<NodeId, Heard> heard = new LinkedHashMap<>();
+
   private long changes;
+
+  /// The members of [#unreportedIn] of which there is no report.
+  private final Set<NodeId> unreported = new TreeSet<>();
+
+  /// Empty if they have to be found again.
+  private Optional<ClusterMap> unreportedIn = Optional.empty();
 
   private record Heard(
       Report report, long nanos, BitSet behind, BitSet unequal, BitSet surplus, BitSet damaged) {}
@@ -47,7 +58,8 @@ public final class CopyReports {
       var copyReport = report.copyReport();
       boolean same = before != null && before.report.copyReport().hasSameStates(copyReport);
       changes += same ? 0 : 1;
-      heard.put(
+      unreported.remove(from);
+      heard.putLast(
           from,
           new Heard(
               report,
@@ -61,17 +73,18 @@ public final class CopyReports {
 
   /// Removes the report of a node whose disk is outdated.
   public void forget(NodeId node) {
-    changes += heard.remove(node) == null ? 0 : 1;
+    if (heard.remove(node) != null) {
+      changes++;
+      unreportedIn = Optional.empty();
+    }
   }
 
   /// Removes the reports of nodes that are not members, or are away. When they return, their disks
   /// may be others.
   public void retain(ClusterMap map) {
-    boolean forgotten =
-        heard
-            .keySet()
-            .removeIf(node -> map.member(node).filter(m -> !m.standing().isGone()).isEmpty());
-    changes += forgotten ? 1 : 0;
+    List.copyOf(heard.keySet()).stream()
+        .filter(node -> map.member(node).filter(m -> !m.standing().isGone()).isEmpty())
+        .forEach(this::forget);
   }
 
   /// Removes the reports of nodes that are not members and have stopped reporting. A node that
@@ -79,26 +92,30 @@ public final class CopyReports {
   ///
   /// @param silence a node without a report for this long has stopped reporting
   public void forgetSilent(ClusterMap map, Duration silence, long nanos) {
-    boolean forgotten =
-        heard
-            .entrySet()
-            .removeIf(
-                known ->
-                    nanos - known.getValue().nanos > silence.toNanos()
-                        && !map.contains(known.getKey()));
-    changes += forgotten ? 1 : 0;
+    olderThan(silence, nanos).stream().filter(node -> !map.contains(node)).forEach(this::forget);
   }
 
-  /// The members without a report for this long. Nobody knows how their copies are now.
+  /// The members without a report for this long. Nobody knows how their copies are now. The members
+  /// that do report are not looked at.
   public Set<NodeId> silent(ClusterMap map, Duration silence, long nanos) {
-    var silent = new TreeSet<NodeId>();
-    for (var member : map.members()) {
-      var known = heard.get(member.id());
-      if (known == null || nanos - known.nanos > silence.toNanos()) {
-        silent.add(member.id());
-      }
+    if (unreportedIn.filter(known -> known == map).isEmpty()) {
+      unreportedIn = Optional.of(map);
+      unreported.clear();
+      map.members().stream()
+          .map(MapMember::id)
+          .filter(node -> !heard.containsKey(node))
+          .forEach(unreported::add);
     }
+    var silent = new TreeSet<>(unreported);
+    olderThan(silence, nanos).stream().filter(map::contains).forEach(silent::add);
     return silent;
+  }
+
+  private List<NodeId> olderThan(Duration age, long nanos) {
+    return heard.entrySet().stream()
+        .takeWhile(known -> nanos - known.getValue().nanos > age.toNanos())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /// Grows whenever a report tells other states of the copies than the one before.
@@ -129,6 +146,7 @@ public final class CopyReports {
   /// How much every node stores, in order of node id.
   public List<NodeUsage> nodeUsages() {
     return heard.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
         .map(known -> usage(known.getKey(), known.getValue().report.copyReport()))
         .toList();
   }

@@ -2,7 +2,6 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.model.NodeId;
@@ -62,15 +61,10 @@ public final class MapPlanner {
   /// While the result stays the same, time makes no change due. No partition is looked at.
   public Absences absences(PlannerInput input) {
     var nodes =
-        input.snapshot().all().stream()
-            .filter(node -> node.presence() != Presence.ALIVE || isGone(node, input.map()))
+        input.snapshot().absent().stream()
             .map(node -> absence(node.member().id(), node.presence(), input))
             .toList();
     return new Absences(nodes, input.silent().test(List.of()));
-  }
-
-  private static boolean isGone(Liveness node, ClusterMap map) {
-    return map.member(node.member().id()).filter(known -> known.standing().isGone()).isPresent();
   }
 
   private Absence absence(NodeId node, Presence presence, PlannerInput input) {

@@ -1,7 +1,6 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -33,9 +32,9 @@ final class MemberPlanner {
     var snapshot = input.snapshot();
     var members = new Members();
     input.map().members().forEach(members::put);
-    for (var observed : snapshot.all()) {
-      if (observed.presence() == Presence.ALIVE && mayJoin(observed.member(), input)) {
-        admit(observed.member(), members, snapshot);
+    for (MapMember alive : snapshot.alive()) {
+      if (mayJoin(alive, input)) {
+        admit(alive, members, snapshot);
       }
     }
     members.byId.replaceAll((_, member) -> member.with(standing(member, members, input)));

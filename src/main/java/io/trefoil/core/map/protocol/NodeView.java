@@ -12,6 +12,9 @@ public interface NodeView {
   /// What membership says about all nodes, this one included.
   List<Liveness> liveness(Now now);
 
+  /// Stays the same only while nothing but the times changes in [#liveness].
+  long livenessChanges();
+
   /// The address of a member.
   Peer peer(NodeId node);
 

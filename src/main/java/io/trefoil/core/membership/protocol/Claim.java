@@ -68,6 +68,14 @@ public record Claim(
         && metadata.fixed().equals(other.metadata.fixed());
   }
 
+  /// Whether both claims show the subject in the same state, with the same fixed data, and agree on
+  /// whether its disk is full.
+  public boolean saysSameAs(Claim other) {
+    return state == other.state
+        && metadata.isFull() == other.metadata.isFull()
+        && (metadata == other.metadata || metadata.fixed().equals(other.metadata.fixed()));
+  }
+
   /// Whether the subject can have raised its incarnation from the other claim's to this one's.
   public boolean isWithinReach(Claim other) {
     return incarnation - other.incarnation <= MOST_REFUTATIONS;

@@ -36,7 +36,8 @@ public final class MemberTable {
   private final int[] ends = new int[EXPIRING + 1];
   private final int[] sums = new int[ViewDigest.BUCKETS];
   private final List<NodeId> changed = new ArrayList<>();
-  private int dead;
+  private final int[] byState = new int[MemberState.values().length];
+  private long changes;
 
   /// A table with this node alone.
   public MemberTable(Claim self) {
@@ -73,7 +74,9 @@ public final class MemberTable {
     if (slot < 0) {
       slot = store.append(claim);
       ends[EXPIRING]++;
+      changes++;
     } else {
+      changes += claim.saysSameAs(store.at(slot)) ? 0 : 1;
       count(store.at(slot), -1);
       store.replace(slot, claim);
     }
@@ -105,7 +108,18 @@ public final class MemberTable {
 
   /// The number of members that are dead and not forgotten yet.
   public int dead() {
-    return dead;
+    return count(MemberState.DEAD);
+  }
+
+  /// The number of members in a state, this node included.
+  public int count(MemberState state) {
+    return byState[state.ordinal()];
+  }
+
+  /// Grows when a member is added or forgotten, and when a claim says something else than the one
+  /// before ([Claim#saysSameAs]).
+  public long changes() {
+    return changes;
   }
 
   /// All claims held, in no particular order.
@@ -157,6 +171,7 @@ public final class MemberTable {
     }
     if (ends[NOT_LIVE] < ends[EXPIRING]) {
       store.truncate(ends[NOT_LIVE]);
+      changes++;
     }
     ends[EXPIRING] = ends[NOT_LIVE];
     ends[NOT_LIVE] = ends[LIVE];
@@ -223,10 +238,9 @@ public final class MemberTable {
   }
 
   private void count(Claim claim, int sign) {
+    byState[claim.state().ordinal()] += sign;
     if (!isDeadOrLeft(claim.state())) {
       sums[ClaimStore.bucketOf(claim.subject())] += sign * fingerprint(claim);
-    } else if (claim.state() == MemberState.DEAD) {
-      dead += sign;
     }
   }
 

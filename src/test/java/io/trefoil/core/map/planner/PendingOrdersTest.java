@@ -14,14 +14,13 @@ import io.trefoil.core.ring.Partitions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// What an operator asked for, kept by the steward.
 final class PendingOrdersTest {
 
-  private static final LivenessSnapshot SEEN = new LivenessSnapshot(new TreeMap<>());
+  private static final LivenessSnapshot SEEN = LivenessSnapshot.EMPTY;
 
   /// The node that the operator asked.
   private static final NodeId ASKED = new NodeId(9);

@@ -3,11 +3,13 @@ package io.trefoil.core.membership.state;
 import static io.trefoil.core.membership.OneNode.accused;
 import static io.trefoil.core.membership.OneNode.alive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.membership.OneNode;
 import io.trefoil.core.membership.protocol.Claim;
+import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -45,6 +47,36 @@ class MemberTableTest {
     assertNull(table.get(new NodeId(3)));
     assertEquals(1, table.dead());
     assertEquals(2, table.live());
+  }
+
+  /// The council looks at all members only after a change.
+  @Test
+  void onlyWhatTheCouncilSeesCountsAsAChange() {
+    Claim known = alive(2, 0);
+    assertTrue(changes(() -> table.put(known)));
+    assertFalse(changes(() -> table.put(alive(2, 1))));
+    assertFalse(changes(() -> table.put(withDisk(known, 99))));
+    assertTrue(changes(() -> table.put(withDisk(known, 100))));
+    assertTrue(changes(() -> table.put(known)));
+    assertTrue(changes(() -> table.put(with(known, alive(3, 0).metadata()))));
+    assertTrue(changes(() -> table.put(known)));
+    assertTrue(changes(() -> table.put(accused(2, 0, MemberState.DEAD, 1))));
+    assertFalse(changes(table::sweep));
+    assertTrue(changes(table::sweep));
+  }
+
+  private boolean changes(Runnable step) {
+    long before = table.changes();
+    step.run();
+    return table.changes() != before;
+  }
+
+  private static Claim withDisk(Claim claim, int percent) {
+    return with(claim, claim.metadata().with(7, percent));
+  }
+
+  private static Claim with(Claim claim, NodeMetadata metadata) {
+    return Claim.own(claim.subject(), claim.run(), claim.incarnation(), claim.state(), metadata);
   }
 
   @Test
