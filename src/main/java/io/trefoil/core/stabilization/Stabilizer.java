@@ -18,6 +18,7 @@ import io.trefoil.core.stabilization.client.SyncSessions;
 import io.trefoil.core.stabilization.client.WorkQueue;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncTable;
+import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -36,8 +37,8 @@ import java.util.Optional;
 /// co-voters' copies, and detects when they no longer do (docs/protocols/stabilization.md).
 ///
 /// Whenever the voters of a partition change, each voter reads its copy, compares bucket sums with
-/// a co-voter, and copies the buckets whose sums differ. Later comparisons use the sums from
-/// that reading, which follow every write.
+/// a co-voter, and copies the buckets whose sums differ. Later comparisons use the sums from that
+/// reading, which follow every write.
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final ClusterDirectory directory;
@@ -101,6 +102,11 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   /// Whether this node votes for a partition and knows that all voters hold equal copies.
   public boolean isFullyReplicated(int partition) {
     return table.find(partition).filter(table::isFullyReplicated).isPresent();
+  }
+
+  /// The sums that a comparison would use now without reading the copy; empty if it would read.
+  public Optional<BucketSums> keptSums(int partition) {
+    return table.find(partition).flatMap(table::sumsOf);
   }
 
   /// The number of partitions that this node came to vote for after the cluster was founded and has

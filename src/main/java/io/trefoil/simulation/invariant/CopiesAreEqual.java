@@ -3,6 +3,9 @@ package io.trefoil.simulation.invariant;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.node.Node;
+import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.world.Host;
 import java.util.List;
@@ -22,10 +25,38 @@ final class CopiesAreEqual {
 
   static final String STABLE_RULE = "if a cluster is stable, no copy lacks an old value";
 
+  static final String SUMS_RULE = "the sums that a node keeps of a copy are those of its disk";
+
   /// The nodes' reports may be as old as that, if some of them were lost.
   private static final long RECENT_MILLIS = 20_000;
 
   private CopiesAreEqual() {}
+
+  /// A copy whose kept sums differ from what is on disk. Comparisons would not see the truth.
+  static Optional<String> wrongSums(AtRest cluster) {
+    for (Host host : cluster.hosts()) {
+      for (int partition = 0; partition < cluster.map().replicaSets().size(); partition++) {
+        if (hasWrongSums(host, partition)) {
+          return Optional.of(host + ", partition " + partition);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean hasWrongSums(Host host, int partition) {
+    Optional<BucketSums> kept =
+        ((Node) host.machine().orElseThrow()).stabilizer().keptSums(partition);
+    if (kept.isEmpty()) {
+      return false;
+    }
+    long epoch = AtRest.mapOf(host).orElseThrow().replicaSet(partition).epoch();
+    List<StoredRegister> registers =
+        host.disk().latest(partition).entrySet().stream()
+            .map(held -> new StoredRegister(held.getKey(), held.getValue().copiedIn(epoch)))
+            .toList();
+    return !kept.get().equals(BucketSums.EMPTY.plus(registers));
+  }
 
   /// A value that is not new any more, and that one of its voters lacks.
   ///

@@ -59,6 +59,7 @@ public final class Invariants {
   public static void whileStable(World world) {
     CopiesAreEqual.missing(AtRest.of(world), VirtualClock.trueMillis(world.nanos()))
         .ifPresent(what -> world.violated(CopiesAreEqual.STABLE_RULE, what));
+    checkSums(world);
   }
 
   /// Checks a cluster at rest.
@@ -67,5 +68,11 @@ public final class Invariants {
     ViewsAgree.violation(cluster).ifPresent(what -> world.violated(ViewsAgree.RULE, what));
     CopiesAreEqual.violation(cluster).ifPresent(what -> world.violated(CopiesAreEqual.RULE, what));
     NoSurplus.violation(cluster).ifPresent(what -> world.violated(NoSurplus.RULE, what));
+    checkSums(world);
+  }
+
+  private static void checkSums(World world) {
+    CopiesAreEqual.wrongSums(AtRest.of(world))
+        .ifPresent(what -> world.violated(CopiesAreEqual.SUMS_RULE, what));
   }
 }

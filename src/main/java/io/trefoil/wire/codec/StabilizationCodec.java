@@ -15,8 +15,8 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.wire.proto.StabilizationProto;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /// Encodes and decodes the messages by which a partition's voters compare and repair their copies.

@@ -25,10 +25,32 @@ class SharedRepairsTest {
 
   private static final int KEYS = 4_000;
 
+  /// It was cut off, and does not know that it lacks something.
   @SimulatedTest(nodes = 3, seeds = 2)
   void theTwoVotersThatStayedShareTheRepairs(SimulatedCluster cluster) {
+    Repairers repairers = missWrites(cluster, () -> cluster.split(2));
+    cluster.heal();
     cluster.awaitStable();
-    cluster.crash(2);
+
+    long twice = repairers.byKey.values().stream().filter(hosts -> hosts.size() > 1).count();
+    assertTrue(repairers.byKey.size() > KEYS / 2, repairers.byKey.size() + " keys were repaired");
+    assertTrue(twice < KEYS / 5, twice + " keys were repaired by both");
+  }
+
+  /// Repairs begin when it is alive, and pause when it begins to compare.
+  @SimulatedTest(nodes = 3, seeds = 2)
+  void aRestartedVoterFetchesTheKeysItself(SimulatedCluster cluster) {
+    Repairers repairers = missWrites(cluster, () -> cluster.crash(2));
+    cluster.restart(2);
+    cluster.awaitStable();
+
+    assertTrue(repairers.byKey.size() < KEYS / 5, repairers.byKey.size() + " keys were repaired");
+  }
+
+  /// Returns what notes the repairs from then on.
+  private static Repairers missWrites(SimulatedCluster cluster, Runnable loseNode) {
+    cluster.awaitStable();
+    loseNode.run();
     cluster.advance(Duration.ofSeconds(5));
     for (int i = 0; i < KEYS; i++) {
       cluster.begin(i % 2, SimulatedCluster.write("k" + i, "v"), _ -> {});
@@ -37,12 +59,7 @@ class SharedRepairsTest {
     cluster.advance(Duration.ofSeconds(5));
     Repairers repairers = new Repairers();
     cluster.world().observe(repairers);
-    cluster.restart(2);
-    cluster.awaitStable();
-
-    long twice = repairers.byKey.values().stream().filter(hosts -> hosts.size() > 1).count();
-    assertTrue(repairers.byKey.size() > KEYS / 2, repairers.byKey.size() + " keys were repaired");
-    assertTrue(twice < KEYS / 5, twice + " keys were repaired by both");
+    return repairers;
   }
 
   /// Notes which nodes begin to repair each key.

@@ -30,6 +30,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StabilizerTest {
 
@@ -204,20 +206,20 @@ class StabilizerTest {
     assertEquals(Register.EMPTY.promising(ofThisEpoch), net.site(4).held(0).get(new Key("b")));
   }
 
-  /// Eight partitions are copied at a time.
+  /// At most 32 partitions are copied at a time.
   @Test
   void partitionsWhosePagesCannotBeInstalledDoNotKeepOthersWaiting() {
-    ReplicaSet[] sets = Collections.nCopies(9, MOVING).toArray(ReplicaSet[]::new);
+    ReplicaSet[] sets = Collections.nCopies(33, MOVING).toArray(ReplicaSet[]::new);
     net.map(sets);
-    for (int partition = 0; partition < 9; partition++) {
+    for (int partition = 0; partition < 33; partition++) {
       net.site(1).put(partition, "a", value(1, 1, 10));
     }
-    for (int partition = 0; partition < 8; partition++) {
+    for (int partition = 0; partition < 32; partition++) {
       net.site(4).stalled.add(partition);
     }
     start(1, 2, 4);
     net.run(Duration.ofSeconds(30));
-    assertTrue(net.site(4).isComplete(8));
+    assertTrue(net.site(4).isComplete(32));
 
     net.site(4).stalled.clear();
     net.run(Duration.ofSeconds(30));
@@ -335,7 +337,7 @@ class StabilizerTest {
       net.site(2).put(0, "key" + i, value(1, i + 1, 100));
     }
     start(1, 2);
-    net.run(Duration.ofMillis(150));
+    net.run(Duration.ofMillis(75));
     int before = net.site(1).held(0).size();
     assertTrue(before > 0 && before < 200, before + " keys came before the restart");
     net.site(2).crash();
@@ -418,6 +420,44 @@ class StabilizerTest {
     net.run(Duration.ofSeconds(1));
 
     assertTrue(net.site(1).progress().isFullyReplicated());
+  }
+
+  /// A request earns two credits. A comparison costs three: its session and two readings.
+  @ParameterizedTest
+  @ValueSource(ints = {200, 400})
+  void whileClientsWaitThePaceFollowsTheirRequests(int perSecond) {
+    net.map(Collections.nCopies(2_000, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
+    net.areClientsWaiting = true;
+    net.requestsPerSecond = perSecond;
+    start(1, 2);
+    net.run(Duration.ofSeconds(2));
+
+    long requests = net.site(1).requests() + net.site(2).requests();
+    assertEquals(requests * 2.0 / 3, compares(), 20);
+  }
+
+  @Test
+  void moreSmallPartitionsThanLargeOnesAreCopiedAtOnce() {
+    assertEquals(32, mostSessions(10));
+    assertEquals(8, mostSessions(2_000));
+  }
+
+  /// The most sessions of a node whose copies have values of this size, as the source's have.
+  private static int mostSessions(int valueBytes) {
+    StabilizationNetwork two = new StabilizationNetwork(7, 2);
+    two.map(Collections.nCopies(200, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
+    for (int node = 1; node <= 2; node++) {
+      for (int partition = 0; partition < 200; partition++) {
+        two.site(node).put(partition, "a", value(1, 1, valueBytes));
+      }
+      two.site(node).start();
+    }
+    int most = 0;
+    for (int millis = 0; millis < 1_000; millis++) {
+      two.run(Duration.ofMillis(1));
+      most = Math.max(most, two.site(2).machine.orElseThrow().sessions());
+    }
+    return most;
   }
 
   @Test

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.node.Node;
+import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.world.Fault;
@@ -91,6 +95,19 @@ class AtRestTest {
     world.run(Duration.ofSeconds(25));
     Invariants.whileStable(world);
     assertEquals(CopiesAreEqual.STABLE_RULE, world.violations().getFirst().rule());
+  }
+
+  @Test
+  void aWriteThatTheKeptSumsLackIsReported() {
+    ClusterMap map = AtRest.of(world).map();
+    int partition = map.partitions().of(KEY);
+    var register = Register.EMPTY.promising(Ballot.lowestOf(1));
+    world
+        .host(number(map.replicaSet(partition).old().getFirst()))
+        .disk()
+        .write(new Write.OfRegister(new RegisterWrite.Changed(partition, KEY, register)));
+    Invariants.atRest(world);
+    assertEquals(CopiesAreEqual.SUMS_RULE, world.violations().getFirst().rule());
   }
 
   @Test
