@@ -38,7 +38,7 @@ import org.jboss.logging.Logger;
 /// Messages that one turn of the event loop sends to one peer leave together at its end
 /// ([PeerChannel]). Delivery is not guaranteed: a message may be lost, duplicated or late. Invalid
 /// packets are counted and dropped.
-public final class Transport {
+public final class Transport implements PeerNetwork {
 
   private static final Logger LOG = Logger.getLogger(Transport.class);
   private static final int CONNECT_MILLIS = 1_000;
@@ -87,7 +87,7 @@ public final class Transport {
 
   /// Binds both sockets. No message is delivered before [#start].
   ///
-  /// @param context the event loop that hosts the node
+  /// @param context the event loop that serves them
   /// @return fails with a [java.net.BindException] if the sockets cannot be bound; its message is a
   ///   sentence that names `trefoil.peer.port` and the problem
   public static Future<Transport> open(Context context, TransportSettings settings) {
@@ -114,21 +114,23 @@ public final class Transport {
     return this;
   }
 
-  /// The address at which peers reach this node: [TransportSettings#advertise], with the actual
-  /// port.
+  @Override
   public Address address() {
     return address;
   }
 
-  /// Starts delivery. Packets that arrived before are dropped.
-  ///
-  /// @param packetListener must not throw
+  @Override
   public void start(PacketListener packetListener) {
     packetReceiver.deliverTo(packetListener);
   }
 
-  /// Sends a message, which may be lost. To be called on the event loop. A message to this node
-  /// itself is delivered at the end of the turn, without the network.
+  /// This loop reads the sockets itself, so there is nothing to wait for.
+  @Override
+  public void afterReading(Runnable task) {
+    task.run();
+  }
+
+  @Override
   public void send(Peer to, Envelope envelope) {
     if (closed) {
       return;
@@ -204,12 +206,12 @@ public final class Transport {
     addresses.sweep();
   }
 
-  /// What was sent and received so far. Can be called on any thread.
+  @Override
   public TransportStats stats() {
     return transportCounters.snapshot();
   }
 
-  /// Closes the sockets and all streams.
+  @Override
   public Future<Void> close() {
     Promise<Void> done = Promise.promise();
     context.runOnContext(_ -> closeSockets().onComplete(done));

@@ -40,7 +40,8 @@ class PowerCutIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = RunningCluster.start(NODES, folder, "trefoil.cluster.partitions=256");
+    cluster =
+        RunningCluster.start(NODES, folder, "trefoil.cluster.partitions=256", "trefoil.loops=2");
   }
 
   @AfterAll

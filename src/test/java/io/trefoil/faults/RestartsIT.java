@@ -54,6 +54,7 @@ class RestartsIT {
             folder,
             "trefoil.eviction-delay=" + EVICTION.toSeconds() + "s",
             "trefoil.lease=2s",
+            "trefoil.loops=2",
             "trefoil.cluster.partitions=64");
     observer = new ClusterObserver(node -> cluster.endpoints(node));
     clients = new CheckingClients(cluster.endpoints(1, 2, 3));

@@ -39,7 +39,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.context.spi.ContextManagerProvider;
 
-/// Several nodes in this process, on loopback, with real sockets and real disks.
+/// Several nodes in this process, on loopback, with real sockets and real disks. Every second node
+/// has two event loops.
 public final class TestCluster implements AutoCloseable {
 
   /// Mutiny looks for it when it is first used, and fails if two threads do that at once.
@@ -195,7 +196,8 @@ public final class TestCluster implements AutoCloseable {
         0,
         SyncPolicy.ALWAYS,
         false,
-        true);
+        true,
+        1 + List.copyOf(peers.keySet()).indexOf(name) % 2);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.SealCipher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,19 +36,25 @@ final class TestPeer implements PacketListener {
   final List<Heard> received = Collections.synchronizedList(new ArrayList<>());
   final List<String> rejected = Collections.synchronizedList(new ArrayList<>());
   final Context context;
-  final Transport transport;
+  final PeerNetwork transport;
   final NodeId id;
   private final long cluster;
 
   /// Runs on the event loop after each message.
   volatile Runnable onMessage = () -> {};
 
-  private TestPeer(Context context, Transport transport, NodeId id, long cluster) {
+  private TestPeer(Context context, PeerNetwork transport, NodeId id, long cluster) {
     this.context = context;
     this.transport = transport;
     this.id = id;
     this.cluster = cluster;
-    transport.start(this);
+    Promise<Void> started = Promise.promise();
+    context.runOnContext(
+        _ -> {
+          transport.start(this);
+          transport.afterReading(started::complete);
+        });
+    join(started.future());
   }
 
   static TestPeer open(Vertx vertx, long id) {
@@ -64,20 +71,21 @@ final class TestPeer implements PacketListener {
 
   static TestPeer open(
       Vertx vertx, long id, int port, long cluster, ClusterKeys keys, long memoryBytes) {
-    Address listen = new Address("127.0.0.1", port);
-    Address advertise = new Address("127.0.0.1", 0);
-    return open(
-        vertx,
-        new TransportSettings(
-            listen,
-            advertise,
-            cluster,
-            new NodeId(id),
-            1,
-            () -> keys,
-            SealCipher.AES_256_GCM,
-            memoryBytes,
-            4_096));
+    return open(vertx, settings(id, port, cluster, keys, memoryBytes));
+  }
+
+  private static TransportSettings settings(
+      long id, int port, long cluster, ClusterKeys keys, long memoryBytes) {
+    return new TransportSettings(
+        new Address("127.0.0.1", port),
+        new Address("127.0.0.1", 0),
+        cluster,
+        new NodeId(id),
+        1,
+        () -> keys,
+        SealCipher.AES_256_GCM,
+        memoryBytes,
+        4_096);
   }
 
   /// A peer on all interfaces that tells others an IPv6 address, as a pod without IPv4 does.
@@ -98,9 +106,18 @@ final class TestPeer implements PacketListener {
             4_096));
   }
 
+  /// A peer whose sockets have an event loop of their own.
+  static TestPeer openWithTwoLoops(Vertx vertx, long id, int port) {
+    return open(vertx, settings(id, port, CLUSTER, ClusterKeys.NONE, 64 << 20), 2);
+  }
+
   private static TestPeer open(Vertx vertx, TransportSettings settings) {
+    return open(vertx, settings, 1);
+  }
+
+  private static TestPeer open(Vertx vertx, TransportSettings settings, int loops) {
     Context context = vertx.getOrCreateContext();
-    Transport transport = join(Transport.open(context, settings));
+    PeerNetwork transport = join(PeerNetwork.open(context, settings, loops));
     return new TestPeer(context, transport, settings.self(), settings.cluster());
   }
 
@@ -159,7 +176,9 @@ final class TestPeer implements PacketListener {
   }
 
   void close() {
-    join(transport.close());
+    Promise<Void> closed = Promise.promise();
+    context.runOnContext(_ -> transport.close().onComplete(closed));
+    join(closed.future());
   }
 
   static void eventually(Callable<Boolean> holds) {

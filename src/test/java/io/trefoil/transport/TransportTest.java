@@ -552,7 +552,7 @@ class TransportTest {
         List.of(EncodedMessage.of(envelope.message())));
   }
 
-  private static Message nack(long number) {
+  static Message nack(long number) {
     return new Message.OfMembership(new MembershipMessage.Nack(number));
   }
 
@@ -564,7 +564,7 @@ class TransportTest {
     return nacks;
   }
 
-  private static Message accept(int valueBytes) {
+  static Message accept(int valueBytes) {
     var bytes = new byte[valueBytes];
     new Random(valueBytes).nextBytes(bytes);
     return new Message.OfRegister(

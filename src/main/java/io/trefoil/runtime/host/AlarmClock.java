@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
@@ -53,6 +54,7 @@ final class AlarmClock<A> {
   private final Vertx vertx;
   private final LongSupplier nanos;
   private final LongSupplier messagesReceived;
+  private final Executor afterReading;
   private final AlarmHandler<A> handler;
   private final Map<A, Entry<A>> byAlarm = new HashMap<>();
   private final TreeSet<Entry<A>> byTime =
@@ -70,11 +72,18 @@ final class AlarmClock<A> {
   ///
   /// @param nanos monotonic time, from 0 up
   /// @param messagesReceived how many messages have arrived so far
+  /// @param afterReading runs a task on this loop once the sockets were read. Another loop may read
+  ///   them
   AlarmClock(
-      Vertx vertx, LongSupplier nanos, LongSupplier messagesReceived, AlarmHandler<A> handler) {
+      Vertx vertx,
+      LongSupplier nanos,
+      LongSupplier messagesReceived,
+      Executor afterReading,
+      AlarmHandler<A> handler) {
     this.vertx = vertx;
     this.nanos = nanos;
     this.messagesReceived = messagesReceived;
+    this.afterReading = afterReading;
     this.handler = handler;
   }
 
@@ -111,7 +120,15 @@ final class AlarmClock<A> {
     vertx.cancelTimer(timer);
     timerDue = dueNanos;
     long wait = dueNanos - nanos.getAsLong();
-    timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> wake());
+    timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> timerEnded());
+  }
+
+  private void timerEnded() {
+    if (deferrals > 0) {
+      afterReading.execute(this::wake);
+    } else {
+      wake();
+    }
   }
 
   private void wake() {

@@ -63,7 +63,12 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     this.node = node;
     this.hostContext = around;
     this.alarms =
-        new AlarmClock<>(around.context().owner(), this::nanos, () -> packets, this::alarmFired);
+        new AlarmClock<>(
+            around.context().owner(),
+            this::nanos,
+            () -> packets,
+            around.afterReading(),
+            this::alarmFired);
     this.commits =
         new CommitLoop(
             around.store(),

@@ -28,7 +28,7 @@ import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.MemoryStore;
 import io.trefoil.storage.Store;
 import io.trefoil.storage.rocks.RocksStore;
-import io.trefoil.transport.Transport;
+import io.trefoil.transport.PeerNetwork;
 import io.trefoil.transport.message.TransportSettings;
 import io.trefoil.wire.codec.WireLimits;
 import io.vertx.core.AbstractVerticle;
@@ -71,7 +71,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private final SecureRandom random = new SecureRandom();
   private Node node;
   private NodeHost host;
-  private Transport transport;
+  private PeerNetwork transport;
   private NodeTicker ticker;
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
   private CommandTracker commands;
@@ -149,7 +149,7 @@ public final class NodeVerticle extends AbstractVerticle {
             configuration.cipher(),
             Math.max(LARGEST_PACKETS, Runtime.getRuntime().maxMemory() / HEAP_SHARE),
             Math.min(MOST_STREAMS, FileDescriptors.ofThisProcess().forPeers()));
-    return Transport.open(context, sockets)
+    return PeerNetwork.open(context, sockets, configuration.loops())
         .map(
             bound -> {
               transport = bound;
@@ -172,7 +172,13 @@ public final class NodeVerticle extends AbstractVerticle {
         new NodeHost(
             node,
             new HostContext(
-                context, store, configuration.sync(), transport::send, listener, onFailure));
+                context,
+                store,
+                configuration.sync(),
+                transport::send,
+                transport::afterReading,
+                listener,
+                onFailure));
     warnOfDamage(recoveredState.damaged());
     callHandler =
         new CallHandler(vertx, configuration.node().cluster(), node, host, commands, watches);

@@ -38,6 +38,7 @@ public final class EnvironmentCheck {
           "limits.value-bytes",
           "limits.watchers",
           "log.json",
+          "loops",
           "membership.period",
           "membership.suspicion-min",
           "node.data-dir",

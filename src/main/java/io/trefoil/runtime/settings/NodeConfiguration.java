@@ -27,6 +27,7 @@ import java.util.Set;
 /// @param sync when writes are synced to disk
 /// @param acceptsOldDisks whether nodes may vote whose disk is an earlier copy
 /// @param operationsLog whether each operation is logged
+/// @param loops how many event loops run the protocols and serve the peers
 public record NodeConfiguration(
     NodeSettings node,
     FixedSettings fixed,
@@ -38,7 +39,8 @@ public record NodeConfiguration(
     long reserveBytes,
     SyncPolicy sync,
     boolean acceptsOldDisks,
-    boolean operationsLog) {
+    boolean operationsLog,
+    int loops) {
 
   /// The rules of the protocols that are in force.
   public Set<Rule> rules() {

@@ -11,6 +11,7 @@ import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
+import io.trefoil.transport.PeerNetwork;
 import io.trefoil.wire.packet.ClusterKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class SettingsReader {
   /// The registers in memory, and what is remembered of them, take a quarter of the heap.
   private static final int SHARE_OF_HEAP = 4;
 
+  private static final int PROCESSORS_FOR_TWO_LOOPS = 4;
   private static final int MAX_TOKENS = 65_536;
   private static final int MAX_WEIGHT = 100;
   private static final int MAX_VALUE_BYTES = 1 << 20;
@@ -110,7 +112,14 @@ public final class SettingsReader {
         reserve(),
         sync(),
         settings.recovery().acceptOldDisks(),
-        settings.operationsLog());
+        settings.operationsLog(),
+        loops());
+  }
+
+  /// With few processors, HTTP and the disk need the others, and a second loop only adds work.
+  private int loops() {
+    int usual = machine.processors() >= PROCESSORS_FOR_TWO_LOOPS ? PeerNetwork.MOST_LOOPS : 1;
+    return between("trefoil.loops", settings.loops().orElse(usual), 1, PeerNetwork.MOST_LOOPS);
   }
 
   private NodeSettings node(HttpPort http) {

@@ -76,6 +76,11 @@ public interface TrefoilSettings {
   @WithDefault("1s")
   Duration shutdownDelay();
 
+  /// `trefoil.loops`: how many event loops run the protocols and serve the peers; 1 or 2, default 2
+  /// with four processors or more. With 2, one loop runs the protocols, and the other one reads,
+  /// decodes, encodes and sends packets. HTTP has loops of its own.
+  OptionalInt loops();
+
   /// `trefoil.health-port`: a port for only health and metrics, with plain HTTP; default none.
   OptionalInt healthPort();
 

@@ -3,8 +3,11 @@ package io.trefoil.transport.message;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
 
-/// Receives messages from peers, always on the transport's event loop.
+/// Receives messages from peers, always on the same event loop.
 public interface PacketListener {
+
+  /// A packet of this size was read. Its messages or its rejection follow.
+  default void packetRead(int bytes) {}
 
   /// A message arrived. Messages for another node are dropped, except those of membership: it
   /// answers them.

@@ -33,11 +33,32 @@ class AlarmClockTest {
           vertx,
           now::get,
           heard::get,
+          this::afterReading,
           (alarm, late) -> {
             rung.add(alarm + " late " + late / MILLI + " heard " + heard);
             whenRung.run();
             whenRung = () -> {};
           });
+
+  /// How many messages another loop has read, and delivers when the clock asks for them.
+  private final AtomicLong heardElsewhere = new AtomicLong();
+
+  private void afterReading(Runnable task) {
+    heard.addAndGet(heardElsewhere.getAndSet(0));
+    task.run();
+  }
+
+  @Test
+  void aLateAlarmWaitsForWhatAnotherLoopReads() {
+    heardElsewhere.set(7);
+    onLoop(
+        () -> {
+          clock.set("probe", Duration.ofMillis(1));
+          now.set(501 * MILLI);
+        });
+
+    awaitRung("probe late 500 heard 7");
+  }
 
   @AfterEach
   void close() {

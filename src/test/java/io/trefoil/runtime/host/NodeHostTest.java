@@ -78,6 +78,7 @@ class NodeHostTest {
               new MemoryStore(() -> 5),
               SyncPolicy.ALWAYS,
               (_, _) -> inputs.add("sent"),
+              Runnable::run,
               listener,
               broken::add));
 
@@ -235,6 +236,7 @@ class NodeHostTest {
                 new MemoryStore(() -> 5),
                 SyncPolicy.ALWAYS,
                 (_, _) -> {},
+                Runnable::run,
                 listener,
                 broken::add));
     onLoop(

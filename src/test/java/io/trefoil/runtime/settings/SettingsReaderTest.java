@@ -31,33 +31,48 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsReaderTest {
 
   /// A machine with one network, whose name server knows one other host.
-  private static final LocalHost MACHINE =
-      new LocalHost() {
-        @Override
-        String name() {
-          return "birch";
-        }
+  private static LocalHost machine(int processors) {
+    return new LocalHost() {
+      @Override
+      String name() {
+        return "birch";
+      }
 
-        @Override
-        String address() {
-          return "10.0.0.7";
-        }
+      @Override
+      int processors() {
+        return processors;
+      }
 
-        @Override
-        Optional<String> resolve(String host) {
-          return switch (host) {
-            case "alder.example" -> Optional.of("10.0.0.8");
-            case "birch.example" -> Optional.of("10.0.0.7");
-            case "localhost" -> Optional.of("127.0.0.1");
-            default -> host.matches("[0-9.:]+") ? Optional.of(host) : Optional.empty();
-          };
-        }
+      @Override
+      String address() {
+        return "10.0.0.7";
+      }
 
-        @Override
-        boolean isOwn(String literal) {
-          return literal.equals("10.0.0.7") || literal.startsWith("127.");
-        }
-      };
+      @Override
+      Optional<String> resolve(String host) {
+        return switch (host) {
+          case "alder.example" -> Optional.of("10.0.0.8");
+          case "birch.example" -> Optional.of("10.0.0.7");
+          case "localhost" -> Optional.of("127.0.0.1");
+          default -> host.matches("[0-9.:]+") ? Optional.of(host) : Optional.empty();
+        };
+      }
+
+      @Override
+      boolean isOwn(String literal) {
+        return literal.equals("10.0.0.7") || literal.startsWith("127.");
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, , 1", "4, , 2", "64, , 2", "2, 2, 2", "8, 1, 1"})
+  void theLoopsFollowTheProcessorsUnlessTheyAreSet(int processors, String set, int loops) {
+    Map<String, String> given = set == null ? Map.of() : Map.of("trefoil.loops", set);
+    var http = new HttpPort("127.0.0.1", 8080, false, false);
+
+    assertEquals(loops, read(http, given, machine(processors)).loops());
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -269,6 +284,7 @@ class SettingsReaderTest {
           trefoil.ring.weight | 101 | is 101; it must be between 1 and 100.
           trefoil.limits.value-bytes | 2000000 | is 2000000; it must be between 1 and 1048576.
           trefoil.limits.open-operations | 0 | is 0; it must be between 1 and 1048576.
+          trefoil.loops | 3 | is 3; it must be between 1 and 2.
           trefoil.limits.operations-at-once | 0 | is 0; it must be between 1 and 1048576.
           trefoil.limits.operations-per-second | 0 | is 0; it must be between 1 and 1048576.
           trefoil.membership.period | 10ms | is 10 ms; it must be between 400 ms and 60000 ms.
@@ -336,6 +352,11 @@ class SettingsReaderTest {
   }
 
   private static NodeConfiguration read(HttpPort http, Map<String, String> given) {
+    return read(http, given, machine(2));
+  }
+
+  private static NodeConfiguration read(
+      HttpPort http, Map<String, String> given, LocalHost machine) {
     TrefoilSettings settings =
         new SmallRyeConfigBuilder()
             .withConverter(Duration.class, 300, new DurationConverter())
@@ -343,6 +364,6 @@ class SettingsReaderTest {
             .withDefaultValues(given)
             .build()
             .getConfigMapping(TrefoilSettings.class);
-    return new SettingsReader(settings, MACHINE).read(http);
+    return new SettingsReader(settings, machine).read(http);
   }
 }
