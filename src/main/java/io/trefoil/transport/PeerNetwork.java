@@ -39,8 +39,8 @@ public sealed interface PeerNetwork permits Transport, TransportLoop {
   /// the network.
   void send(Peer to, Envelope envelope);
 
-  /// Runs a task once the sockets were read as recently as the node's loop could have read them
-  /// itself. A node that was paused uses it to get the waiting answers before its alarms.
+  /// Runs a task on the node's loop, after all messages that were read so far. It is late if the
+  /// loop of the sockets is behind.
   void afterReading(Runnable task);
 
   /// What was sent and received so far. Can be called on any thread.

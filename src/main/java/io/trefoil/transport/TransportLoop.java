@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
 
 /// A [Transport] on an event loop of its own. That loop reads and writes the sockets, encrypts and
 /// encodes, so that the node's loop only runs the protocols (docs/decisions/0050).
@@ -28,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 /// this loop waits for it. Packets then wait in the sockets, as they do if there is one loop. The
 /// node never waits for this loop.
 final class TransportLoop implements PeerNetwork {
+
+  private static final Logger LOG = Logger.getLogger(TransportLoop.class);
 
   /// How many bytes of packets may wait for the node. A larger packet waits alone.
   static final int WAITING_BYTES = 256 << 10;
@@ -42,11 +45,12 @@ final class TransportLoop implements PeerNetwork {
   private final ContextInternal own;
   private final Transport transport;
 
-  /// What the node has sent in its present turn. Used on the node's loop, as [#isClosed] is.
-  private List<Runnable> sent = new ArrayList<>();
-
-  private boolean isClosed;
   private final Arrivals arrivals = new Arrivals();
+
+  // These are used on the node's loop.
+  private List<Runnable> sent = new ArrayList<>();
+  private PacketListener target;
+  private boolean isClosed;
 
   private TransportLoop(ContextInternal node, ContextInternal own, Transport transport) {
     this.node = node;
@@ -86,7 +90,8 @@ final class TransportLoop implements PeerNetwork {
 
   @Override
   public void start(PacketListener packetListener) {
-    atEndOfTurn(() -> arrivals.start(packetListener));
+    target = packetListener;
+    atEndOfTurn(() -> transport.start(arrivals));
   }
 
   @Override
@@ -94,10 +99,9 @@ final class TransportLoop implements PeerNetwork {
     atEndOfTurn(() -> transport.send(to, envelope));
   }
 
-  /// A timer of a loop runs after that loop has read its sockets.
   @Override
   public void afterReading(Runnable task) {
-    atEndOfTurn(() -> own.setTimer(1, _ -> arrivals.add(task)));
+    atEndOfTurn(() -> arrivals.add(task));
   }
 
   @Override
@@ -130,7 +134,20 @@ final class TransportLoop implements PeerNetwork {
   private void handOverSent() {
     List<Runnable> tasks = sent;
     sent = new ArrayList<>();
-    own.runOnContext(_ -> tasks.forEach(Runnable::run));
+    own.runOnContext(_ -> runAll(tasks));
+  }
+
+  /// An exception ends the node, as it would on the node's own loop. The other tasks still run: one
+  /// of them may close the sockets.
+  private void runAll(List<Runnable> tasks) {
+    for (Runnable task : tasks) {
+      try {
+        task.run();
+      } catch (RuntimeException | Error thrown) {
+        LOG.error("The node failed while it exchanged messages", thrown);
+        node.runOnContext(_ -> target.failed("The node failed: " + thrown));
+      }
+    }
   }
 
   /// Collects what arrives for the node. Used on the loop of the sockets.
@@ -139,12 +156,6 @@ final class TransportLoop implements PeerNetwork {
     private final Semaphore room = new Semaphore(WAITING_BYTES);
     private List<Runnable> arrived = new ArrayList<>();
     private long bytes;
-    private PacketListener target;
-
-    void start(PacketListener packetListener) {
-      target = packetListener;
-      transport.start(this);
-    }
 
     @Override
     public void packetRead(int packetBytes) {
@@ -159,6 +170,11 @@ final class TransportLoop implements PeerNetwork {
     @Override
     public void packetRejected(String reason) {
       add(() -> target.packetRejected(reason));
+    }
+
+    @Override
+    public void failed(String reason) {
+      add(() -> target.failed(reason));
     }
 
     /// A turn may read much. So it hands over as soon as it has half of what may wait.
@@ -184,7 +200,7 @@ final class TransportLoop implements PeerNetwork {
       node.runOnContext(
           _ -> {
             room.release(taken);
-            tasks.forEach(Runnable::run);
+            runAll(tasks);
           });
     }
   }

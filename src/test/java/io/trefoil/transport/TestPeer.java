@@ -35,6 +35,7 @@ final class TestPeer implements PacketListener {
 
   final List<Heard> received = Collections.synchronizedList(new ArrayList<>());
   final List<String> rejected = Collections.synchronizedList(new ArrayList<>());
+  final List<String> failures = Collections.synchronizedList(new ArrayList<>());
   final Context context;
   final PeerNetwork transport;
   final NodeId id;
@@ -138,6 +139,11 @@ final class TestPeer implements PacketListener {
   @Override
   public void packetRejected(String reason) {
     rejected.add(reason);
+  }
+
+  @Override
+  public void failed(String reason) {
+    failures.add(reason);
   }
 
   Peer peer() {

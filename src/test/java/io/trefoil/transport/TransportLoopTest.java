@@ -72,6 +72,33 @@ class TransportLoopTest {
   }
 
   @Test
+  void aTaskAfterReadingComesBehindTheMessagesThatWereRead() {
+    CompletableFuture<Integer> receivedBefore = new CompletableFuture<>();
+    b.context.runOnContext(
+        _ -> {
+          released.join();
+          b.transport.afterReading(() -> receivedBefore.complete(b.received.size()));
+        });
+    a.send(b.peer(), List.of(nack(1), nack(2)));
+    eventually(() -> b.traffic(Direction.IN, SocketKind.DATAGRAM).packets() > 0);
+    released.complete(null);
+
+    eventually(receivedBefore::isDone);
+    assertEquals(2, receivedBefore.join());
+  }
+
+  @Test
+  void aMessageThatCannotBeSentEndsTheNodeAndTheNextOneStillLeaves() {
+    a.context.runOnContext(
+        _ -> {
+          a.transport.send(b.peer(), a.envelope(b.id, new Message.OfMembership(null)));
+          a.transport.send(b.peer(), a.envelope(b.id, nack(1)));
+        });
+
+    eventually(() -> a.failures.size() == 1 && b.messages().equals(List.of(nack(1))));
+  }
+
+  @Test
   void whatWasSentBeforeTheCloseStillLeaves() {
     a.context.runOnContext(
         _ -> {

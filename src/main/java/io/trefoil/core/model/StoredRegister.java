@@ -1,5 +1,6 @@
 package io.trefoil.core.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /// A register with its key.
@@ -35,5 +36,14 @@ public record StoredRegister(Key key, Register register) {
   public int bytes() {
     int value = register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
     return FRAME_BYTES + key.utf8().length + value + register.log().bytes();
+  }
+
+  /// The sum of [#bytes] of some registers.
+  public static long bytesOf(List<StoredRegister> registers) {
+    long bytes = 0;
+    for (StoredRegister stored : registers) {
+      bytes += stored.bytes();
+    }
+    return bytes;
   }
 }

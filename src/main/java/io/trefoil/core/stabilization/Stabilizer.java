@@ -181,8 +181,9 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     switch (alarm) {
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
-      case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ ->
-          client.resume(turn);
+      case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ -> {
+        // The client goes on after every input.
+      }
       case StabilizationAlarm.ScrubDue _ -> scrubber.due(turn);
     }
   }

@@ -23,6 +23,9 @@ import org.jboss.logging.Logger;
 /// always something to read. So this delays alarms by a quarter of a second at most: some of them
 /// keep the node's lease.
 ///
+/// Another loop may read the sockets. The timer then passes through that loop. So if it is behind,
+/// the alarms are late by as much, and no answer is missed that only waits there.
+///
 /// Used on one event loop.
 ///
 /// @param <A> the type of the alarms
@@ -72,8 +75,7 @@ final class AlarmClock<A> {
   ///
   /// @param nanos monotonic time, from 0 up
   /// @param messagesReceived how many messages have arrived so far
-  /// @param afterReading runs a task on this loop once the sockets were read. Another loop may read
-  ///   them
+  /// @param afterReading runs a task on this loop once the sockets were read
   AlarmClock(
       Vertx vertx,
       LongSupplier nanos,
@@ -120,15 +122,10 @@ final class AlarmClock<A> {
     vertx.cancelTimer(timer);
     timerDue = dueNanos;
     long wait = dueNanos - nanos.getAsLong();
-    timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> timerEnded());
-  }
-
-  private void timerEnded() {
-    if (deferrals > 0) {
-      afterReading.execute(this::wake);
-    } else {
-      wake();
-    }
+    timer =
+        vertx.setTimer(
+            Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)),
+            _ -> afterReading.execute(this::wake));
   }
 
   private void wake() {

@@ -112,6 +112,11 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     handle(new Input.Asked<>(number, request));
   }
 
+  /// Runs a task on the event loop once the sockets were read, which another loop may do.
+  void afterReading(Runnable task) {
+    hostContext.afterReading().execute(task);
+  }
+
   /// How many requests have no outcome yet.
   int openOperations() {
     return openRequests.size();

@@ -87,7 +87,7 @@ final class NodeTicker {
       resolution.run();
     }
     ticks++;
-    status.heartbeat();
+    host.afterReading(status::heartbeat);
     disk.measure();
     report();
     Stability now = stability();

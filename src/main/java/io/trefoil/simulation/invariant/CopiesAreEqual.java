@@ -52,8 +52,9 @@ final class CopiesAreEqual {
     }
     long epoch = AtRest.mapOf(host).orElseThrow().replicaSet(partition).epoch();
     List<StoredRegister> registers =
-        host.disk().latest(partition).entrySet().stream()
-            .map(held -> new StoredRegister(held.getKey(), held.getValue().copiedIn(epoch)))
+        host.disk().latest(partition).keySet().stream()
+            .map(
+                key -> new StoredRegister(key, host.disk().durable(partition, key)).copiedIn(epoch))
             .toList();
     return !kept.get().equals(BucketSums.EMPTY.plus(registers));
   }

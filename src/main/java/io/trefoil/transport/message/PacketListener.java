@@ -19,4 +19,9 @@ public interface PacketListener {
   ///
   /// @param reason a short label for the metric
   void packetRejected(String reason);
+
+  /// Sending or receiving has a defect, and the node must end.
+  ///
+  /// @param reason a sentence for the operator
+  void failed(String reason);
 }

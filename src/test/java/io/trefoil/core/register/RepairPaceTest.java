@@ -41,6 +41,29 @@ class RepairPaceTest {
     assertEquals(0, network.machine(0).pendingKeys());
   }
 
+  /// It fetches what it has missed. What it misses later, it does not know of.
+  @Test
+  void whileTheVoterCatchesUpOnlyLaterKeysAreRepaired() {
+    for (int second = 0; second < 5; second++) {
+      for (int node = 0; node <= 1; node++) {
+        network.site(node).ask(machine -> machine.catchingUp(RegisterNetwork.id(2)));
+      }
+      if (second == 1) {
+        network.hide(2);
+        var value = Value.of(new byte[10]);
+        network.ask(3, new Operation.Put(new Key("later"), value, new Condition.Always()));
+        network.run(5, packet -> to(packet) != 2);
+        network.show(2);
+        assertEquals(KEYS + 1, network.machine(0).pendingKeys());
+      }
+      network.run(1_000, _ -> true);
+    }
+    assertEquals(KEYS, network.machine(0).pendingKeys());
+
+    network.run(5_000, _ -> true);
+    assertEquals(0, network.machine(0).pendingKeys());
+  }
+
   /// The others hold it alive, but it answers nothing.
   @Test
   void repairsThatFailWaitForTheRegularTime() {

@@ -266,7 +266,9 @@ public final class StabilizationNetwork
               Register mine = held(partition).getOrDefault(entry.key(), Register.EMPTY);
               Register newer = theirs.accepted().above(mine.accepted()) ? theirs : mine;
               Ballot promised = mine.promised().max(theirs.promised());
-              put(partition, entry.key().text(), newer.promising(promised));
+              if (!newer.promising(promised).equals(mine)) {
+                put(partition, entry.key().text(), newer.promising(promised));
+              }
             }
             take(new Input.Persisted<>(ticket));
           });

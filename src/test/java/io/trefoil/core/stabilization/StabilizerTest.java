@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
@@ -440,6 +442,76 @@ class StabilizerTest {
   void moreSmallPartitionsThanLargeOnesAreCopiedAtOnce() {
     assertEquals(32, mostSessions(10));
     assertEquals(8, mostSessions(2_000));
+  }
+
+  /// A new voter reads empty copies, so many of its sessions are open.
+  @Test
+  void noMoreThanEightFullPagesAreAskedFor() {
+    net.map(Collections.nCopies(200, MOVING).toArray(ReplicaSet[]::new));
+    for (int partition = 0; partition < 200; partition++) {
+      net.site(1).put(partition, "a", value(1, 1, 2_000));
+      net.site(2).put(partition, "a", value(1, 1, 2_000));
+      net.site(4).stalled.add(partition);
+    }
+    start(1, 2, 4);
+    net.run(Duration.ofSeconds(5));
+
+    assertEquals(32, net.site(4).machine.orElseThrow().sessions());
+    assertEquals(8, net.sent.stream().filter(sent -> sent.message() instanceof Page).count());
+  }
+
+  /// A full page costs 32 credits, so the requests pay for fewer than the steps without credit.
+  @Test
+  void whileClientsWaitLargePagesComeSlowly() {
+    net.pageBytes = 256 << 10;
+    net.map(ReplicaSet.of(1, ids(1)).moving(2, ids(1, 2)));
+    Register large = value(1, 1, net.pageBytes);
+    IntStream.range(0, 1_000).forEach(key -> net.site(1).put(0, "k" + key, large));
+    net.areClientsWaiting = true;
+    net.requestsPerSecond = 500;
+    start(1, 2);
+    net.run(Duration.ofSeconds(12));
+
+    int before = net.site(2).held(0).size();
+    net.run(Duration.ofSeconds(1));
+    assertEquals(50, net.site(2).held(0).size() - before, 5, "pages in a second");
+  }
+
+  /// The disk loses a key silently, and a client writes it again. Its old hash stays in the sums.
+  @Test
+  void sumsThatDifferWithoutAReasonAreReadAgain() {
+    net.map(STABLE);
+    start(1, 2, 3);
+    net.run(Duration.ofSeconds(2));
+    for (int draw = 1; draw <= 2; draw++) {
+      net.site(1).held(0).clear();
+      for (int node = 1; node <= 3; node++) {
+        net.site(node).put(0, "a", value(1, draw, 10));
+      }
+    }
+    net.site(3).crash();
+    start(3);
+    net.run(Duration.ofSeconds(2));
+
+    Stabilizer wrong = net.site(1).machine.orElseThrow();
+    var right = net.site(2).machine.orElseThrow().keptSums(0).orElseThrow();
+    assertEquals(right, wrong.keptSums(0).orElse(right));
+  }
+
+  @Test
+  void aCoVoterThatAsksAllTheTimeDoesNotStopComparisons() {
+    net.map(STABLE);
+    start(1, 2, 3);
+    net.run(Duration.ofSeconds(20));
+    net.site(1).put(0, "a", value(1, 1, 10));
+    net.sent.clear();
+    for (int number = 1; number <= 10; number++) {
+      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO);
+      net.site(1).take(new Input.Heard<>(net.site(2).peer(), question));
+      net.run(Duration.ofMillis(100));
+    }
+
+    assertTrue(compares() > 0);
   }
 
   /// The most sessions of a node whose copies have values of this size, as the source's have.

@@ -40,24 +40,31 @@ class AlarmClockTest {
             whenRung = () -> {};
           });
 
-  /// How many messages another loop has read, and delivers when the clock asks for them.
-  private final AtomicLong heardElsewhere = new AtomicLong();
+  /// What another loop does before it lets the clock wake.
+  private volatile Runnable otherLoop = () -> {};
 
   private void afterReading(Runnable task) {
-    heard.addAndGet(heardElsewhere.getAndSet(0));
-    task.run();
+    loop.runOnContext(
+        _ -> {
+          otherLoop.run();
+          task.run();
+        });
   }
 
   @Test
-  void aLateAlarmWaitsForWhatAnotherLoopReads() {
-    heardElsewhere.set(7);
+  void anAlarmIsAsLateAsTheLoopThatReadsTheSockets() {
+    otherLoop =
+        () -> {
+          now.set(51 * MILLI);
+          heard.set(7);
+        };
     onLoop(
         () -> {
           clock.set("probe", Duration.ofMillis(1));
-          now.set(501 * MILLI);
+          now.set(MILLI);
         });
 
-    awaitRung("probe late 500 heard 7");
+    awaitRung("probe late 50 heard 7");
   }
 
   @AfterEach

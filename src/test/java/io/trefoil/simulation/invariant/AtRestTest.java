@@ -102,10 +102,9 @@ class AtRestTest {
     ClusterMap map = AtRest.of(world).map();
     int partition = map.partitions().of(KEY);
     var register = Register.EMPTY.promising(Ballot.lowestOf(1));
-    world
-        .host(number(map.replicaSet(partition).old().getFirst()))
-        .disk()
-        .write(new Write.OfRegister(new RegisterWrite.Changed(partition, KEY, register)));
+    var disk = world.host(number(map.replicaSet(partition).old().getFirst())).disk();
+    disk.write(new Write.OfRegister(new RegisterWrite.Changed(partition, KEY, register)));
+    disk.sync();
     Invariants.atRest(world);
     assertEquals(CopiesAreEqual.SUMS_RULE, world.violations().getFirst().rule());
   }

@@ -11,7 +11,6 @@ import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,8 +70,10 @@ public final class PendingRepair {
   /// The keys whose repair began last; empty if no more were waiting.
   private final List<Key> group = new ArrayList<>();
 
-  /// The voters that catch up, and until when repairs wait for them, on the monotonic clock.
-  private final Map<NodeId, Long> awaitedUntilNanos = new LinkedHashMap<>();
+  private final Map<NodeId, CatchingUp> catchingUp = new LinkedHashMap<>();
+
+  /// When a voter began to catch up, and until when it is waited for, on the monotonic clock.
+  private record CatchingUp(long beganNanos, long untilNanos) {}
 
   public PendingRepair(
       NodeId self, ClusterDirectory directory, Coordinator coordinator, PendingKeys pending) {
@@ -82,9 +83,27 @@ public final class PendingRepair {
     this.pending = pending;
   }
 
-  /// Repairs no key of a voter for a moment, because it catches up by itself.
+  /// A voter catches up by itself. For a moment no key is repaired that it had missed when it
+  /// began.
   public void waitFor(NodeId voter, Now now) {
-    awaitedUntilNanos.put(voter, now.nanos() + CATCHING_UP.toNanos());
+    catchingUp.merge(
+        voter,
+        new CatchingUp(now.nanos(), now.nanos() + CATCHING_UP.toNanos()),
+        (first, last) -> new CatchingUp(first.beganNanos, last.untilNanos));
+  }
+
+  /// Whether a voter of the key is about to fetch it.
+  private boolean isFetched(PendingKeys.Entry entry) {
+    for (var voter : catchingUp.entrySet()) {
+      if (entry.sinceNanos() <= voter.getValue().beganNanos
+          && directory
+              .replicaSet(entry.partition())
+              .filter(s -> s.contains(voter.getKey()))
+              .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
@@ -123,16 +142,15 @@ public final class PendingRepair {
 
   /// The keys that this node should repair now, the earliest first.
   private List<Due> due(Now now) {
-    awaitedUntilNanos.values().removeIf(until -> until <= now.nanos());
+    catchingUp.values().removeIf(voter -> voter.untilNanos <= now.nanos());
     List<Due> due = new ArrayList<>();
-    for (PendingKeys.Entry entry : pending.olderThan(now.nanos() - PATIENCE.toNanos(), EXAMINED)) {
+    long latest = now.nanos() - PATIENCE.toNanos();
+    for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, this::isFetched)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
       long waitNanos = PATIENCE.toNanos() + rank * PATIENCE_PER_RANK.toNanos();
       long dueNanos = entry.sinceNanos() + entry.transferNanos() + waitNanos;
-      if (rank >= 0
-          && dueNanos <= now.nanos()
-          && Collections.disjoint(awaitedUntilNanos.keySet(), voters.get().all())) {
+      if (rank >= 0 && dueNanos <= now.nanos()) {
         due.add(new Due(entry, dueNanos));
       }
     }

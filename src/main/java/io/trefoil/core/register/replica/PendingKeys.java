@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The keys that one replica accepted and that are not yet known to be on every voter, oldest
 /// first. Bounded: beyond the bound single keys are no longer recorded, and their partition must be
@@ -114,13 +115,17 @@ public final class PendingKeys {
   }
 
   /// The keys pending since then or earlier, oldest first.
-  public List<Entry> olderThan(long nanos, int most) {
+  ///
+  /// @param isLeftOut keys that do not count
+  public List<Entry> olderThan(long nanos, int most, Predicate<Entry> isLeftOut) {
     List<Entry> old = new ArrayList<>();
     for (Entry entry : entries.values()) {
       if (entry.sinceNanos > nanos || old.size() >= most) {
         break;
       }
-      old.add(entry);
+      if (!isLeftOut.test(entry)) {
+        old.add(entry);
+      }
     }
     return old;
   }

@@ -19,8 +19,8 @@ public final class ClientPriority {
   /// work for a request. Higher: stable sooner, but clients get less meanwhile.
   private static final int CREDIT_PER_REQUEST = 2;
 
-  /// So many registers cost 1 more.
-  private static final int REGISTERS_PER_CREDIT = 32;
+  /// So many bytes of registers cost 1 more: some dozen small ones.
+  private static final int BYTES_PER_CREDIT = 8 << 10;
 
   /// The most that is saved or owed.
   private static final int MOST_CREDIT = 128;
@@ -61,8 +61,8 @@ public final class ClientPriority {
     handled(0);
   }
 
-  /// Records a question, a page or a reading with so many registers.
-  public void handled(int registers) {
-    credit = Math.max(-MOST_CREDIT, credit - 1 - registers / REGISTERS_PER_CREDIT);
+  /// Records a question, a page or a reading with so many bytes of registers.
+  public void handled(long bytes) {
+    credit = Math.max(-MOST_CREDIT, credit - 1 - bytes / BYTES_PER_CREDIT);
   }
 }

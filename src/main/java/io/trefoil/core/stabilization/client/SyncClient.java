@@ -58,6 +58,7 @@ public final class SyncClient {
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
   private final TokenBucket bucket;
+  private final Window pages;
   private final ClientPriority priority;
   private final Queue<SyncSession> awaitingBudget = new ArrayDeque<>();
   private long copiedBytes;
@@ -77,6 +78,7 @@ public final class SyncClient {
     this.sessions = sessions;
     this.scanner = scanner;
     this.priority = priority;
+    this.pages = new Window(settings);
     this.bucket = new TokenBucket(settings.policy().bytesPerSecond());
   }
 
@@ -85,8 +87,9 @@ public final class SyncClient {
     return copiedBytes;
   }
 
-  /// Opens as many sessions as allowed.
+  /// Asks for as many pages as allowed, and then opens as many sessions as allowed.
   public void fill(StabilizationTurn turn) {
+    askForPages(turn);
     for (var next = sessions.openNext(turn); next.isPresent(); next = sessions.openNext(turn)) {
       SyncSession session = next.get();
       table
@@ -127,14 +130,13 @@ public final class SyncClient {
       return;
     }
     SyncSession session = found.get();
-    long bytes = page.entries().stream().mapToLong(StoredRegister::bytes).sum();
+    long bytes = StoredRegister.bytesOf(page.entries());
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
     bucket.spend(bytes - settings.pageBytes());
-    priority.handled(page.entries().size());
-    sessions.measured(bytes);
+    priority.handled(bytes);
+    pages.measured(bytes);
     install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
-    resume(turn);
   }
 
   /// The source has another epoch of the partition. The session fails, and the node with the older
@@ -172,11 +174,15 @@ public final class SyncClient {
     return isLost || turn.nanos() - session.sinceNanos > TIMEOUT.toNanos();
   }
 
-  /// Sends the requests that waited for the byte budget or for clients.
-  public void resume(StabilizationTurn turn) {
-    while (!awaitingBudget.isEmpty() && !bucket.isSpent(turn.nanos()) && !priority.mustWait(turn)) {
+  /// Sends the requests that waited for memory, for the byte budget or for clients.
+  private void askForPages(StabilizationTurn turn) {
+    while (!awaitingBudget.isEmpty()
+        && sessions.withPage() < pages.size()
+        && !bucket.isSpent(turn.nanos())
+        && !priority.mustWait(turn)) {
       SyncSession session = awaitingBudget.remove();
       if (sessions.isOpen(session)) {
+        session.hasPage = true;
         priority.stepTaken(turn);
         bucket.spend(settings.pageBytes());
         ask(session, turn);
@@ -217,8 +223,9 @@ public final class SyncClient {
       return;
     }
     CopyDigest read = table.addToDigest(session.state, before, registers, last);
-    priority.handled(registers.size());
-    sessions.measured(read.bytes() - before.bytes());
+    long bytes = StoredRegister.bytesOf(registers);
+    priority.handled(bytes);
+    sessions.measured(bytes);
     session.enter(new Reading(read), turn);
     if (last) {
       compare(session, read.sums(), turn);
@@ -253,6 +260,9 @@ public final class SyncClient {
     if (next.isPresent()) {
       fetch(session, new Fetching(mask, next), turn);
     } else {
+      if (mask != 0) {
+        table.doubtSums(session.state, session.writesBefore);
+      }
       sessions.finish(session, turn);
     }
   }
@@ -260,8 +270,8 @@ public final class SyncClient {
   private void fetch(SyncSession session, Fetching step, StabilizationTurn turn) {
     session.enter(step, turn);
     turn.cancel(new RepeatDue(session.number));
+    session.hasPage = false;
     awaitingBudget.add(session);
-    resume(turn);
   }
 
   private void ask(SyncSession session, StabilizationTurn turn) {

@@ -20,6 +20,12 @@ final class SyncSession {
   int repeats;
   long sourceRun;
 
+  /// How many writes of the copy had begun before this session.
+  final long writesBefore;
+
+  /// Whether it has asked for a page which is not durable yet.
+  boolean hasPage;
+
   /// The step that a session has reached.
   sealed interface Step {
 
@@ -42,8 +48,9 @@ final class SyncSession {
     record Installing(long ticket, long mask, Optional<Key> next) implements Step {}
   }
 
-  SyncSession(long number, SyncState state, NodeId source, Step step, long begunNanos) {
-    this.step = step;
+  SyncSession(long number, SyncState state, NodeId source, CopyDigest none, long begunNanos) {
+    this.step = new Step.Reading(none);
+    this.writesBefore = none.writes();
     this.begunNanos = begunNanos;
     this.number = number;
     this.state = state;

@@ -22,22 +22,17 @@ public final class SyncSessions {
 
   private static final int RUN_SHIFT = 40;
 
-  /// How many times as many sessions may be open if the partitions are small. Such a session mostly
-  /// waits for answers.
-  private static final int MORE_IF_SMALL = 4;
-
   /// A key that has been pending for so long is not on its way to the other voters any more.
   private static final Duration LEFT_PENDING = Duration.ofSeconds(1);
 
-  private final StabilizationSettings settings;
   private final ClusterDirectory directory;
   private final LocalCopies local;
   private final SyncTable table;
   private final WorkQueue queue;
   private final ClientPriority priority;
   private final Map<Long, SyncSession> open = new LinkedHashMap<>();
+  private final Window window;
   private long numbers;
-  private long limit;
 
   public SyncSessions(
       StabilizationSettings settings,
@@ -47,21 +42,26 @@ public final class SyncSessions {
       WorkQueue queue,
       ClientPriority priority) {
     this.local = local;
-    this.settings = settings;
     this.directory = directory;
     this.table = table;
     this.queue = queue;
     this.priority = priority;
     this.numbers = settings.run() << RUN_SHIFT;
-    this.limit = settings.sessions();
+    this.window = new Window(settings);
   }
 
-  /// Takes note of the size of a part that was read or received. As many sessions may be open as
-  /// such parts fit into the memory for full pages. The limit falls at once, and rises by one.
+  /// Takes note of how much a session has read here at once. That decides how many may be open.
   void measured(long bytes) {
-    long fitting = (long) settings.sessions() * settings.pageBytes() / Math.max(1, bytes);
-    int most = MORE_IF_SMALL * settings.sessions();
-    limit = Math.clamp(Math.min(fitting, limit + 1), settings.sessions(), most);
+    window.measured(bytes);
+  }
+
+  /// The number of sessions that have asked for a page which is not durable yet.
+  int withPage() {
+    int count = 0;
+    for (SyncSession session : open.values()) {
+      count += session.hasPage ? 1 : 0;
+    }
+    return count;
   }
 
   /// The number of open sessions.
@@ -96,7 +96,7 @@ public final class SyncSessions {
 
   /// Opens the next session, if a partition is waiting and the limit allows it.
   Optional<SyncSession> openNext(StabilizationTurn turn) {
-    while (open.size() < limit && !queue.isEmpty() && !priority.mustWait(turn)) {
+    while (open.size() < window.size() && !queue.isEmpty() && !priority.mustWait(turn)) {
       Optional<SyncSession> next =
           queue.poll().flatMap(table::find).flatMap(state -> open(state, turn));
       if (next.isPresent()) {
@@ -163,8 +163,8 @@ public final class SyncSessions {
       queue.postpone(state.partition, turn);
       return Optional.empty();
     }
-    var reading = new SyncSession.Step.Reading(table.beginDigest(state));
-    SyncSession session = new SyncSession(number(), state, source.get(), reading, turn.nanos());
+    SyncSession session =
+        new SyncSession(number(), state, source.get(), table.beginDigest(state), turn.nanos());
     open.put(session.number, session);
     state.begun(session.source, turn.nanos());
     local.copying(state.partition, true);

@@ -36,8 +36,12 @@ public final class WorkQueue {
     }
   }
 
-  /// Takes a partition out of the queues for a while.
+  /// Takes a partition out of the queues for a while. One that waits already does not wait longer,
+  /// or a co-voter that asks all the time would keep it waiting.
   public void postpone(int partition, StabilizationTurn turn) {
+    if (postponed.containsKey(partition)) {
+      return;
+    }
     remove(partition);
     if (postponed.isEmpty()) {
       turn.wake(new RetryDue(), RETRY);

@@ -75,6 +75,16 @@ public final class SyncTable {
     return digest;
   }
 
+  /// A copy differed from another one, which has been fetched. If that changed nothing here, the
+  /// kept sums may be wrong, because the disk has silently lost something. They are read again.
+  ///
+  /// @param writesBefore as in [CopyDigest], from before the comparison
+  public void doubtSums(SyncState state, long writesBefore) {
+    if (kept.writes(state.partition) == writesBefore) {
+      forgetSums(state);
+    }
+  }
+
   /// Has a copy read from disk for its next comparison.
   public void forgetSums(SyncState state) {
     kept.forget(state.partition);

@@ -190,8 +190,7 @@ public final class SyncServer {
               .filter(stored -> isWanted(stored.key(), fetch.mask()))
               .map(stored -> stored.copiedIn(fetch.epoch()))
               .forEach(entries::add);
-          boolean isPage =
-              entries.stream().mapToLong(StoredRegister::bytes).sum() >= settings.pageBytes();
+          boolean isPage = StoredRegister.bytesOf(entries) >= settings.pageBytes();
           if (last || isPage) {
             Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
             Ballot floor = local.floor(fetch.partition());
@@ -252,7 +251,7 @@ public final class SyncServer {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
             if (table.find(state.partition).filter(now -> now == state).isPresent()) {
-              priority.handled(registers.size());
+              priority.handled(StoredRegister.bytesOf(registers));
               part.read(registers, last, later);
             } else {
               unreadable(later);

@@ -74,6 +74,8 @@ class PendingKeysTest {
   }
 
   private List<String> keys() {
-    return pending.olderThan(Long.MAX_VALUE, 10).stream().map(e -> e.key().text()).toList();
+    return pending.olderThan(Long.MAX_VALUE, 10, _ -> false).stream()
+        .map(e -> e.key().text())
+        .toList();
   }
 }

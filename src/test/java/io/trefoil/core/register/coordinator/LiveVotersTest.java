@@ -1,0 +1,37 @@
+package io.trefoil.core.register.coordinator;
+
+import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.stabilization.StabilizationNetwork;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// Node 1 coordinates. It and node 2 answer slowly.
+class LiveVotersTest {
+
+  private final StabilizationNetwork net = new StabilizationNetwork(7, 4);
+  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final LiveVoters live = new LiveVoters(new NodeId(1), net.site(1), answerTimes);
+
+  LiveVotersTest() {
+    for (int node = 1; node <= 4; node++) {
+      net.site(node).start();
+      answerTimes.observe(new NodeId(node), Duration.ofMillis(node <= 2 ? 100 : 1).toNanos());
+    }
+  }
+
+  @Test
+  void aReadOfOneVoterAsksTheNearest() {
+    assertEquals(ids(3), live.nearestOf(ReplicaSet.of(1, ids(2, 3, 4))));
+  }
+
+  /// Its own copy is there even if the node is cut off.
+  @Test
+  void aReadOfOneVoterAsksThisNodeIfItVotes() {
+    assertEquals(ids(1), live.nearestOf(ReplicaSet.of(1, ids(3, 1, 4))));
+  }
+}
