@@ -4,7 +4,7 @@
     ./mvnw package -DskipTests && bench/threads.py
 
 The thread with the most time for an operation is the one that limits a node with many cores. Prints a table in
-Markdown. Times are microseconds of CPU for one operation, of all three nodes together.
+Markdown. Times are microseconds of CPU for one operation, of all three nodes together. So is the allocated memory.
 
 Needs Python 3.9, Linux, and the program wrk on the PATH. Everything listens on 127.0.0.1 only.
 """
@@ -15,6 +15,7 @@ import pathlib
 import shutil
 import signal
 import tempfile
+import urllib.request
 
 import wrk
 from compare import Trefoil, bench
@@ -40,6 +41,15 @@ def cpu_micros(cluster):
     return micros
 
 
+def allocated_kib(cluster):
+    """What all nodes have allocated on their heaps, up to their last collections. The executable does not tell."""
+    total = 0
+    for endpoint in cluster.endpoints:
+        with urllib.request.urlopen(f"http://{endpoint}/q/metrics") as answer:
+            total += sum(float(line.split()[-1]) for line in answer if line.startswith(b"jvm_gc_memory_allocated"))
+    return total / 1024
+
+
 def load(cluster, options, reads, seconds):
     """Returns how many operations were done."""
     urls = [f"http://{endpoint}" for endpoint in cluster.endpoints]
@@ -52,12 +62,12 @@ def run(cluster, options, loops):
     bench(cluster, "--fill", "--clients", "32", "--keys", str(options.keys))
     load(cluster, options, 50, options.warm_up)
     for name, reads in MIXES.items():
-        before = cpu_micros(cluster)
+        kib_before, before = allocated_kib(cluster), cpu_micros(cluster)
         done = load(cluster, options, reads, options.seconds)
         micros = cpu_micros(cluster) - before
         cells = " | ".join(f"{micros[column] / done:.0f}" for column in COLUMNS)
-        print(f"| {loops} | {name} | {done / options.seconds:,.0f}/s | {cells} | {sum(micros.values()) / done:.0f} |",
-              flush=True)
+        print(f"| {loops} | {name} | {done / options.seconds:,.0f}/s | {cells} | {sum(micros.values()) / done:.0f} "
+              f"| {(allocated_kib(cluster) - kib_before) / done:.0f} KiB |", flush=True)
 
 
 def main():
@@ -71,8 +81,8 @@ def main():
     if not shutil.which("wrk"):
         parser.error("wrk is not on the PATH (Debian: apt-get install wrk)")
 
-    print("| loops | | operations | " + " | ".join(COLUMNS) + " | all |")
-    print("| --- " * (len(COLUMNS) + 4) + "|")
+    print("| loops | | operations | " + " | ".join(COLUMNS) + " | all | allocated |")
+    print("| --- " * (len(COLUMNS) + 5) + "|")
     for loops in (1, 2):
         with tempfile.TemporaryDirectory(prefix="trefoil-bench-") as folder:
             cluster = Trefoil(folder)

@@ -289,8 +289,9 @@ public interface TrefoilSettings {
     long bytesPerSecond();
 
     /// `trefoil.copy.client-patience`: how long a client may wait before copying slows down; a
-    /// duration from 0 to 60 s, default 25 ms. Copying then continues at 50 small steps a second
-    /// until no client waits that long. With less, copies take longer.
+    /// duration from 0 to 60 s, default 25 ms. Copying then gets about a fifth of the work, and at
+    /// least 50 small steps a second, until no client waits that long. With less, copies take
+    /// longer.
     @WithDefault("25ms")
     Duration clientPatience();
 
