@@ -3,22 +3,25 @@
 
     ./mvnw package -DskipTests && bench/healing.py
 
-One node of 'trefoil local' is killed, and started again after six seconds. Then all nodes are restarted. Clients read
-and write at all nodes but the one that is killed. Prints a table in Markdown; each row has new clients.
+One node of 'trefoil local' is killed, and started again after six seconds. Then all nodes are restarted. With more than
+three nodes, one is then lost for good, and later joins with an empty disk. Clients read and write at all nodes but the
+one that is killed. Prints a table in Markdown; each row has new clients.
 
 Needs Python 3.9, Linux, and the program wrk on the PATH. Everything listens on 127.0.0.1 only.
 """
 
 import argparse
 import json
+import os
 import shutil
 import signal
+import subprocess
 import tempfile
 import time
 import urllib.request
 
 import wrk
-from compare import Trefoil, bench
+from compare import TREFOIL, Trefoil, answers
 
 BEFORE_SECONDS = 10
 LONGEST_SECONDS = 900
@@ -33,13 +36,21 @@ def is_stable(endpoint):
         return False
 
 
-def await_stable(cluster):
-    """Waits until every node says so."""
+def await_stable(endpoints):
+    """Waits until each of these nodes says so."""
     end = time.monotonic() + LONGEST_SECONDS
-    while not all(map(is_stable, cluster.endpoints)):
+    while not all(map(is_stable, endpoints)):
         if time.monotonic() > end:
             raise SystemExit(f"the cluster is not stable after {LONGEST_SECONDS} s")
         time.sleep(0.5)
+
+
+def await_joined(cluster):
+    """A cluster is stable without a new node, too. But that node is ready only when it has joined."""
+    end = time.monotonic() + LONGEST_SECONDS
+    while not answers(f"http://{cluster.endpoints[-1]}{cluster.ready}") and time.monotonic() < end:
+        time.sleep(0.5)
+    await_stable(cluster.endpoints)
 
 
 def under_load(cluster, options, wait):
@@ -57,11 +68,20 @@ def under_load(cluster, options, wait):
     return seconds, done / seconds, p99, failed
 
 
+def fill(cluster, keys):
+    """Writes the keys of the clients in batches, which is faster. The values are 100 random hexadecimal digits."""
+    path = f"{cluster.folder}/keys.tsv"
+    with open(path, "w") as file:
+        file.writelines(f"bench/{number}\t{os.urandom(50).hex()}\n" for number in range(keys))
+    subprocess.run([TREFOIL, "load", "--endpoints", ",".join(cluster.endpoints), "--clients", "2", "--repeat-unknown",
+                    path], stdout=subprocess.DEVNULL, check=True)
+
+
 def run(cluster, options):
     cluster.start()
-    bench(cluster, "--fill", "--clients", "32", "--keys", str(options.keys))
+    fill(cluster, options.keys)
     under_load(cluster, options, lambda: time.sleep(options.warm_up))
-    await_stable(cluster)
+    await_stable(cluster.endpoints)
     before = under_load(cluster, options, lambda: time.sleep(BEFORE_SECONDS))
 
     def print_row(label, row):
@@ -80,10 +100,23 @@ def run(cluster, options):
 
     print_row("one node is away", under_load(cluster, options, kill_and_wait))
     cluster.start_again(*commands)
-    print_row("from its start until stable", under_load(cluster, options, lambda: await_stable(cluster)))
+
+    def until_stable(label, endpoints):
+        print_row(label, under_load(cluster, options, lambda: await_stable(endpoints)))
+
+    until_stable("from its start until stable", cluster.endpoints)
     cluster.stop()
     cluster.start()
-    print_row("all restarted, from ready until stable", under_load(cluster, options, lambda: await_stable(cluster)))
+    until_stable("all restarted, from ready until stable", cluster.endpoints)
+    if options.nodes > 3:
+        command = cluster.kill_last()
+        while is_stable(cluster.endpoints[0]):
+            time.sleep(0.5)
+        until_stable("one is lost, from when that is noticed until stable", cluster.endpoints[:-1])
+        shutil.rmtree(next(word.split("=")[1] for word in command if word.startswith("-Dtrefoil.node.data-dir=")))
+        cluster.start_again(command)
+        joining = under_load(cluster, options, lambda: await_joined(cluster))
+        print_row("it joins with an empty disk, until stable", joining)
 
 
 def main():
