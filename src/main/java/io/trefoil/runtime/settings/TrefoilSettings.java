@@ -289,8 +289,8 @@ public interface TrefoilSettings {
     long bytesPerSecond();
 
     /// `trefoil.copy.client-patience`: how long a client may wait before copying slows down; a
-    /// duration from 0 to 60 s, default 25 ms. Copying then gets about a fifth of the work, and at
-    /// least 50 small steps a second, until no client waits that long. With less, copies take
+    /// duration from 0 to 60 s, default 25 ms. Until no client waits that long, copying follows the
+    /// rate of the clients' requests, with at least 50 steps a second. With less, copies take
     /// longer.
     @WithDefault("25ms")
     Duration clientPatience();

@@ -14,6 +14,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StabilizerTest {
@@ -460,21 +462,24 @@ class StabilizerTest {
     assertEquals(8, net.sent.stream().filter(sent -> sent.message() instanceof Page).count());
   }
 
-  /// A full page costs 32 credits, so the requests pay for fewer than the steps without credit.
-  @Test
-  void whileClientsWaitLargePagesComeSlowly() {
-    net.pageBytes = 256 << 10;
+  /// A page of one large value, or of 100 small ones, costs more than 30 credits. So the requests
+  /// pay for fewer pages than the steps without credit bring.
+  @ParameterizedTest
+  @CsvSource({"262144, 1", "10, 100"})
+  void whileClientsWaitFullPagesComeSlowly(int valueBytes, int perPage) {
+    Register register = value(1, 1, valueBytes);
+    net.pageBytes = perPage * new StoredRegister(new Key("k100000"), register).bytes();
     net.map(ReplicaSet.of(1, ids(1)).moving(2, ids(1, 2)));
-    Register large = value(1, 1, net.pageBytes);
-    IntStream.range(0, 1_000).forEach(key -> net.site(1).put(0, "k" + key, large));
+    IntStream.range(0, 300 * perPage)
+        .forEach(n -> net.site(1).put(0, "k" + (100_000 + n), register));
     net.areClientsWaiting = true;
     net.requestsPerSecond = 500;
     start(1, 2);
-    net.run(Duration.ofSeconds(12));
+    net.run(Duration.ofSeconds(1));
 
     int before = net.site(2).held(0).size();
     net.run(Duration.ofSeconds(1));
-    assertEquals(50, net.site(2).held(0).size() - before, 5, "pages in a second");
+    assertEquals(50, (net.site(2).held(0).size() - before) / perPage, 5, "pages in a second");
   }
 
   /// The disk loses a key silently, and a client writes it again. Its old hash stays in the sums.

@@ -22,6 +22,9 @@ public final class ClientPriority {
   /// So many bytes of registers cost 1 more: some dozen small ones.
   private static final int BYTES_PER_CREDIT = 8 << 10;
 
+  /// So many received registers cost 1 more, because each is loaded and written.
+  private static final int INSTALLS_PER_CREDIT = 2;
+
   /// The most that is saved or owed.
   private static final int MOST_CREDIT = 128;
 
@@ -61,8 +64,18 @@ public final class ClientPriority {
     handled(0);
   }
 
-  /// Records a question, a page or a reading with so many bytes of registers.
+  /// Records a question, or a reading with so many bytes of registers.
   public void handled(long bytes) {
-    credit = Math.max(-MOST_CREDIT, credit - 1 - bytes / BYTES_PER_CREDIT);
+    spend(1 + bytes / BYTES_PER_CREDIT);
+  }
+
+  /// Records a page that has arrived.
+  void received(int registers, long bytes) {
+    handled(bytes);
+    spend(registers / INSTALLS_PER_CREDIT);
+  }
+
+  private void spend(long cost) {
+    credit = Math.max(-MOST_CREDIT, credit - cost);
   }
 }

@@ -134,7 +134,7 @@ public final class SyncClient {
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
     bucket.spend(bytes - settings.pageBytes());
-    priority.handled(bytes);
+    priority.received(page.entries().size(), bytes);
     pages.measured(bytes);
     install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
   }
