@@ -29,7 +29,7 @@ public final class SettingsReader {
   /// The registers in memory, and what is remembered of them, take a quarter of the heap.
   private static final int SHARE_OF_HEAP = 4;
 
-  private static final int PROCESSORS_FOR_TWO_LOOPS = 4;
+  private static final int PROCESSORS_FOR_TWO_LOOPS = 8;
   private static final int MAX_TOKENS = 65_536;
   private static final int MAX_WEIGHT = 100;
   private static final int MAX_VALUE_BYTES = 1 << 20;
@@ -116,7 +116,8 @@ public final class SettingsReader {
         loops());
   }
 
-  /// With few processors, HTTP and the disk need the others, and a second loop only adds work.
+  /// A second loop adds work. It pays only if processors are free, and several nodes may share
+  /// them.
   private int loops() {
     int usual = machine.processors() >= PROCESSORS_FOR_TWO_LOOPS ? PeerNetwork.MOST_LOOPS : 1;
     return between("trefoil.loops", settings.loops().orElse(usual), 1, PeerNetwork.MOST_LOOPS);

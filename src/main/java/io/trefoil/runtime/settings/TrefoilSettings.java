@@ -77,7 +77,7 @@ public interface TrefoilSettings {
   Duration shutdownDelay();
 
   /// `trefoil.loops`: how many event loops run the protocols and serve the peers; 1 or 2, default 2
-  /// with four processors or more. With 2, one loop runs the protocols, and the other one reads,
+  /// with eight processors or more. With 2, one loop runs the protocols, and the other one reads,
   /// decodes, encodes and sends packets. HTTP has loops of its own.
   OptionalInt loops();
 

@@ -66,7 +66,7 @@ class SettingsReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, , 1", "4, , 2", "64, , 2", "2, 2, 2", "8, 1, 1"})
+  @CsvSource({"7, , 1", "8, , 2", "64, , 2", "2, 2, 2", "8, 1, 1"})
   void theLoopsFollowTheProcessorsUnlessTheyAreSet(int processors, String set, int loops) {
     Map<String, String> given = set == null ? Map.of() : Map.of("trefoil.loops", set);
     var http = new HttpPort("127.0.0.1", 8080, false, false);
