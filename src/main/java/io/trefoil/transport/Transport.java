@@ -26,6 +26,7 @@ import io.vertx.core.datagram.DatagramPacket;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -188,7 +189,8 @@ public final class Transport implements PeerNetwork {
   }
 
   private static Address sourceOf(DatagramPacket datagram) {
-    return new Address(datagram.sender().hostAddress(), datagram.sender().port());
+    SocketAddress sender = datagram.sender();
+    return new Address(sender.hostAddress(), sender.port());
   }
 
   private void connected(NetSocket socket) {

@@ -145,7 +145,7 @@ final class TransportLoop implements PeerNetwork {
         task.run();
       } catch (RuntimeException | Error thrown) {
         LOG.error("The node failed while it exchanged messages", thrown);
-        node.runOnContext(_ -> target.failed("The node failed: " + thrown));
+        arrivals.failed("The node failed: " + thrown);
       }
     }
   }
@@ -172,9 +172,10 @@ final class TransportLoop implements PeerNetwork {
       add(() -> target.packetRejected(reason));
     }
 
+    /// Can be called on both loops.
     @Override
     public void failed(String reason) {
-      add(() -> target.failed(reason));
+      node.runOnContext(_ -> target.failed(reason));
     }
 
     /// A turn may read much. So it hands over as soon as it has half of what may wait.

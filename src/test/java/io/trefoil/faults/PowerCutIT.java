@@ -40,8 +40,7 @@ class PowerCutIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster =
-        RunningCluster.start(NODES, folder, "trefoil.cluster.partitions=256", "trefoil.loops=2");
+    cluster = RunningCluster.start(NODES, folder, "trefoil.cluster.partitions=256");
   }
 
   @AfterAll

@@ -11,21 +11,27 @@ import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.PauseLog;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Scenarios 27 and 33 with packaged processes: three nodes are restarted one after the other, one
 /// is frozen, and two are lost for good. Each test continues where the last one ended.
 /// `-Dtrefoil.rounds=2` freezes for 30 s instead of 12.
+@ParameterizedClass(name = "with {0} loops")
+@ValueSource(ints = {1, 2})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RestartsIT {
 
@@ -38,6 +44,8 @@ class RestartsIT {
 
   private static final Duration EVICTION = FREEZE.plusSeconds(30);
 
+  @Parameter int loops;
+
   @TempDir private static Path folder;
 
   private static RunningCluster cluster;
@@ -46,15 +54,15 @@ class RestartsIT {
 
   private final TestConsole captured = new TestConsole();
 
-  @BeforeAll
-  static void start() throws IOException {
+  @BeforeParameterizedClassInvocation
+  static void start(int loops) throws IOException {
     cluster =
         RunningCluster.start(
             3,
-            folder,
+            Files.createDirectory(folder.resolve("loops-" + loops)),
             "trefoil.eviction-delay=" + EVICTION.toSeconds() + "s",
             "trefoil.lease=2s",
-            "trefoil.loops=2",
+            "trefoil.loops=" + loops,
             "trefoil.cluster.partitions=64");
     observer = new ClusterObserver(node -> cluster.endpoints(node));
     clients = new CheckingClients(cluster.endpoints(1, 2, 3));
@@ -62,7 +70,7 @@ class RestartsIT {
     observer.awaitStable(ALL);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     if (clients != null) {
       clients.close();

@@ -28,6 +28,7 @@ public final class SlowStore implements Store {
   private volatile CountDownLatch gate = new CountDownLatch(0);
   private volatile IOException failure;
   private volatile boolean forgetful;
+  private volatile boolean holdsScans;
   private volatile String reader = "";
 
   /// The partitions that are known to be damaged.
@@ -35,6 +36,12 @@ public final class SlowStore implements Store {
 
   public void closeGate() {
     gate = new CountDownLatch(1);
+  }
+
+  /// Closes the gate, also for scans of whole partitions.
+  public void holdPartitionScans() {
+    holdsScans = true;
+    closeGate();
   }
 
   public void openGate() {
@@ -115,10 +122,14 @@ public final class SlowStore implements Store {
   }
 
   @Override
-  public synchronized ScanPage scan(Selection selection, int maxBytes) throws IOException {
-    reader = Thread.currentThread().getName();
+  public ScanPage scan(Selection selection, int maxBytes) throws IOException {
+    if (holdsScans && selection instanceof Selection.OfPartition) {
+      pass();
+    }
     check();
-    return kept.scan(selection, maxBytes);
+    synchronized (this) {
+      return kept.scan(selection, maxBytes);
+    }
   }
 
   @Override

@@ -89,7 +89,7 @@ public final class KeyEncoding {
       throw new IllegalArgumentException("a '#' ends the path; write it as %23");
     }
     String key = PercentCoding.decode(raw);
-    if (!key.isEmpty()) {
+    if (!key.isEmpty() && mayHaveRemovable(key)) {
       for (String segment : raw.split("/", -1)) {
         removable(PercentCoding.decode(segment))
             .ifPresent(
@@ -103,6 +103,12 @@ public final class KeyEncoding {
       }
     }
     return key;
+  }
+
+  /// False for most keys, which then need not be split.
+  private static boolean mayHaveRemovable(String key) {
+    String framed = "/" + key + "/";
+    return framed.contains("//") || framed.contains("/.");
   }
 
   /// The segment, described for an error text, if a client or proxy may remove it.

@@ -85,8 +85,8 @@ public final class RequestCheck {
   public static void checkHost(
       HttpServerRequest request, boolean isLocal, Predicate<String> isAllowed) {
     String host = hostOf(request);
-    if ((isBrowser(request.headers()) || isLocal && hasPortOfNode(request))
-        && !isPlainHost(host)
+    if (!isPlainHost(host)
+        && (isBrowser(request.headers()) || isLocal && hasPortOfNode(request))
         && !isAllowed.test("https://" + host)
         && !isAllowed.test("http://" + host)) {
       throw new ProblemException(

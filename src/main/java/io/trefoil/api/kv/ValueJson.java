@@ -28,7 +28,7 @@ public final class ValueJson {
 
   /// About the size of a key without a value, at most.
   public static int mostBytes(Key key) {
-    return ENTRY_BYTES + ESCAPED * key.utf8().length;
+    return ENTRY_BYTES + ESCAPED * key.bytes();
   }
 
   /// A key with the version of its value, and when that expires, if it does.

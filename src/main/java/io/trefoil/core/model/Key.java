@@ -50,6 +50,11 @@ public record Key(String text) implements Comparable<Key> {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
+  /// The length of [#utf8].
+  public int bytes() {
+    return utf8Length(text);
+  }
+
   /// The order of the UTF-8 bytes, which is also that of code points and of listings. The order of
   /// UTF-16 units differs only for surrogates, which stand for the highest code points.
   @Override

@@ -35,7 +35,7 @@ public record StoredRegister(Key key, Register register) {
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
     int value = register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
-    return FRAME_BYTES + key.utf8().length + value + register.log().bytes();
+    return FRAME_BYTES + key.bytes() + value + register.log().bytes();
   }
 
   /// The sum of [#bytes] of some registers.

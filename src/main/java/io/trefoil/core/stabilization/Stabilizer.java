@@ -68,8 +68,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     var priority = new ClientPriority(settings.policy().clientPatience(), local);
     this.sessions = new SyncSessions(settings, directory, local, table, queue, priority);
     this.client = new SyncClient(settings, directory, local, table, sessions, scanner, priority);
-    this.server =
-        new SyncServer(settings, directory, local, table, queue, sessions, scanner, priority);
+    this.server = new SyncServer(settings, directory, local, table, queue, sessions, scanner);
     this.scrubber =
         new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory::isReachable);
   }
@@ -155,6 +154,8 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case Input.Fetched<?, ?> _, Input.Asked<?, ?> _ ->
           Check.that(false, "stabilization fetches no single registers and serves no clients");
     }
+    // An answer can give the client work, so the client is last.
+    server.fill(turn);
     client.fill(turn);
   }
 
@@ -182,7 +183,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
       case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ -> {
-        // The client goes on after every input.
+        // Client and server go on after every input.
       }
       case StabilizationAlarm.ScrubDue _ -> scrubber.due(turn);
     }

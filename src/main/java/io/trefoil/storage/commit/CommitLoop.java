@@ -32,7 +32,8 @@ import java.util.concurrent.RejectedExecutionException;
 /// partition that is being erased, is answered from memory once that write is durable. All others
 /// are read from the store: at once if that needs no disk, else on a reader thread, which never
 /// waits for a sync. A scan starts once all writes submitted before it are durable, so that it
-/// returns nothing that a crash could undo.
+/// returns nothing that a crash could undo. Scans of whole partitions have a thread of their own,
+/// so that no client waits behind them.
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {
@@ -44,6 +45,7 @@ public final class CommitLoop implements AutoCloseable {
   private final StoreListener listener;
   private final CommitThread commitThread;
   private final ExecutorService readers;
+  private final ExecutorService scanner;
   private final Map<Key, PendingRegister> pendingRegisters = new HashMap<>();
   private final Map<Integer, PendingErasure> pendingErasures = new HashMap<>();
   private List<PendingWrite> turn = new ArrayList<>();
@@ -82,6 +84,9 @@ public final class CommitLoop implements AutoCloseable {
     this.readers =
         Executors.newFixedThreadPool(
             READERS, Thread.ofPlatform().daemon().name("trefoil-reader-", 0).factory());
+    this.scanner =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("trefoil-scanner").factory());
     if (store.blocks()) {
       commitThread.start();
     }
@@ -175,9 +180,16 @@ public final class CommitLoop implements AutoCloseable {
       return;
     }
     Runnable read = () -> readPage(ticket, selection, maxBytes);
-    Executor reader = store.blocks() ? readers : this::onLoop;
+    Executor reader = store.blocks() ? threadsFor(selection) : this::onLoop;
     pendingScans.add(new PendingScan(submittedWrites, () -> reader.execute(read)));
     beginScans();
+  }
+
+  private Executor threadsFor(Selection selection) {
+    return switch (selection) {
+      case Selection.OfPartition _ -> scanner;
+      case Selection.ByKey _, Selection.ByExpiry _ -> readers;
+    };
   }
 
   /// Accepts no more tasks. [#close] still commits the writes submitted before, but does not report
@@ -193,6 +205,7 @@ public final class CommitLoop implements AutoCloseable {
   public void close() {
     commitThread.finish();
     readers.close();
+    scanner.close();
     store.close();
   }
 

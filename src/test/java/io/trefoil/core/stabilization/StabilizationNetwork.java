@@ -55,7 +55,6 @@ public final class StabilizationNetwork
   public final List<Packet<StabilizationMessage>> sent = new ArrayList<>();
 
   long copyBytesPerSecond = CopyPolicy.DEFAULT.bytesPerSecond();
-  boolean areClientsWaiting;
   long requestsPerSecond;
   Duration scrubEvery = Duration.ofHours(1);
   int pageBytes = 1 << 10;
@@ -135,6 +134,7 @@ public final class StabilizationNetwork
     final Map<Integer, Long> counted = new TreeMap<>();
     final List<Integer> dropped = new ArrayList<>();
     public boolean mayVote = true;
+    boolean areClientsWaiting;
     int scans;
     private final List<WriteListener> listeners = new ArrayList<>();
     private List<ReplicaSet> view = List.of();

@@ -14,7 +14,6 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
-import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -33,9 +32,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class StabilizerTest {
 
@@ -411,36 +407,6 @@ class StabilizerTest {
   }
 
   @Test
-  void copyingGoesInSmallStepsWhileClientsWaitAndAtFullSpeedAfterwards() {
-    ReplicaSet[] sets = new ReplicaSet[400];
-    Arrays.fill(sets, ReplicaSet.of(1, ids(1, 2)));
-    net.map(sets);
-    net.areClientsWaiting = true;
-    start(1, 2);
-    net.run(Duration.ofSeconds(1));
-    long asked = net.sent.stream().filter(sent -> sent.message() instanceof Compare).count();
-    assertTrue(asked > 50 && asked <= 101, asked + " questions in a second, of two nodes");
-    net.areClientsWaiting = false;
-    net.run(Duration.ofSeconds(1));
-
-    assertTrue(net.site(1).progress().isFullyReplicated());
-  }
-
-  /// A request earns two credits. A comparison costs three: its session and two readings.
-  @ParameterizedTest
-  @ValueSource(ints = {200, 400})
-  void whileClientsWaitThePaceFollowsTheirRequests(int perSecond) {
-    net.map(Collections.nCopies(2_000, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
-    net.areClientsWaiting = true;
-    net.requestsPerSecond = perSecond;
-    start(1, 2);
-    net.run(Duration.ofSeconds(2));
-
-    long requests = net.site(1).requests() + net.site(2).requests();
-    assertEquals(requests * 2.0 / 3, compares(), 20);
-  }
-
-  @Test
   void moreSmallPartitionsThanLargeOnesAreCopiedAtOnce() {
     assertEquals(32, mostSessions(10));
     assertEquals(8, mostSessions(2_000));
@@ -460,26 +426,6 @@ class StabilizerTest {
 
     assertEquals(32, net.site(4).machine.orElseThrow().sessions());
     assertEquals(8, net.sent.stream().filter(sent -> sent.message() instanceof Page).count());
-  }
-
-  /// A page of one large value, or of 100 small ones, costs more than 30 credits. So the requests
-  /// pay for fewer pages than the steps without credit bring.
-  @ParameterizedTest
-  @CsvSource({"262144, 1", "10, 100"})
-  void whileClientsWaitFullPagesComeSlowly(int valueBytes, int perPage) {
-    Register register = value(1, 1, valueBytes);
-    net.pageBytes = perPage * new StoredRegister(new Key("k100000"), register).bytes();
-    net.map(ReplicaSet.of(1, ids(1)).moving(2, ids(1, 2)));
-    IntStream.range(0, 300 * perPage)
-        .forEach(n -> net.site(1).put(0, "k" + (100_000 + n), register));
-    net.areClientsWaiting = true;
-    net.requestsPerSecond = 500;
-    start(1, 2);
-    net.run(Duration.ofSeconds(1));
-
-    int before = net.site(2).held(0).size();
-    net.run(Duration.ofSeconds(1));
-    assertEquals(50, (net.site(2).held(0).size() - before) / perPage, 5, "pages in a second");
   }
 
   /// The disk loses a key silently, and a client writes it again. Its old hash stays in the sums.

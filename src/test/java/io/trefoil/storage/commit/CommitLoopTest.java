@@ -7,6 +7,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -197,7 +198,23 @@ class CommitLoopTest {
         List.of("committed 1", "persisted 1", "committed 1", "persisted 2", "scanned 3 to the end"),
         journal.lines());
     assertEquals(List.of(Samples.register(1), Samples.register(2)), journal.registers());
-    assertTrue(store.readBy().startsWith("trefoil-reader-"), store.readBy());
+  }
+
+  @Test
+  void readsAndListingsPassScansOfWholePartitions() {
+    store.forgetMemory();
+    store.holdPartitionScans();
+    for (int partition = 0; partition < 8; partition++) {
+      commits.scan(10 + partition, new Selection.OfPartition(partition, Optional.empty()), 1);
+    }
+    commits.fetch(1, 0, APPLE);
+    commits.scan(2, new Selection.ByKey(new KeyScope.OfPartition(0), Optional.empty(), 1), 1);
+    loop.runUntil(() -> journal.lines().size() == 2);
+
+    assertEquals(List.of(Register.EMPTY), journal.registers());
+    assertTrue(journal.lines().contains("scanned 2 to the end"), journal.lines().toString());
+    store.openGate();
+    loop.runUntil(() -> journal.lines().contains("scanned 17 to the end"));
   }
 
   @Test

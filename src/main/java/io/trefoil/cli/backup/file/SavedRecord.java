@@ -19,7 +19,7 @@ public record SavedRecord(
 
   /// The size of the key and the value.
   public long bytes() {
-    return key.utf8().length + (long) value.length;
+    return key.bytes() + (long) value.length;
   }
 
   @Override

@@ -6,32 +6,43 @@ import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 
 /// Limits comparing and copying to a share of this node's work while one of its clients is kept
-/// waiting. Each request of a client earns credit, and each piece of stabilization costs some. So
-/// the share is the same on slow and on fast machines. Without credit there is still one step in
-/// each interval, because data that is not copied is at risk.
+/// waiting (docs/decisions/0051). Each request of a client earns credit, and each piece of
+/// stabilization costs some. So the share is the same on slow and on fast machines. Time earns
+/// credit too, because data that is not copied is at risk.
+///
+/// One credit is the work of reading one small register. Work is paid when it is done, so a large
+/// partition is read without a pause, and the pause follows. The client's side and the server's
+/// side each have their own credit, so that neither can stop the other.
 public final class ClientPriority {
 
-  /// The interval between two steps without credit. Longer: clients wait less, and copying takes
-  /// longer.
-  static final Duration STEP = Duration.ofMillis(20);
+  /// What a client's request earns; the request itself is about 50 credits of work. Higher: stable
+  /// sooner, but clients get less meanwhile.
+  private static final int CREDIT_PER_REQUEST = 8;
 
-  /// What a client's request earns. A question or a reading costs 1, which is about a tenth of the
-  /// work for a request. Higher: stable sooner, but clients get less meanwhile.
-  private static final int CREDIT_PER_REQUEST = 2;
+  /// So much time earns one credit. That is about a tenth of a slow core.
+  private static final long NANOS_PER_CREDIT = 100_000;
 
-  /// So many bytes of registers cost 1 more: some dozen small ones.
-  private static final int BYTES_PER_CREDIT = 8 << 10;
+  /// What a session, a question, a reading or a page costs beside its registers.
+  private static final int STEP_COST = 10;
 
-  /// So many received registers cost 1 more, because each is loaded and written.
-  private static final int INSTALLS_PER_CREDIT = 2;
+  /// What a register costs that is sent, or received and written.
+  private static final int COPY_COST = 8;
 
-  /// The most that is saved or owed.
-  private static final int MOST_CREDIT = 128;
+  /// So many bytes of registers cost 1 more.
+  private static final int BYTES_PER_CREDIT = 4 << 10;
+
+  /// The most that is saved. Higher: more work begins at once after a pause.
+  private static final int MOST_CREDIT = 500;
+
+  /// The most that is owed. Time alone pays it in five seconds.
+  private static final int MOST_DEBT = 50_000;
+
+  /// When work that waits is tried again.
+  private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final Duration patience;
   private final LocalCopies local;
-  private long steppedNanos;
-  private long requests;
+  private long earned;
   private long credit;
 
   /// @param patience how long a client may wait before copying slows down
@@ -40,42 +51,31 @@ public final class ClientPriority {
     this.local = local;
   }
 
-  /// Whether a client has waited for too long, and stabilization has had its share.
-  public boolean isShareUsed() {
-    long earned = CREDIT_PER_REQUEST * (local.requests() - requests);
-    requests = local.requests();
-    credit = Math.min(MOST_CREDIT, credit + earned);
-    return credit <= 0 && local.isClientWaiting(patience);
-  }
-
-  /// Whether the next step must wait. If so, an alarm is set for the time when it may go on.
-  boolean mustWait(StabilizationTurn turn) {
-    long left = STEP.toNanos() - (turn.nanos() - steppedNanos);
-    boolean isHeld = isShareUsed() && left > 0;
+  /// Whether new work must wait: a client has waited for too long, and stabilization has had its
+  /// share. If so, an alarm is set for the next try.
+  public boolean mustWait(StabilizationTurn turn) {
+    long total = CREDIT_PER_REQUEST * local.requests() + turn.nanos() / NANOS_PER_CREDIT;
+    credit = Math.clamp(credit + total - earned, -MOST_DEBT, MOST_CREDIT);
+    earned = total;
+    boolean isHeld = credit <= 0 && local.isClientWaiting(patience);
     if (isHeld) {
-      turn.wake(new ClientPriorityDue(), Duration.ofNanos(left));
+      turn.wake(new ClientPriorityDue(), PAUSE);
     }
     return isHeld;
   }
 
-  /// Records that a step was taken: a session began, or asked for a page.
-  void stepTaken(StabilizationTurn turn) {
-    steppedNanos = turn.nanos();
-    handled(0);
+  /// Records that a session began, or that a question was asked or taken up.
+  public void stepTaken() {
+    credit -= STEP_COST;
   }
 
-  /// Records a question, or a reading with so many bytes of registers.
-  public void handled(long bytes) {
-    spend(1 + bytes / BYTES_PER_CREDIT);
+  /// Records a part of a copy that was read here.
+  public void read(int registers, long bytes) {
+    credit -= STEP_COST + registers + bytes / BYTES_PER_CREDIT;
   }
 
-  /// Records a page that has arrived.
-  void received(int registers, long bytes) {
-    handled(bytes);
-    spend(registers / INSTALLS_PER_CREDIT);
-  }
-
-  private void spend(long cost) {
-    credit = Math.max(-MOST_CREDIT, credit - cost);
+  /// Records a page that was sent or has arrived.
+  public void copied(int registers, long bytes) {
+    credit -= STEP_COST + (long) COPY_COST * registers + bytes / BYTES_PER_CREDIT;
   }
 }

@@ -134,7 +134,7 @@ public final class SyncClient {
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
     bucket.spend(bytes - settings.pageBytes());
-    priority.received(page.entries().size(), bytes);
+    priority.copied(page.entries().size(), bytes);
     pages.measured(bytes);
     install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
   }
@@ -183,7 +183,7 @@ public final class SyncClient {
       SyncSession session = awaitingBudget.remove();
       if (sessions.isOpen(session)) {
         session.hasPage = true;
-        priority.stepTaken(turn);
+        priority.stepTaken();
         bucket.spend(settings.pageBytes());
         ask(session, turn);
       }
@@ -224,7 +224,7 @@ public final class SyncClient {
     }
     CopyDigest read = table.addToDigest(session.state, before, registers, last);
     long bytes = StoredRegister.bytesOf(registers);
-    priority.handled(bytes);
+    priority.read(registers.size(), bytes);
     sessions.measured(bytes);
     session.enter(new Reading(read), turn);
     if (last) {

@@ -100,7 +100,7 @@ public final class SyncSessions {
       Optional<SyncSession> next =
           queue.poll().flatMap(table::find).flatMap(state -> open(state, turn));
       if (next.isPresent()) {
-        priority.stepTaken(turn);
+        priority.stepTaken();
         return next;
       }
     }
@@ -110,6 +110,7 @@ public final class SyncSessions {
   /// Ends a session after everything that its source had was copied.
   void finish(SyncSession session, StabilizationTurn turn) {
     close(session, turn);
+    session.state.compared(session.source, turn.nanos());
     synced(session.state, session.source, session.sourceRun, turn);
   }
 
@@ -166,7 +167,7 @@ public final class SyncSessions {
     SyncSession session =
         new SyncSession(number(), state, source.get(), table.beginDigest(state), turn.nanos());
     open.put(session.number, session);
-    state.begun(session.source, turn.nanos());
+    state.compared(session.source, turn.nanos());
     local.copying(state.partition, true);
     return Optional.of(session);
   }

@@ -21,16 +21,19 @@ public final class KeptSums implements LocalCopies.WriteListener {
   /// What is known of one partition. The sums include the writes that are not durable yet.
   private static final class Copy {
     long[] sums = UNKNOWN;
+
+    /// That of the voters. It decides which promises count.
     long epoch;
+
     long begunWrites;
     long durableWrites;
   }
 
-  /// The sums of a copy in an epoch. Empty if they are not known, or while a write of that copy is
-  /// not durable: other nodes must not rely on what a crash can undo (!).
-  public Optional<BucketSums> find(int partition, long epoch) {
+  /// The sums of a copy. Empty if they are not known, or while a write of that copy is not durable:
+  /// other nodes must not rely on what a crash can undo (!).
+  public Optional<BucketSums> find(int partition) {
     Copy copy = of(partition);
-    return copy.sums != UNKNOWN && copy.epoch == epoch && copy.durableWrites == copy.begunWrites
+    return copy.sums != UNKNOWN && copy.durableWrites == copy.begunWrites
         ? Optional.of(BucketSums.of(copy.sums))
         : Optional.empty();
   }

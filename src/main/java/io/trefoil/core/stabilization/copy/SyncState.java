@@ -49,7 +49,7 @@ public final class SyncState {
     OptionalLong syncedRun = OptionalLong.empty();
 
     OptionalLong equalNanos = OptionalLong.empty();
-    Optional<Long> begunNanos = Optional.empty();
+    Optional<Long> comparedNanos = Optional.empty();
 
     Source(NodeId id) {
       this.id = id;
@@ -142,14 +142,15 @@ public final class SyncState {
     return sources.stream().filter(isDue).map(source -> source.id).filter(isReachable).findFirst();
   }
 
-  /// Records that a comparison with a source begins.
-  public void begun(NodeId source, long nanos) {
-    find(source).ifPresent(found -> found.begunNanos = Optional.of(nanos));
+  /// Records that a comparison with a source begins or has succeeded.
+  public void compared(NodeId source, long nanos) {
+    find(source).ifPresent(found -> found.comparedNanos = Optional.of(nanos));
   }
 
-  /// When the last comparison with a source began; empty if there was none in this epoch.
-  public Optional<Long> begunNanos(NodeId source) {
-    return find(source).flatMap(found -> found.begunNanos);
+  /// When the last comparison with a source began or succeeded; empty if there was none in this
+  /// epoch.
+  public Optional<Long> comparedNanos(NodeId source) {
+    return find(source).flatMap(found -> found.comparedNanos);
   }
 
   /// Records that everything a source had accepted is here.

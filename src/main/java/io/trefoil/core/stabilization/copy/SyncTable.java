@@ -52,7 +52,7 @@ public final class SyncTable {
 
   /// The sums of a copy, if they are known without reading it.
   public Optional<BucketSums> sumsOf(SyncState state) {
-    return kept.find(state.partition, state.set.epoch());
+    return kept.find(state.partition);
   }
 
   /// The digest of a copy whose reading begins now.

@@ -26,9 +26,11 @@ import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /// The source's side of a session: answers what this node's copies hold. A few questions are worked
@@ -42,7 +44,11 @@ public final class SyncServer {
   private static final int MAX_WORKING = 8;
   private static final int MAX_WAITING = 256;
 
-  /// After a comparison started here, differences seen by the same co-voter are ignored for this
+  /// Questions that have waited so long do not wait for this node's clients any more, and are
+  /// worked on one by one. Else the askers of large partitions would give up before their turn.
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
+  /// After a comparison by this node, differences seen by the same co-voter are ignored for this
   /// time. Under load two copies always differ by the writes under way.
   private static final Duration RECENT = Duration.ofSeconds(10);
 
@@ -54,7 +60,10 @@ public final class SyncServer {
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
   private final ClientPriority priority;
-  private final SequencedSet<Question> waiting = new LinkedHashSet<>();
+
+  /// The questions that wait, with the time when each came, in nanoseconds.
+  private final SequencedMap<Question, Long> waiting = new LinkedHashMap<>();
+
   private final SequencedSet<Question> working = new LinkedHashSet<>();
 
   /// A question. A repeated question is equal to the first.
@@ -73,8 +82,7 @@ public final class SyncServer {
       SyncTable table,
       WorkQueue queue,
       SyncSessions sessions,
-      PartitionScanner scanner,
-      ClientPriority priority) {
+      PartitionScanner scanner) {
     this.settings = settings;
     this.directory = directory;
     this.local = local;
@@ -82,7 +90,7 @@ public final class SyncServer {
     this.queue = queue;
     this.sessions = sessions;
     this.scanner = scanner;
-    this.priority = priority;
+    this.priority = new ClientPriority(settings.policy().clientPatience(), local);
   }
 
   /// A co-voter sent its sums and asks for those of this node.
@@ -93,14 +101,31 @@ public final class SyncServer {
         local.catchingUp(from.id());
       }
       Question question = new Question(from, compare, state.get());
-      Optional<BucketSums> known = table.sumsOf(state.get());
-      if (known.isPresent()) {
-        priority.handled(0);
-        answerWithSums(question, compare, known.get(), turn.nanos(), turn);
+      if (answerFromMemory(question, compare, turn)) {
+        waiting.remove(question);
+        priority.stepTaken();
       } else {
         enqueue(question, turn);
       }
     }
+  }
+
+  /// Answers with the kept sums, if there are any.
+  ///
+  /// @return whether it has answered
+  private boolean answerFromMemory(Question question, Compare compare, StabilizationTurn turn) {
+    SyncState state = question.state();
+    Optional<BucketSums> known =
+        isCurrent(state) && !local.isDamaged(state.partition)
+            ? table.sumsOf(state)
+            : Optional.empty();
+    known.ifPresent(sums -> answerWithSums(question, compare, sums, turn.nanos(), turn));
+    return known.isPresent();
+  }
+
+  /// Whether the voters have not changed since this state began.
+  private boolean isCurrent(SyncState state) {
+    return table.find(state.partition).filter(now -> now == state).isPresent();
   }
 
   /// A co-voter asks for a page of registers.
@@ -128,21 +153,23 @@ public final class SyncServer {
 
   private void enqueue(Question question, StabilizationTurn turn) {
     if (!working.contains(question) && waiting.size() < MAX_WAITING) {
-      waiting.add(question);
-      work(turn);
+      waiting.putIfAbsent(question, turn.nanos());
     } else {
       letAskerGoFirst(question.state(), turn);
     }
   }
 
-  private void work(StabilizationTurn turn) {
-    while (!waiting.isEmpty() && hasRoom()) {
-      Question question = waiting.removeFirst();
-      working.add(question);
+  /// Takes up as many waiting questions as allowed.
+  public void fill(StabilizationTurn turn) {
+    while (!waiting.isEmpty() && mayBegin(turn)) {
+      Question question = waiting.pollFirstEntry().getKey();
+      priority.stepTaken();
       switch (question.message()) {
         case Compare compare -> {
-          CopyDigest none = table.beginDigest(question.state());
-          sum(question, compare, new Summing(none, turn.nanos(), Optional.empty()), turn);
+          if (!answerFromMemory(question, compare, turn)) {
+            CopyDigest none = table.beginDigest(question.state());
+            sum(question, compare, new Summing(none, turn.nanos(), Optional.empty()), turn);
+          }
         }
         case Fetch fetch -> collect(question, fetch, fetch.after(), List.of(), turn);
         case Compared _, Page _, EpochMismatch _ ->
@@ -151,9 +178,10 @@ public final class SyncServer {
     }
   }
 
-  /// Whether one more question may be worked on. One always may.
-  private boolean hasRoom() {
-    return working.isEmpty() || working.size() < MAX_WORKING && !priority.isShareUsed();
+  private boolean mayBegin(StabilizationTurn turn) {
+    boolean isOverdue = turn.nanos() - waiting.firstEntry().getValue() > LONGEST_WAIT.toNanos();
+    return isOverdue && working.isEmpty()
+        || working.size() < MAX_WORKING && !priority.mustWait(turn);
   }
 
   /// Sums up the rest of the copy and answers.
@@ -165,7 +193,7 @@ public final class SyncServer {
           CopyDigest digest = table.addToDigest(question.state(), before.digest(), registers, last);
           if (last) {
             answerWithSums(question, compare, digest.sums(), before.sinceNanos(), later);
-            finish(question, later);
+            working.remove(question);
           } else {
             Optional<Key> after = PartitionScanner.lastKey(registers);
             sum(question, compare, new Summing(digest, before.sinceNanos(), after), later);
@@ -190,8 +218,9 @@ public final class SyncServer {
               .filter(stored -> isWanted(stored.key(), fetch.mask()))
               .map(stored -> stored.copiedIn(fetch.epoch()))
               .forEach(entries::add);
-          boolean isPage = StoredRegister.bytesOf(entries) >= settings.pageBytes();
-          if (last || isPage) {
+          long bytes = StoredRegister.bytesOf(entries);
+          if (last || bytes >= settings.pageBytes()) {
+            priority.copied(entries.size(), bytes);
             Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
             Ballot floor = local.floor(fetch.partition());
             answer(question, new Page(fetch.number(), fetch.after(), entries, next, floor), later);
@@ -232,8 +261,8 @@ public final class SyncServer {
 
   private static boolean wasComparedRecently(SyncState state, NodeId with, StabilizationTurn turn) {
     return state
-        .begunNanos(with)
-        .filter(begun -> turn.nanos() - begun < RECENT.toNanos())
+        .comparedNanos(with)
+        .filter(compared -> turn.nanos() - compared < RECENT.toNanos())
         .isPresent();
   }
 
@@ -250,8 +279,8 @@ public final class SyncServer {
         new PartitionScanner.Listener() {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
-            if (table.find(state.partition).filter(now -> now == state).isPresent()) {
-              priority.handled(StoredRegister.bytesOf(registers));
+            if (isCurrent(state)) {
+              priority.read(registers.size(), StoredRegister.bytesOf(registers));
               part.read(registers, last, later);
             } else {
               unreadable(later);
@@ -263,6 +292,7 @@ public final class SyncServer {
             answer(question, new EpochMismatch(question.message().number(), 0), later);
           }
         };
+    working.add(question);
     scanner.read(state.partition, after, listener, turn);
   }
 
@@ -270,7 +300,7 @@ public final class SyncServer {
   private void answer(Question question, StabilizationMessage answer, StabilizationTurn turn) {
     turn.send(question.from(), answer);
     table.find(question.state().partition).ifPresent(state -> letAskerGoFirst(state, turn));
-    finish(question, turn);
+    working.remove(question);
   }
 
   /// Delays this node's own comparison of a partition, unless votes depend on it. The asker is
@@ -282,10 +312,5 @@ public final class SyncServer {
     } else {
       queue.add(state);
     }
-  }
-
-  private void finish(Question question, StabilizationTurn turn) {
-    working.remove(question);
-    work(turn);
   }
 }
