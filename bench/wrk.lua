@@ -2,7 +2,7 @@
 function init(arguments)
   reads, pause, keys = tonumber(arguments[1]), tonumber(arguments[2]), tonumber(arguments[3])
   value = string.rep("x", 100)
-  math.randomseed(os.time() + tonumber(wrk.port))
+  math.randomseed(os.time() % 30000 * 65536 + tonumber(wrk.port))
   if pause > 0 then delay = function() return pause end end
 end
 

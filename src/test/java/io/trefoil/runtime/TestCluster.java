@@ -182,6 +182,7 @@ public final class TestCluster implements AutoCloseable {
             1_000,
             Duration.ofMinutes(1),
             RegisterSettings.DEFAULT_MEMORY,
+            RegisterSettings.ANY_NUMBER,
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
             CopyPolicy.DEFAULT);

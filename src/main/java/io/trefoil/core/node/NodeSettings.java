@@ -30,6 +30,7 @@ import java.util.Set;
 /// @param maxOpenOperations more client operations at once are refused
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memoryBytes about how much memory the registers may take, and what is remembered of them
+/// @param cachedRegisters how many registers are kept in memory at most
 /// @param membership settings of the membership protocol
 /// @param policy when the map changes, and how
 /// @param copies how fast copies are made, and how often they are compared
@@ -47,6 +48,7 @@ public record NodeSettings(
     int maxOpenOperations,
     Duration idempotency,
     long memoryBytes,
+    int cachedRegisters,
     MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copies) {
@@ -69,6 +71,7 @@ public record NodeSettings(
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
         memoryBytes,
+        cachedRegisters,
         recoveredState.copies(),
         rules);
   }

@@ -89,7 +89,9 @@ public final class RegisterMachine
     this.pending = new PendingKeys(listBytes);
     this.history = new AcceptHistory(settings.forgetful(), listBytes);
     this.copies = new CopyTable(self, directory, rules, settings.copies());
-    this.store = new RegisterStore(copies, counter, rules, settings.memoryBytes() / 2);
+    this.store =
+        new RegisterStore(
+            copies, counter, rules, settings.memoryBytes() / 2, settings.cachedRegisters());
     var displaced = new DisplacedValues();
     this.replica =
         new Replica(

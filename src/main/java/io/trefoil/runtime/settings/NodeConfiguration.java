@@ -71,6 +71,7 @@ public record NodeConfiguration(
         node.maxOpenOperations(),
         node.idempotency(),
         node.memoryBytes(),
+        node.cachedRegisters(),
         node.membership(),
         node.policy(),
         node.copies());

@@ -2,12 +2,14 @@ package io.trefoil.runtime.settings;
 
 import static io.trefoil.runtime.settings.InvalidSettingException.between;
 
+import io.quarkus.runtime.ImageMode;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -28,6 +30,10 @@ public final class SettingsReader {
 
   /// The registers in memory, and what is remembered of them, take a quarter of the heap.
   private static final int SHARE_OF_HEAP = 4;
+
+  /// How many registers the executable keeps in memory. Its garbage collector is slow, and the node
+  /// stands still while it moves them (docs/decisions/0052).
+  private static final int CACHED_NATIVELY = 4_096;
 
   private static final int PROCESSORS_FOR_TWO_LOOPS = 8;
   private static final int MAX_TOKENS = 65_536;
@@ -143,6 +149,7 @@ public final class SettingsReader {
         between("trefoil.limits.open-operations", settings.limits().openOperations(), 1, MAX_OPEN),
         remembered(time("trefoil.idempotency-time", settings.idempotencyTime(), SECOND, HOUR)),
         Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP,
+        ImageMode.current() == ImageMode.NATIVE_RUN ? CACHED_NATIVELY : RegisterSettings.ANY_NUMBER,
         membership(),
         policy(),
         copies());

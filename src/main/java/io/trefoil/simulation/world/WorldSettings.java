@@ -161,6 +161,12 @@ public record WorldSettings(
         copies);
   }
 
+  /// A real node has many more keys than it keeps in memory, and a scenario has few. So with every
+  /// third seed, a node keeps only two.
+  private int cachedRegisters() {
+    return seed % 3 == 0 ? 2 : RegisterSettings.ANY_NUMBER;
+  }
+
   NodeSettings node(Host host, List<Address> seeds) {
     return new NodeSettings(
         CLUSTER,
@@ -176,6 +182,7 @@ public record WorldSettings(
         RegisterSettings.DEFAULT_MAX_OPEN,
         IDEMPOTENCY,
         RegisterSettings.DEFAULT_MEMORY,
+        cachedRegisters(),
         membership,
         policy,
         copies);

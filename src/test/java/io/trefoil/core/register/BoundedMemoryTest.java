@@ -85,6 +85,19 @@ class BoundedMemoryTest {
     assertEquals(Register.EMPTY, network.site(0).register(key(399)), "there is room again");
   }
 
+  /// The large value takes all memory before the replicas hear that all hold the tombstone.
+  @Test
+  void aTombstoneGoesAlthoughItHasLeftMemory() {
+    network = new RegisterNetwork(4, Rule.ALL, 2 << 20);
+    network.ask(3, new Operation.Delete(key(0), new Condition.Always()));
+    network.deliver(_ -> true);
+    writeLarge(1);
+    assertTrue(network.site(0).register(key(0)).record().isPresent());
+
+    network.run(4_000);
+    assertEquals(Register.EMPTY, network.site(0).register(key(0)));
+  }
+
   private void writeLarge(int i) {
     Value value = new Value(new byte[1 << 20], "");
     long write = network.ask(3, new Operation.Put(key(i), value, new Condition.Always()));

@@ -148,6 +148,7 @@ final class RegisterNetwork
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
               memoryBytes,
+              RegisterSettings.ANY_NUMBER,
               List.copyOf(copies.values()),
               rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);

@@ -305,6 +305,7 @@ final class Turmoil
               Duration.ofMillis(1),
               IDEMPOTENCY,
               RegisterSettings.DEFAULT_MEMORY,
+              RegisterSettings.ANY_NUMBER,
               copies,
               rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);

@@ -15,6 +15,7 @@ import java.util.Set;
 /// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
 /// @param memoryBytes about how much memory the replica may take for the registers that were used
 ///   last, and for what it remembers of the last writes
+/// @param cachedRegisters how many of those registers it keeps at most, however small they are
 /// @param copies the partitions of which the disk holds a copy
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
@@ -23,6 +24,7 @@ public record RegisterSettings(
     Duration collectAfter,
     Duration idempotency,
     long memoryBytes,
+    int cachedRegisters,
     List<PartitionCopy> copies,
     Set<Rule> rules) {
 
@@ -31,6 +33,9 @@ public record RegisterSettings(
 
   /// How much memory a replica may take in the simulator.
   public static final long DEFAULT_MEMORY = 128L << 20;
+
+  /// A number of cached registers that is never reached. Their bytes are still bounded.
+  public static final int ANY_NUMBER = Integer.MAX_VALUE;
 
   /// How long outcomes are remembered unless an operator says otherwise: a minute in which
   /// operations may be repeated, the longest time of a request, and a quarter of both for clocks

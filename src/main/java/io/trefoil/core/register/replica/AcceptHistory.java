@@ -2,12 +2,11 @@ package io.trefoil.core.register.replica;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.OperationHistory;
 import io.trefoil.core.register.protocol.OperationInfo;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /// The versions that one replica accepted in the last minute. With it a coordinator can tell a
@@ -18,16 +17,14 @@ public final class AcceptHistory {
   /// How long a version is remembered, in nanoseconds: a minute.
   static final long RETENTION_NANOS = 60_000_000_000L;
 
-  /// About what one version takes.
+  /// About what one version takes: while the queue grows, it has room for three times its rows.
   private static final int ENTRY_BYTES = 250;
 
-  /// How often a version was accepted, and its highest ballot.
-  private record Times(int count, Ballot ballot) {}
+  // A row has a version, the ballot under which it was accepted, and the time in nanoseconds.
+  private static final int BALLOT_WIDTH = 4;
+  private static final int TIME = 2 * BALLOT_WIDTH;
 
-  private record Entry(Version version, long atNanos) {}
-
-  private final ArrayDeque<Entry> entries = new ArrayDeque<>();
-  private final Map<Version, Times> versions = new LinkedHashMap<>();
+  private final RowQueue entries = new RowQueue(BALLOT_WIDTH, TIME + 1);
   private final int capacity;
   private boolean forgotten;
   private long completeSinceNanos = Long.MIN_VALUE;
@@ -48,18 +45,20 @@ public final class AcceptHistory {
   /// Remembers an accepted record by its version.
   public void remember(Version accepted, Ballot ballot, Now now) {
     forget(now);
-    entries.addLast(new Entry(accepted, now.nanos()));
-    versions.merge(
-        accepted,
-        new Times(1, ballot),
-        (before, _) -> new Times(before.count + 1, before.ballot.max(ballot)));
+    long[] row = new long[TIME + 1];
+    write(accepted.ballot(), row, 0);
+    write(ballot, row, BALLOT_WIDTH);
+    row[TIME] = now.nanos();
+    entries.add(row);
   }
 
   /// What is remembered of an operation.
   OperationHistory of(OperationInfo operationInfo, Now now) {
     forget(now);
+    long[] version = new long[BALLOT_WIDTH];
+    write(operationInfo.version().ballot(), version, 0);
     Optional<Ballot> accepted =
-        Optional.ofNullable(versions.get(operationInfo.version())).map(Times::ballot);
+        entries.find(version).stream().map(row -> read(row, BALLOT_WIDTH)).reduce(Ballot::max);
     return new OperationHistory(accepted, spanMillis(now));
   }
 
@@ -68,15 +67,23 @@ public final class AcceptHistory {
   }
 
   private void forget(Now now) {
-    while (!entries.isEmpty()
-        && (entries.size() > capacity
-            || entries.peekFirst().atNanos < now.nanos() - RETENTION_NANOS)) {
-      Entry oldest = entries.removeFirst();
-      versions.computeIfPresent(
-          oldest.version,
-          (_, times) -> times.count == 1 ? null : new Times(times.count - 1, times.ballot));
+    while (entries.size() > capacity
+        || entries.size() > 0 && entries.oldest(TIME) < now.nanos() - RETENTION_NANOS) {
       forgotten = true;
-      completeSinceNanos = Math.max(completeSinceNanos, oldest.atNanos + 1);
+      completeSinceNanos = Math.max(completeSinceNanos, entries.oldest(TIME) + 1);
+      entries.removeOldest();
     }
+  }
+
+  private static void write(Ballot ballot, long[] row, int at) {
+    row[at] = ballot.epoch();
+    row[at + 1] = ballot.at().bits();
+    row[at + 2] = ballot.node().bits();
+    row[at + 3] = ballot.draw();
+  }
+
+  private static Ballot read(long[] row, int at) {
+    return new Ballot(
+        row[at], new HybridTimestamp(row[at + 1]), new NodeId(row[at + 2]), row[at + 3]);
   }
 }

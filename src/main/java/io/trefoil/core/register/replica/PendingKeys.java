@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -140,6 +141,15 @@ public final class PendingKeys {
   /// Whether a key is recorded as pending.
   public boolean contains(Key key) {
     return entries.containsKey(key);
+  }
+
+  /// Whether a settled record is pending here and has no bytes, as a tombstone.
+  boolean mayBeDeleted(Settled settled) {
+    Entry entry = entries.get(settled.key());
+    return entry != null
+        && entry.valueBytes == 0
+        && entry.partition == settled.partition()
+        && entry.ballot.equals(settled.ballot());
   }
 
   /// How many keys are pending, those of overflowed partitions left out.

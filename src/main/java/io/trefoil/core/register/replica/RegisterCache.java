@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The registers one replica has in memory: those used last, bounded by bytes, and always those
-/// whose newest state is not on disk yet.
+/// The registers one replica has in memory: those used last, bounded by bytes and in number, and
+/// always those whose newest state is not on disk yet.
 public final class RegisterCache {
 
   /// What an entry takes beside the text of its key and its value.
@@ -34,60 +34,75 @@ public final class RegisterCache {
       this.durable = register;
     }
 
-    /// Moves on to a state that is being persisted.
-    void advance(Register next) {
-      Check.that(
-          next.promised().compareTo(latest.promised()) >= 0
-              && next.accepted().compareTo(latest.accepted()) >= 0
-              && next.promised().compareTo(next.accepted()) >= 0,
-          () -> "a register never goes back: " + key + " from " + latest + " to " + next);
-      latest = next;
-      unpersisted++;
-    }
-
     /// The newest state on disk.
     Register durable() {
       return durable;
     }
-
-    /// A state moved on to earlier is on disk.
-    void persisted(Register state) {
-      durable = state;
-      unpersisted--;
-    }
   }
 
-  /// By key, least recently used first.
-  private final Map<Key, Entry> entries = new LinkedHashMap<>(1_024, 0.75f, true);
+  /// The registers whose newest state is on disk, least recently used first.
+  private final Map<Key, Entry> written = new LinkedHashMap<>(1_024, 0.75f, true);
 
-  /// The same by partition, so that one can be removed without looking at the others.
+  /// The others. They cannot be evicted.
+  private final Map<Key, Entry> writing = new LinkedHashMap<>();
+
+  /// Both by partition, so that one can be removed without looking at the others.
   private final Map<Integer, Set<Entry>> partitions = new LinkedHashMap<>();
 
   private final long capacityBytes;
+  private final int mostWritten;
   private long bytes;
 
   /// @param capacityBytes about how much memory the registers may take
-  RegisterCache(long capacityBytes) {
+  /// @param mostWritten how many registers are kept whose newest state is on disk
+  RegisterCache(long capacityBytes, int mostWritten) {
+    this.mostWritten = mostWritten;
     this.capacityBytes = capacityBytes;
   }
 
   /// The register, if it is in memory.
   Optional<Entry> find(Key key) {
-    return Optional.ofNullable(entries.get(key));
+    Entry entry = written.get(key);
+    return Optional.ofNullable(entry == null ? writing.get(key) : entry);
   }
 
   /// Takes a register as it was read from disk.
   Entry load(int partition, Key key, Register register) {
     Entry entry = new Entry(partition, key, register);
-    Check.that(entries.put(key, entry) == null, () -> "a register is loaded once: " + key);
+    Check.that(
+        written.put(key, entry) == null && !writing.containsKey(key),
+        () -> "a register is loaded once: " + key);
     partitions.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).add(entry);
     resize(entry);
     return entry;
   }
 
-  /// Forgets a register.
+  /// Moves a register on to a state that is being persisted.
+  void advance(Entry entry, Register next) {
+    Register latest = entry.latest;
+    Check.that(
+        next.promised().compareTo(latest.promised()) >= 0
+            && next.accepted().compareTo(latest.accepted()) >= 0
+            && next.promised().compareTo(next.accepted()) >= 0,
+        () -> "a register never goes back: " + entry.key + " from " + latest + " to " + next);
+    entry.latest = next;
+    if (entry.unpersisted++ == 0) {
+      Check.that(written.remove(entry.key, entry), "only a register in memory is changed");
+      writing.put(entry.key, entry);
+    }
+  }
+
+  /// A state moved on to earlier is on disk. A register that was forgotten meanwhile stays so.
+  void persisted(Entry entry, Register state) {
+    entry.durable = state;
+    if (--entry.unpersisted == 0 && writing.remove(entry.key, entry)) {
+      written.put(entry.key, entry);
+    }
+  }
+
+  /// Forgets a register whose newest state is on disk.
   void remove(Entry entry) {
-    if (entries.remove(entry.key, entry)) {
+    if (written.remove(entry.key, entry)) {
       removed(entry);
     }
   }
@@ -97,7 +112,8 @@ public final class RegisterCache {
     Set<Entry> all = partitions.remove(partition);
     if (all != null) {
       for (Entry entry : all) {
-        entries.remove(entry.key);
+        written.remove(entry.key);
+        writing.remove(entry.key);
         bytes -= entry.bytes;
       }
     }
@@ -117,16 +133,20 @@ public final class RegisterCache {
     int size = ENTRY_BYTES + entry.key.text().length() + entry.latest.memoryBytes();
     bytes += size - entry.bytes;
     entry.bytes = size;
-    if (bytes > capacityBytes) {
+    if (isTooFull()) {
       evict(entry);
     }
   }
 
+  private boolean isTooFull() {
+    return bytes > capacityBytes || written.size() > mostWritten;
+  }
+
   private void evict(Entry kept) {
-    Iterator<Entry> eldest = entries.values().iterator();
-    while (bytes > capacityBytes && eldest.hasNext()) {
+    Iterator<Entry> eldest = written.values().iterator();
+    while (isTooFull() && eldest.hasNext()) {
       Entry entry = eldest.next();
-      if (entry.unpersisted == 0 && entry != kept) {
+      if (entry != kept) {
         eldest.remove();
         removed(entry);
       }

@@ -60,8 +60,10 @@ public final class RegisterStore {
 
   /// @param cacheBytes about how much memory the registers may take, and what waits for the disk as
   ///   much again
-  public RegisterStore(CopyTable copies, KeyCounter counter, Set<Rule> rules, long cacheBytes) {
-    this.cache = new RegisterCache(cacheBytes);
+  /// @param cachedRegisters how many are kept at most, beside those that are being written
+  public RegisterStore(
+      CopyTable copies, KeyCounter counter, Set<Rule> rules, long cacheBytes, int cachedRegisters) {
+    this.cache = new RegisterCache(cacheBytes, cachedRegisters);
     this.mostWaiting = cacheBytes;
     this.counter = counter;
     this.copies = copies;
@@ -155,7 +157,7 @@ public final class RegisterStore {
   private void persist(Entry entry, Register state, boolean isCopied, RegisterTurn turn) {
     writeBegan(entry, state);
     Indexed before = Indexed.of(entry.latest);
-    entry.advance(state);
+    cache.advance(entry, state);
     waitingBytes += bytesOf(state);
     long ticket = ++tickets;
     entry.ticket = ticket;
@@ -254,7 +256,7 @@ public final class RegisterStore {
       HeldKey held = HeldKey.of(new StoredRegister(done.entry().key, done.state()));
       changes.add(new AcceptedChange(done.entry().partition, held, done.isCopied()));
     }
-    done.entry().persisted(done.state());
+    cache.persisted(done.entry(), done.state());
     writeEnded(done.entry());
     done.continuations().forEach(each -> each.resume(turn));
   }

@@ -17,21 +17,23 @@ import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.OperationHistory;
 import io.trefoil.core.register.protocol.OperationInfo;
 import io.trefoil.core.register.protocol.PartitionCopy;
-import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
+import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
+import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import io.trefoil.core.register.protocol.RegisterMessage.TooFarAhead;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
+import io.trefoil.core.register.replica.RegisterStore.Continuation;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -138,17 +140,28 @@ public final class Replica {
 
   /// A coordinator reports which ballots a quorum or all voters hold.
   public void settled(Settle settle, RegisterTurn turn) {
-    for (RegisterMessage.Settled each : settle.settled()) {
-      Optional<Entry> entry = store.find(each.key());
-      switch (settle.holders()) {
-        case ALL -> {
-          pending.settle(each.key(), each.ballot());
-          entry
-              .filter(held -> isForgettable(held, each.ballot(), turn.now()))
-              .ifPresent(held -> collectLater(held, turn));
-        }
-        case QUORUM -> entry.ifPresent(held -> unlist(held, each.ballot(), turn));
+    for (Settled each : settle.settled()) {
+      Continuation release = later -> release(each, settle.holders(), later);
+      if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty()) {
+        store.load(each.partition(), each.key(), release, turn);
+      } else {
+        release.resume(turn);
       }
+      if (settle.holders() == Holders.ALL) {
+        pending.settle(each.key(), each.ballot());
+      }
+    }
+  }
+
+  /// Does with a tombstone what its holders allow.
+  private void release(Settled settled, Holders holders, RegisterTurn turn) {
+    Optional<Entry> entry = store.find(settled.key());
+    switch (holders) {
+      case ALL ->
+          entry
+              .filter(held -> isForgettable(held, settled.ballot(), turn.now()))
+              .ifPresent(held -> collectLater(held, turn));
+      case QUORUM -> entry.ifPresent(held -> unlist(held, settled.ballot(), turn));
     }
   }
 

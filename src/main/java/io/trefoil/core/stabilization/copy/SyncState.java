@@ -1,6 +1,7 @@
 package io.trefoil.core.stabilization.copy;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -112,8 +113,7 @@ public final class SyncState {
   }
 
   private boolean isMajoritySynced() {
-    long own = set.old().stream().filter(n -> n.equals(self) || wasSynced(n)).count();
-    return own * 2 > set.old().size();
+    return Quorum.isBlocked(set, set.where(node -> node.equals(self) || wasSynced(node)));
   }
 
   /// Whether everything that the co-voters hold is here.

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.Allocation;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RegisterCacheTest {
 
-  private final RegisterCache cache = new RegisterCache(1 << 20);
+  private static final int MOST = 4_000;
+
+  private final RegisterCache cache = new RegisterCache(1 << 20, MOST);
 
   @Test
   void aPartitionIsForgottenAndTheOthersStay() {
@@ -30,7 +33,7 @@ class RegisterCacheTest {
 
   @Test
   void forgettingAPartitionCopiesNoRegistersOfOthers() {
-    RegisterCache large = new RegisterCache(Integer.MAX_VALUE);
+    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, Integer.MAX_VALUE);
     int others = 50_000;
     for (int i = 0; i < others + 2; i++) {
       large.load(Math.min(i, 2), new Key("k" + i), Register.EMPTY);
@@ -39,6 +42,34 @@ class RegisterCacheTest {
     long bytes = Allocation.bytesOf(() -> large.removeAll(1));
     assertFalse(large.find(new Key("k1")).isPresent());
     assertTrue(bytes < others, bytes + " bytes");
+  }
+
+  @Test
+  void onlySoManySmallRegistersAreKeptBesideThoseThatAreBeingWritten() {
+    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, MOST);
+    RegisterCache.Entry writing = large.load(0, new Key("writing"), Register.EMPTY);
+    large.advance(writing, Register.EMPTY);
+    fill(large, "a");
+    large.load(0, new Key("last"), Register.EMPTY);
+    assertFalse(large.find(new Key("a0")).isPresent());
+    assertTrue(large.find(new Key("a1")).isPresent());
+    assertTrue(large.find(writing.key).isPresent());
+
+    large.persisted(writing, Register.EMPTY);
+    fill(large, "b");
+    assertFalse(large.find(writing.key).isPresent());
+  }
+
+  @Test
+  void aRegisterThatWasForgottenWhileItWasWrittenDoesNotReturn() {
+    RegisterCache.Entry erased = cache.load(0, new Key("a"), Register.EMPTY);
+    cache.advance(erased, Register.EMPTY);
+    cache.removeAll(0);
+    RegisterCache.Entry next = cache.load(0, erased.key, Register.EMPTY);
+    cache.advance(next, Register.EMPTY);
+    cache.persisted(erased, Register.EMPTY);
+
+    assertEquals(Optional.of(next), cache.find(erased.key));
   }
 
   @Test
@@ -52,5 +83,11 @@ class RegisterCacheTest {
     cache.load(0, new Key("k0"), Register.EMPTY);
     assertTrue(cache.find(new Key("k" + (count - 1))).isPresent());
     assertEquals(0, cache.find(new Key("k0")).orElseThrow().partition);
+  }
+
+  private static void fill(RegisterCache cache, String prefix) {
+    for (int i = 0; i < MOST; i++) {
+      cache.load(0, new Key(prefix + i), Register.EMPTY);
+    }
   }
 }

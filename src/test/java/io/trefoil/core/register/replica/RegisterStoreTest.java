@@ -34,7 +34,11 @@ class RegisterStoreTest {
   private final RegisterTurn turn = new RegisterTurn(new Now(0, 0), effects::add);
   private final RegisterStore store =
       new RegisterStore(
-          new CopyTable(SELF, DIRECTORY, Rule.ALL, List.of()), new KeyCounter(), Rule.ALL, 1 << 20);
+          new CopyTable(SELF, DIRECTORY, Rule.ALL, List.of()),
+          new KeyCounter(),
+          Rule.ALL,
+          1 << 20,
+          100);
 
   /// The node left the partition and came back while the disk was reading.
   @Test

@@ -39,7 +39,7 @@ class KeptSumsTest {
             default -> Register.EMPTY;
           });
 
-      assertEquals(Optional.of(read()), kept.find(0, EPOCH));
+      assertEquals(Optional.of(read()), kept.find(0));
     }
   }
 
@@ -50,16 +50,16 @@ class KeptSumsTest {
     write("a", value(1, 1, 10));
     kept.keep(0, EPOCH, writes, sums);
 
-    assertEquals(Optional.empty(), kept.find(0, EPOCH));
+    assertEquals(Optional.empty(), kept.find(0));
   }
 
   @Test
-  void theyAreOfOneEpochAndCanBeForgotten() {
+  void theyCanBeForgotten() {
     kept.keep(0, EPOCH, 0, read());
-    assertEquals(Optional.empty(), kept.find(0, EPOCH + 1));
+    assertEquals(Optional.of(read()), kept.find(0));
     kept.forget(0);
 
-    assertEquals(Optional.empty(), kept.find(0, EPOCH));
+    assertEquals(Optional.empty(), kept.find(0));
   }
 
   private void write(String text, Register register) {
