@@ -36,7 +36,8 @@ class RandomHistoriesTest {
         .forEach(
             seed -> {
               Scenario scenario = SCENARIOS.get((int) (seed % SCENARIOS.size()));
-              int nodes = 3 + (int) (seed % 3);
+              // Every third seed has a small cache. The division gives it every number of nodes.
+              int nodes = 3 + (int) (seed / 3 % 3);
               Report report = Simulation.run(SimulationSettings.of(seed, nodes, scenario));
               assertTrue(report.isClean(), report::summary);
               runs.incrementAndGet();
