@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -13,6 +14,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +98,30 @@ class BoundedMemoryTest {
 
     network.run(4_000);
     assertEquals(Register.EMPTY, network.site(0).register(key(0)));
+  }
+
+  /// One voter is away, so the tombstone stays. Listings need not pass it.
+  @Test
+  void aTombstoneLeavesTheIndexAlthoughItHasLeftMemory() {
+    network = new RegisterNetwork(4, Rule.ALL, 2 << 20);
+    writeLarge(0);
+    network.ask(3, new Operation.Delete(key(0), new Condition.Always()));
+    for (int i = 0; i < 2_000 && network.packets.stream().noneMatch(this::settles); i++) {
+      network.deliver(packet -> RegisterNetwork.to(packet) != 2);
+      network.pass(5);
+    }
+    var held = network.packets.stream().filter(this::settles).toList();
+    network.packets.clear();
+    writeLarge(1);
+    assertTrue(network.site(0).isListed(key(0)));
+
+    held.forEach(network::deliver);
+    assertFalse(network.site(0).isListed(key(0)));
+    assertTrue(network.site(0).register(key(0)).record().isPresent());
+  }
+
+  private boolean settles(Packet<RegisterMessage> packet) {
+    return packet.message() instanceof RegisterMessage.Settle;
   }
 
   private void writeLarge(int i) {

@@ -35,7 +35,7 @@ class MissingVoterTest {
   @MethodSource("seeds")
   void itHasCrashed(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
-    int away = cluster.replicas(KEY).get((int) (seed % 3));
+    int away = voterOf(cluster, seed);
     cluster.crash(away);
     assertThatPutsAreDone(cluster, away);
   }
@@ -45,9 +45,14 @@ class MissingVoterTest {
   @MethodSource("seeds")
   void itIsCutOff(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 5));
-    int away = cluster.replicas(KEY).get((int) (seed % 3));
+    int away = voterOf(cluster, seed);
     cluster.world.apply(new Fault.Split(List.of(List.of(away))));
     assertThatPutsAreDone(cluster, away);
+  }
+
+  /// Every third seed has a small cache. Over nine seeds, it meets each voter.
+  private static int voterOf(Cluster cluster, long seed) {
+    return cluster.replicas(KEY).get((int) ((seed + seed / 3) % 3));
   }
 
   private static void assertThatPutsAreDone(Cluster cluster, int away) {

@@ -86,7 +86,7 @@ public final class RegisterStore {
     return waitingBytes > mostWaiting;
   }
 
-  /// The same as [#load], for a request with a value.
+  /// The same as [#load], for a message of another node. It counts as waiting, with its value.
   void load(int partition, Key key, int valueBytes, Continuation continuation, RegisterTurn turn) {
     int bytes = WAITING_BYTES + valueBytes;
     waitingBytes += bytes;

@@ -143,7 +143,7 @@ public final class Replica {
     for (Settled each : settle.settled()) {
       Continuation release = later -> release(each, settle.holders(), later);
       if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty()) {
-        store.load(each.partition(), each.key(), release, turn);
+        store.load(each.partition(), each.key(), 0, release, turn);
       } else {
         release.resume(turn);
       }
