@@ -221,7 +221,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     registers.begin(now, EffectAdapter.REGISTERS.to(turn));
     last = now;
     take(input, turn);
-    stabilizer.drop(maps.takeDroppable());
+    List<Integer> surplus = maps.takeDroppable();
+    if (!surplus.isEmpty()) {
+      stabilizer.drop(surplus, now, EffectAdapter.STABILIZER.to(turn));
+    }
     handleOwnMessages(turn);
   }
 

@@ -131,7 +131,7 @@ public final class RegisterMachine
     return copies.damaged();
   }
 
-  /// The ticket of the next [#install] that is durable, if there is one.
+  /// The ticket of the next [#install] or [#drop] that is durable, if there is one.
   public Optional<Long> takeInstalled() {
     return partitionCopies.takeInstalled();
   }
@@ -242,8 +242,10 @@ public final class RegisterMachine
   }
 
   @Override
-  public void drop(int partition) {
-    partitionCopies.drop(partition, turn);
+  public long drop(int partition, long ticket) {
+    long before = keys();
+    partitionCopies.drop(partition, ticket, turn);
+    return Math.max(0, before - keys());
   }
 
   @Override

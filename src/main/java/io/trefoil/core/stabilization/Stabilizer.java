@@ -13,6 +13,7 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.client.ClientPriority;
 import io.trefoil.core.stabilization.client.Scrubber;
+import io.trefoil.core.stabilization.client.SurplusEraser;
 import io.trefoil.core.stabilization.client.SyncClient;
 import io.trefoil.core.stabilization.client.SyncSessions;
 import io.trefoil.core.stabilization.client.WorkQueue;
@@ -29,7 +30,6 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import io.trefoil.core.stabilization.server.SyncServer;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +50,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   private final SyncClient client;
   private final SyncServer server;
   private final Scrubber scrubber;
+  private final SurplusEraser eraser;
   private boolean isDiskFull;
 
   /// The result of [#neverComplete]; empty if it may have changed.
@@ -69,6 +70,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     this.sessions = new SyncSessions(settings, directory, local, table, queue, priority);
     this.client = new SyncClient(settings, directory, local, table, sessions, scanner, priority);
     this.server = new SyncServer(settings, directory, local, table, queue, sessions, scanner);
+    this.eraser = new SurplusEraser(local, table, scanner, priority);
     this.scrubber =
         new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory::isReachable);
   }
@@ -124,16 +126,12 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return sessions.count();
   }
 
-  /// Erases copies that the council no longer needs. Copies of partitions that this node votes for
-  /// meanwhile stay.
-  public void drop(List<Integer> surplus) {
-    if (surplus.isEmpty()) {
-      return;
-    }
-    BitSet held = local.held();
-    surplus.stream()
-        .filter(partition -> held.get(partition) && table.find(partition).isEmpty())
-        .forEach(local::drop);
+  /// Begins to erase copies that the council no longer needs. Copies of partitions that this node
+  /// votes for meanwhile stay.
+  public void drop(
+      List<Integer> surplus, Now now, Sink<StabilizationMessage, StabilizationAlarm, Void> out) {
+    eraser.allow(surplus);
+    eraser.fill(new StabilizationTurn(now, out));
   }
 
   @Override
@@ -146,7 +144,10 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     switch (input) {
       case Input.Heard(Peer from, var message) -> heard(from, message, turn);
       case Input.Fired(var alarm, _) -> fired(alarm, turn);
-      case Input.Persisted(long ticket) -> client.persisted(ticket, turn);
+      case Input.Persisted(long ticket) -> {
+        client.persisted(ticket, turn);
+        eraser.persisted(ticket);
+      }
       case Input.Scanned(long ticket, var registers, boolean last) ->
           scanner.scanned(ticket, registers, last, turn);
       case Input.Unreadable(long ticket, _) -> scanner.unreadable(ticket, turn);
@@ -154,9 +155,10 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case Input.Fetched<?, ?> _, Input.Asked<?, ?> _ ->
           Check.that(false, "stabilization fetches no single registers and serves no clients");
     }
-    // An answer can give the client work, so the client is last.
+    // An answer can give the client work, so the client comes after the server.
     server.fill(turn);
     client.fill(turn);
+    eraser.fill(turn);
   }
 
   private void heard(Peer from, StabilizationMessage message, StabilizationTurn turn) {
@@ -183,7 +185,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
       case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ -> {
-        // Client and server go on after every input.
+        // Client, server and eraser go on after every input.
       }
       case StabilizationAlarm.ScrubDue _ -> scrubber.due(turn);
     }
@@ -195,7 +197,10 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
         refresh(turn);
         scrubber.start(turn);
       }
-      case Notice.MapAdopted _ -> refresh(turn);
+      case Notice.MapAdopted _ -> {
+        refresh(turn);
+        eraser.mapAdopted();
+      }
       case Notice.DiskMeasured measured -> isDiskFull = measured.isFull();
       case Notice.Commanded _, Notice.SeedsResolved _, Notice.Leaving _, Notice.Restarting _ -> {
         // Copies depend on the map alone.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Input;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.ring.ReplicaSet;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,12 +61,12 @@ class ClientPriorityTest {
 
   /// A node that joins has no clients. Its source has.
   @ParameterizedTest
-  @CsvSource({"true, false, 950", "false, true, 1150"})
+  @CsvSource({"true, false, 380", "false, true, 410"})
   void bothTheSourceAndTheReceiverSlowCopyingDown(boolean source, boolean receiver, int copied) {
     partitions(300, JOINING, 100, 10);
     start(source, receiver);
 
-    assertEquals(copied, perSecond(20, this::received), 100);
+    assertEquals(copied, perSecond(20, this::received), 40);
   }
 
   @Test
@@ -72,7 +74,7 @@ class ClientPriorityTest {
     partitions(150, JOINING, 10, 256 << 10);
     start(true, true);
 
-    assertEquals(42, perSecond(20, this::received), 5);
+    assertEquals(37, perSecond(20, this::received), 5);
   }
 
   /// Each of these partitions costs the credit of five seconds.
@@ -121,6 +123,37 @@ class ClientPriorityTest {
     net.site(1).take(new Input.Heard<>(net.site(2).peer(), question));
 
     assertTrue(net.site(1).isFullyReplicated(0));
+  }
+
+  /// Node 1 erased all its surplus copies in one commit, and the writes of clients waited for it.
+  @ParameterizedTest
+  @CsvSource({"2000, 1", "100, 8", "1, 31"})
+  void fewCopiesAreErasedAtOnce(int registers, int atOnce) {
+    eraseSurplus(100, registers, false);
+    assertEquals(atOnce, net.site(1).dropped.size());
+    net.run(Duration.ofSeconds(2));
+    assertEquals(100, net.site(1).dropped.size());
+  }
+
+  @Test
+  void erasingIsAsSlowAsReadingWhileClientsWait() {
+    eraseSurplus(300, 490, true);
+    assertEquals(20, perSecond(10, net.site(1).dropped::size), 1);
+  }
+
+  /// The new map may need the copies, although this node does not vote for them.
+  @Test
+  void anotherMapEndsThePermissionToErase() {
+    eraseSurplus(100, 100, false);
+    net.site(1).tell(new Notice.MapAdopted(2));
+    net.run(Duration.ofSeconds(2));
+    assertEquals(8, net.site(1).dropped.size());
+  }
+
+  private void eraseSurplus(int count, int registers, boolean areClientsWaiting) {
+    partitions(count, ReplicaSet.of(1, ids(2)), registers, 10);
+    start(areClientsWaiting, false);
+    net.site(1).allowToDrop(IntStream.range(0, count).boxed().toList());
   }
 
   /// Node 1 holds the registers.

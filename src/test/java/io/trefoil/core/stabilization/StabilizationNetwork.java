@@ -207,6 +207,11 @@ public final class StabilizationNetwork
       return false;
     }
 
+    /// The council allows this node to erase its copies of these partitions.
+    void allowToDrop(List<Integer> partitions) {
+      machine.orElseThrow().drop(partitions, now(), this::perform);
+    }
+
     CopyReport progress() {
       return machine.orElseThrow().progress(1);
     }
@@ -345,9 +350,10 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public void drop(int partition) {
-      disk.remove(partition);
+    public long drop(int partition, long ticket) {
       dropped.add(partition);
+      onDisk(() -> take(new Input.Persisted<>(ticket)));
+      return disk.remove(partition).size();
     }
 
     @Override

@@ -492,7 +492,7 @@ class StabilizerTest {
     net.run(Duration.ofSeconds(5));
     assertEquals(List.of(1), net.site(1).progress().surplus());
     assertEquals(List.of(), net.site(1).dropped);
-    net.site(1).machine.orElseThrow().drop(List.of(0, 1, 9));
+    net.site(1).allowToDrop(List.of(0, 1, 9));
 
     assertEquals(List.of(1), net.site(1).dropped, "the other it votes for, the third is none");
   }

@@ -89,7 +89,10 @@ public interface LocalCopies extends CopyDamage {
   BitSet held();
 
   /// Erases the copy of a partition that this node does not vote for.
-  void drop(int partition);
+  ///
+  /// @param ticket comes back as in [#install] when the erasure is durable
+  /// @return about how many keys had a value; 0 if the copy was not counted in this run
+  long drop(int partition, long ticket);
 
   /// The floor of a partition: at or below this ballot nothing is promised or accepted.
   Ballot floor(int partition);

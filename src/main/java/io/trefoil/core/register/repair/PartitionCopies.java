@@ -101,12 +101,17 @@ public final class PartitionCopies {
   }
 
   /// Erases the copy of a partition that this node does not vote for.
-  public void drop(int partition, RegisterTurn turn) {
+  ///
+  /// @param ticket told by [#takeInstalled] when that is durable
+  public void drop(int partition, long ticket, RegisterTurn turn) {
     boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
     if (!votes && copies.of(partition).isPresent()) {
       copies.drop(partition);
       store.erase(partition);
-      store.write(new RegisterWrite.Copied(List.of(), List.of(partition)), _ -> {}, turn);
+      var erasure = new RegisterWrite.Copied(List.of(), List.of(partition));
+      store.write(erasure, _ -> installed.add(ticket), turn);
+    } else {
+      installed.add(ticket);
     }
   }
 
@@ -263,7 +268,7 @@ public final class PartitionCopies {
     }
   }
 
-  /// The next page that is durable, by its ticket.
+  /// The next page or erasure that is durable, by its ticket.
   public Optional<Long> takeInstalled() {
     return Optional.ofNullable(installed.poll());
   }

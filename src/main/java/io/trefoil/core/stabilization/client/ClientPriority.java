@@ -25,8 +25,10 @@ public final class ClientPriority {
   /// What a session, a question, a reading or a page costs beside its registers.
   private static final int STEP_COST = 10;
 
-  /// What a register costs that is sent, or received and written.
-  private static final int COPY_COST = 8;
+  /// What a register costs that is sent, or received and written. It also pays for the work that
+  /// follows: compactions, and the comparisons after the voters have changed. Higher: clients get
+  /// more meanwhile, but a partition is fully replicated later.
+  private static final int COPY_COST = 24;
 
   /// So many bytes of registers cost 1 more.
   private static final int BYTES_PER_CREDIT = 4 << 10;
@@ -72,6 +74,11 @@ public final class ClientPriority {
   /// Records a part of a copy that was read here.
   public void read(int registers, long bytes) {
     credit -= STEP_COST + registers + bytes / BYTES_PER_CREDIT;
+  }
+
+  /// Records a copy that is erased. The disk reads it for that.
+  public void erased(long keys) {
+    credit -= STEP_COST + keys;
   }
 
   /// Records a page that was sent or has arrived.
