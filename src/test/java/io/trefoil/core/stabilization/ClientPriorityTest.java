@@ -61,12 +61,12 @@ class ClientPriorityTest {
 
   /// A node that joins has no clients. Its source has.
   @ParameterizedTest
-  @CsvSource({"true, false, 380", "false, true, 410"})
+  @CsvSource({"true, false, 950", "false, true, 1150"})
   void bothTheSourceAndTheReceiverSlowCopyingDown(boolean source, boolean receiver, int copied) {
     partitions(300, JOINING, 100, 10);
     start(source, receiver);
 
-    assertEquals(copied, perSecond(20, this::received), 40);
+    assertEquals(copied, perSecond(20, this::received), 100);
   }
 
   @Test
@@ -74,7 +74,7 @@ class ClientPriorityTest {
     partitions(150, JOINING, 10, 256 << 10);
     start(true, true);
 
-    assertEquals(37, perSecond(20, this::received), 5);
+    assertEquals(42, perSecond(20, this::received), 5);
   }
 
   /// Each of these partitions costs the credit of five seconds.

@@ -25,10 +25,8 @@ public final class ClientPriority {
   /// What a session, a question, a reading or a page costs beside its registers.
   private static final int STEP_COST = 10;
 
-  /// What a register costs that is sent, or received and written. It also pays for the work that
-  /// follows: compactions, and the comparisons after the voters have changed. Higher: clients get
-  /// more meanwhile, but a partition is fully replicated later.
-  private static final int COPY_COST = 24;
+  /// What a register costs that is sent, or received and written.
+  private static final int COPY_COST = 8;
 
   /// So many bytes of registers cost 1 more.
   private static final int BYTES_PER_CREDIT = 4 << 10;
