@@ -234,10 +234,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       for (Envelope own = toSelf.poll(); own != null; own = toSelf.poll()) {
         route(self, own.message(), turn);
       }
-      for (var page = registers.takeInstalled();
-          page.isPresent();
-          page = registers.takeInstalled()) {
-        toStabilizer(new Input.Persisted<>(page.get()), turn);
+      for (var ticket = registers.takeDurableTicket();
+          ticket.isPresent();
+          ticket = registers.takeDurableTicket()) {
+        toStabilizer(new Input.Persisted<>(ticket.get()), turn);
       }
       for (AcceptedChange change : registers.takeChanges()) {
         if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {

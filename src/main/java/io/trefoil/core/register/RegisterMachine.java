@@ -132,8 +132,8 @@ public final class RegisterMachine
   }
 
   /// The ticket of the next [#install] or [#drop] that is durable, if there is one.
-  public Optional<Long> takeInstalled() {
-    return partitionCopies.takeInstalled();
+  public Optional<Long> takeDurableTicket() {
+    return partitionCopies.takeDurableTicket();
   }
 
   /// The changes of records that have become durable since the last call.

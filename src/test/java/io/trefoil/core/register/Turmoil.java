@@ -447,7 +447,7 @@ final class Turmoil
         running.begin(now(), effects::add);
         running.install(0, page.entries(), page.floor(), 1);
         effects.forEach(this::perform);
-        takeInstalled();
+        takeDurableTicket();
       }
     }
 
@@ -455,11 +455,11 @@ final class Turmoil
     public void take(Input<RegisterMessage, RegisterAlarm> input) {
       hasPulsed |= input instanceof Input.Fired(RegisterAlarm.PulseDue _, _);
       super.take(input);
-      takeInstalled();
+      takeDurableTicket();
     }
 
-    private void takeInstalled() {
-      while (machine.flatMap(RegisterMachine::takeInstalled).isPresent()) {
+    private void takeDurableTicket() {
+      while (machine.flatMap(RegisterMachine::takeDurableTicket).isPresent()) {
         if (installing == newest.epoch()) {
           complete.add(id);
         }

@@ -39,7 +39,7 @@ public final class PartitionCopies {
   private final AcceptHistory history;
   private final Coordinator coordinator;
   private final DisplacedValues displaced;
-  private final ArrayDeque<Long> installed = new ArrayDeque<>();
+  private final ArrayDeque<Long> durableTickets = new ArrayDeque<>();
   private final List<Stalled> stalled = new ArrayList<>();
 
   public PartitionCopies(
@@ -102,16 +102,16 @@ public final class PartitionCopies {
 
   /// Erases the copy of a partition that this node does not vote for.
   ///
-  /// @param ticket told by [#takeInstalled] when that is durable
+  /// @param ticket told by [#takeDurableTicket] when that is durable
   public void drop(int partition, long ticket, RegisterTurn turn) {
     boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
     if (!votes && copies.of(partition).isPresent()) {
       copies.drop(partition);
       store.erase(partition);
       var erasure = new RegisterWrite.Copied(List.of(), List.of(partition));
-      store.write(erasure, _ -> installed.add(ticket), turn);
+      store.write(erasure, _ -> durableTickets.add(ticket), turn);
     } else {
-      installed.add(ticket);
+      durableTickets.add(ticket);
     }
   }
 
@@ -134,7 +134,7 @@ public final class PartitionCopies {
   ///   is being copied.
   ///
   /// @param floor the other's
-  /// @param ticket told by [#takeInstalled] when all of it is durable
+  /// @param ticket told by [#takeDurableTicket] when all of it is durable
   public void install(
       int partition, List<StoredRegister> entries, Ballot floor, long ticket, RegisterTurn turn) {
     Merge merge = new Merge(partition, ticket, store.erasuresOf(partition));
@@ -264,12 +264,12 @@ public final class PartitionCopies {
 
   private void finish(Merge merge) {
     if (--merge.open == 0) {
-      installed.add(merge.ticket);
+      durableTickets.add(merge.ticket);
     }
   }
 
   /// The next page or erasure that is durable, by its ticket.
-  public Optional<Long> takeInstalled() {
-    return Optional.ofNullable(installed.poll());
+  public Optional<Long> takeDurableTicket() {
+    return Optional.ofNullable(durableTickets.poll());
   }
 }

@@ -69,14 +69,9 @@ public final class ClientPriority {
     credit -= STEP_COST;
   }
 
-  /// Records a part of a copy that was read here.
-  public void read(int registers, long bytes) {
+  /// Records registers that the disk has read: a part of a copy, or a copy that is erased.
+  public void read(long registers, long bytes) {
     credit -= STEP_COST + registers + bytes / BYTES_PER_CREDIT;
-  }
-
-  /// Records a copy that is erased. The disk reads it for that.
-  public void erased(long keys) {
-    credit -= STEP_COST + keys;
   }
 
   /// Records a page that was sent or has arrived.

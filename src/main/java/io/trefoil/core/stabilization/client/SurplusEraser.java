@@ -65,7 +65,7 @@ public final class SurplusEraser {
       long ticket = scanner.ticket();
       long keys = local.drop(allowed.remove(), ticket);
       erasing.put(ticket, KEYS_PER_ERASURE + keys);
-      priority.erased(keys);
+      priority.read(keys, 0);
     }
   }
 
