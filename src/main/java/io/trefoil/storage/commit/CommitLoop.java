@@ -30,10 +30,10 @@ import java.util.concurrent.RejectedExecutionException;
 ///
 /// A read sees every write submitted before it. A register with an unfinished write, or in a
 /// partition that is being erased, is answered from memory once that write is durable. All others
-/// are read from the store: at once if that needs no disk, else on a reader thread, which never
-/// waits for a sync. A scan starts once all writes submitted before it are durable, so that it
-/// returns nothing that a crash could undo. Scans of whole partitions have a thread of their own,
-/// so that no client waits behind them.
+/// are read from the store: at once if that needs no disk ([MemoryLookups]), else on a reader
+/// thread, which never waits for a sync. A scan starts once all writes submitted before it are
+/// durable, so that it returns nothing that a crash could undo. Scans of whole partitions have a
+/// thread of their own, so that no client waits behind them.
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {
@@ -46,6 +46,7 @@ public final class CommitLoop implements AutoCloseable {
   private final CommitThread commitThread;
   private final ExecutorService readers;
   private final ExecutorService scanner;
+  private final MemoryLookups lookups = new MemoryLookups();
   private final Map<Key, PendingRegister> pendingRegisters = new HashMap<>();
   private final Map<Integer, PendingErasure> pendingErasures = new HashMap<>();
   private List<PendingWrite> turn = new ArrayList<>();
@@ -161,7 +162,7 @@ public final class CommitLoop implements AutoCloseable {
       return;
     }
     try {
-      Optional<Register> found = store.loadFromMemory(partition, key);
+      Optional<Register> found = loadFromMemory(partition, key);
       if (found.isPresent()) {
         onLoop(() -> fetched(ticket, found.get()));
       } else {
@@ -170,6 +171,15 @@ public final class CommitLoop implements AutoCloseable {
     } catch (IOException failure) {
       failed(failure.getMessage());
     }
+  }
+
+  private Optional<Register> loadFromMemory(int partition, Key key) throws IOException {
+    if (!lookups.isWorthTrying()) {
+      return Optional.empty();
+    }
+    Optional<Register> found = store.loadFromMemory(partition, key);
+    lookups.tried(found.isPresent());
+    return found;
   }
 
   /// Reads a page of registers, once all writes submitted before are durable.

@@ -241,6 +241,28 @@ class CommitLoopTest {
   }
 
   @Test
+  void lookupsInMemoryStopWhileTheyFailAndBeginAgainWhenTheySucceed() {
+    store.forgetMemory();
+    lookupsOf(100);
+    assertEquals(10, lookupsOf(320));
+
+    store.regainMemory();
+    lookupsOf(3_000);
+    assertEquals(320, lookupsOf(320));
+  }
+
+  /// Makes so many reads, and returns how many of them looked into memory.
+  private int lookupsOf(int reads) {
+    int before = store.lookups();
+    int answers = journal.registers().size() + reads;
+    for (int ticket = 0; ticket < reads; ticket++) {
+      commits.fetch(ticket, 0, APPLE);
+    }
+    loop.runUntil(() -> journal.registers().size() == answers);
+    return store.lookups() - before;
+  }
+
+  @Test
   void failedCommitIsReportedOnceAndNothingAfterIt() {
     store.breakWith(new IOException("no space left"));
     commits.persist(1, Samples.write(0, "apple", 1));
