@@ -20,6 +20,7 @@ import io.trefoil.core.register.protocol.RegisterWrite;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,24 @@ public abstract class StoreContract {
     assertEquals(
         new ScanPage(List.of(), true),
         store.scan(new Selection.OfPartition(3, Optional.of(new Key("c"))), 1));
+  }
+
+  @Test
+  void unwantedKeysOfAPartitionAreSkippedAndTakeNoRoomInAPage() throws IOException {
+    for (String key : List.of("a", "bb", "c", "dd", "e")) {
+      store.commit(List.of(Samples.write(3, key, 1)), true);
+    }
+    Predicate<Key> isLong = key -> key.bytes() > 1;
+
+    assertEquals(
+        new ScanPage(List.of(stored("bb", 1)), false),
+        store.scan(new Selection.OfPartition(3, Optional.empty(), isLong), 1));
+    assertEquals(
+        new ScanPage(List.of(stored("dd", 1)), true),
+        store.scan(new Selection.OfPartition(3, Optional.of(new Key("bb")), isLong), 1));
+    assertEquals(
+        new ScanPage(List.of(), true),
+        store.scan(new Selection.OfPartition(3, Optional.of(new Key("dd")), isLong), 1));
   }
 
   @Test

@@ -192,6 +192,16 @@ public final class RegisterMachine
   }
 
   @Override
+  public long keys(int partition) {
+    return counter.keys(partition);
+  }
+
+  @Override
+  public long bytes(int partition) {
+    return counter.bytes(partition);
+  }
+
+  @Override
   public BitSet overdue() {
     return pending.overdue(PendingRepair.LONGEST, turn.now());
   }
@@ -242,10 +252,8 @@ public final class RegisterMachine
   }
 
   @Override
-  public long drop(int partition, long ticket) {
-    long before = keys();
+  public void drop(int partition, long ticket) {
     partitionCopies.drop(partition, ticket, turn);
-    return Math.max(0, before - keys());
   }
 
   @Override

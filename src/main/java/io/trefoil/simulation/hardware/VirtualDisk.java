@@ -138,7 +138,7 @@ public final class VirtualDisk {
   public Optional<Integer> damageIn(Selection selection) {
     Optional<Integer> found =
         switch (selection) {
-          case Selection.OfPartition(int partition, _) ->
+          case Selection.OfPartition(int partition, _, _) ->
               Optional.of(partition).filter(unreadable::contains);
           case Selection.ByKey(KeyScope.OfPartition(int partition), _, _) ->
               Optional.of(partition).filter(unreadable::contains);

@@ -80,7 +80,8 @@ final class IndexTable {
   /// which may be why they go, the rows are searched in the whole index.
   void erase(WriteBatch batch, int partition, Function<byte[], Register> decode)
       throws RocksDBException {
-    try (RegisterScan scan = new RegisterScan(database.db(), decode, partition, Optional.empty())) {
+    var all = new Selection.OfPartition(partition, Optional.empty());
+    try (RegisterScan scan = new RegisterScan(database.db(), decode, all)) {
       while (scan.hasNext()) {
         StoredRegister stored = scan.next();
         update(batch, partition, stored.key(), Indexed.of(stored.register()), Indexed.NOT);

@@ -79,18 +79,21 @@ final class RegisterReader implements IndexScan.Source {
   /// The same as [io.trefoil.storage.Store#scan].
   ScanPage scan(Selection selection, int maxBytes) throws IOException {
     return switch (selection) {
-      case Selection.OfPartition(int partition, Optional<Key> after) ->
-          scan(partition, after, registers -> ScanPage.take(registers, maxBytes));
+      case Selection.OfPartition part ->
+          scan(part, registers -> ScanPage.take(registers, maxBytes));
       case Selection.ByKey(KeyScope.OfPartition(int partition), Optional<Key> after, int most) ->
-          scan(partition, after, registers -> ScanPage.takeKeys(registers, most, maxBytes));
+          scan(
+              new Selection.OfPartition(partition, after),
+              registers -> ScanPage.takeKeys(registers, most, maxBytes));
       case Selection.ByKey(_, _, int most) -> scanIndex(selection, most, maxBytes);
       case Selection.ByExpiry(_, _, int most) -> scanIndex(selection, most, maxBytes);
     };
   }
 
-  private ScanPage scan(int partition, Optional<Key> after, Function<RegisterScan, ScanPage> take)
+  private ScanPage scan(Selection.OfPartition part, Function<RegisterScan, ScanPage> take)
       throws IOException {
-    try (RegisterScan scan = new RegisterScan(database.db(), this::decode, partition, after)) {
+    int partition = part.partition();
+    try (RegisterScan scan = new RegisterScan(database.db(), this::decode, part)) {
       ScanPage scanPage = take.apply(scan);
       scan.check();
       return scanPage;

@@ -3,10 +3,13 @@ package io.trefoil.storage.rocks;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.Selection;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -19,14 +22,19 @@ import org.rocksdb.Slice;
 final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
 
   private final Function<byte[], Register> decode;
+  private final Predicate<Key> wanted;
   private final Slice end;
   private final ReadOptions options;
   private final RocksIterator rows;
 
+  /// The key of the row at which [#rows] stands, once it is known to be wanted.
+  private Optional<Key> found = Optional.empty();
+
   /// Opens a scan.
-  ///
-  /// @param after begin behind this key; empty to begin with the first
-  RegisterScan(RocksDB db, Function<byte[], Register> decode, int partition, Optional<Key> after) {
+  RegisterScan(RocksDB db, Function<byte[], Register> decode, Selection.OfPartition selection) {
+    int partition = selection.partition();
+    Optional<Key> after = selection.after();
+    this.wanted = selection.wanted();
     this.decode = decode;
     this.end = new Slice(RegisterKey.first(partition + 1));
     this.options = new ReadOptions().setFillCache(false).setIterateUpperBound(end);
@@ -41,13 +49,22 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
 
   @Override
   public boolean hasNext() {
-    return rows.isValid();
+    while (found.isEmpty() && rows.isValid()) {
+      found = Optional.of(RegisterKey.at(rows.key())).filter(wanted);
+      if (found.isEmpty()) {
+        rows.next();
+      }
+    }
+    return found.isPresent();
   }
 
   @Override
   public StoredRegister next() {
-    StoredRegister stored =
-        new StoredRegister(RegisterKey.at(rows.key()), decode.apply(rows.value()));
+    if (!hasNext()) {
+      throw new NoSuchElementException();
+    }
+    var stored = new StoredRegister(found.get(), decode.apply(rows.value()));
+    found = Optional.empty();
     rows.next();
     return stored;
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -15,6 +16,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,8 +47,34 @@ class ClientPriorityTest {
     assertEquals(comparisons, perSecond(4, this::compares), comparisons / 10.0);
     net.site(1).areClientsWaiting = false;
     net.site(2).areClientsWaiting = false;
-    net.run(Duration.ofSeconds(1));
+    net.run(Duration.ofSeconds(2));
     assertTrue(net.site(1).progress().isFullyReplicated());
+  }
+
+  /// Work began freely in these moments, and so took half of a busy node.
+  @Test
+  void momentsInWhichNoClientWaitsDoNotEndTheLimit() {
+    partitions(4_096, ReplicaSet.of(1, ids(1)), 90, 10);
+    start(true, false);
+    int before = net.site(1).counted.size();
+    for (int tenth = 0; tenth < 100; tenth++) {
+      net.site(1).areClientsWaiting = tenth % 5 == 0;
+      net.run(Duration.ofMillis(100));
+    }
+
+    assertEquals(100_000 / 110, net.site(1).counted.size() - before, 30);
+  }
+
+  /// Each copy of node 2 lacks one of 3,000 keys. Its source pays 3,020 to sum up its own copy,
+  /// about 470 for the page of one bucket, and about 980 for the keys that it skips.
+  @Test
+  void aSourcePaysLessForTheKeysThatItSkipsThanForThoseThatItReads() {
+    partitions(60, JOINING, 3_000, 10);
+    net.site(1).disk.forEach((number, copy) -> net.site(2).disk.put(number, new TreeMap<>(copy)));
+    net.site(2).disk.values().forEach(copy -> copy.remove(new Key("k0")));
+    start(true, false);
+
+    assertEquals(10_000 / 4_470.0, perSecond(20, this::received), 0.2);
   }
 
   /// With a fixed number of partitions a second, a node with many keys did nothing but read.

@@ -233,7 +233,8 @@ public final class StabilizationNetwork
     @Override
     protected Input<StabilizationMessage, StabilizationAlarm> read(
         Effect.Scan<StabilizationMessage, StabilizationAlarm, Void> scan) {
-      if (!(scan.selection() instanceof Selection.OfPartition(int partition, var after))) {
+      if (!(scan.selection()
+          instanceof Selection.OfPartition(int partition, var after, var wanted))) {
         throw new AssertionError("stabilization goes by partitions");
       }
       scans++;
@@ -243,6 +244,7 @@ public final class StabilizationNetwork
       var rows = held(partition);
       var rest =
           after.map(key -> rows.tailMap(key, false)).orElse(rows).entrySet().stream()
+              .filter(row -> wanted.test(row.getKey()))
               .map(row -> new StoredRegister(row.getKey(), row.getValue()));
       ScanPage page = ScanPage.take(rest.iterator(), scan.maxBytes());
       return new Input.Scanned<>(scan.ticket(), page.registers(), page.last());
@@ -300,6 +302,18 @@ public final class StabilizationNetwork
     }
 
     @Override
+    public long keys(int partition) {
+      return held(partition).size();
+    }
+
+    @Override
+    public long bytes(int partition) {
+      return held(partition).entrySet().stream()
+          .mapToLong(row -> new StoredRegister(row.getKey(), row.getValue()).bytes())
+          .sum();
+    }
+
+    @Override
     public BitSet overdue() {
       BitSet overdue = new BitSet();
       pending.forEach(overdue::set);
@@ -350,10 +364,10 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public long drop(int partition, long ticket) {
+    public void drop(int partition, long ticket) {
       dropped.add(partition);
       onDisk(() -> take(new Input.Persisted<>(ticket)));
-      return disk.remove(partition).size();
+      disk.remove(partition);
     }
 
     @Override

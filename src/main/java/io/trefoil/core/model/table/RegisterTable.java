@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The registers of a node in memory. They can be read by partition, by key over all partitions,
@@ -113,10 +114,10 @@ public final class RegisterTable {
   /// @param maxBytes approximate size of the page; a single register may be larger
   public ScanPage page(Selection selection, Set<Integer> without, int maxBytes) {
     return switch (selection) {
-      case Selection.OfPartition(int partition, var after) ->
-          ScanPage.take(stored(partition, after), maxBytes);
+      case Selection.OfPartition(int partition, var after, var wanted) ->
+          ScanPage.take(stored(partition, after, wanted), maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), var after, int most) ->
-          ScanPage.takeKeys(stored(partition, after), most, maxBytes);
+          ScanPage.takeKeys(stored(partition, after, _ -> true), most, maxBytes);
       case Selection.ByKey(KeyScope.WithPrefix(String prefix), var after, int most) ->
           ScanPage.takeKeys(stored(keys(prefix, after), without), most, maxBytes);
       case Selection.ByExpiry(long untilMillis, var after, int most) ->
@@ -124,9 +125,11 @@ public final class RegisterTable {
     };
   }
 
-  private Iterator<StoredRegister> stored(int partition, Optional<Key> after) {
+  private Iterator<StoredRegister> stored(
+      int partition, Optional<Key> after, Predicate<Key> wanted) {
     NavigableMap<Key, Register> registers = partition(partition);
     return after.map(key -> registers.tailMap(key, false)).orElse(registers).entrySet().stream()
+        .filter(entry -> wanted.test(entry.getKey()))
         .map(entry -> new StoredRegister(entry.getKey(), entry.getValue()))
         .iterator();
   }

@@ -2,14 +2,23 @@ package io.trefoil.core.model.table;
 
 import io.trefoil.core.model.Key;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Which registers are read from a store, and in which order.
 public sealed interface Selection {
 
-  /// All registers of a partition, by key.
+  /// Registers of a partition, by key.
   ///
   /// @param after begin behind this key; empty to begin with the first
-  record OfPartition(int partition, Optional<Key> after) implements Selection {}
+  /// @param wanted which keys; any thread may ask it. The other registers are not decoded
+  record OfPartition(int partition, Optional<Key> after, Predicate<Key> wanted)
+      implements Selection {
+
+    /// All registers of a partition.
+    public OfPartition(int partition, Optional<Key> after) {
+      this(partition, after, _ -> true);
+    }
+  }
 
   /// By key, and without their content. Over several partitions, only the registers that have a
   /// value are read, and the deleted ones whose deletion is not known to be chosen.

@@ -57,6 +57,12 @@ public interface LocalCopies extends CopyDamage {
   /// About how many bytes these take.
   long bytes();
 
+  /// About how many keys of a partition have a value here; too few until its copy was counted.
+  long keys(int partition);
+
+  /// About how many bytes these take.
+  long bytes(int partition);
+
   /// The partitions of which something accepted here a while ago is not known to be on all voters.
   BitSet overdue();
 
@@ -91,8 +97,7 @@ public interface LocalCopies extends CopyDamage {
   /// Erases the copy of a partition that this node does not vote for.
   ///
   /// @param ticket comes back as in [#install] when the erasure is durable
-  /// @return about how many keys had a value; 0 if the copy was not counted in this run
-  long drop(int partition, long ticket);
+  void drop(int partition, long ticket);
 
   /// The floor of a partition: at or below this ballot nothing is promised or accepted.
   Ballot floor(int partition);

@@ -54,6 +54,16 @@ public final class KeyCounter {
     return Math.max(0, total.bytes);
   }
 
+  /// How many keys of a partition have a value here.
+  public long keys(int partition) {
+    return Math.max(0, byPartition.getOrDefault(partition, NOTHING).keys);
+  }
+
+  /// About how many bytes these take.
+  public long bytes(int partition) {
+    return Math.max(0, byPartition.getOrDefault(partition, NOTHING).bytes);
+  }
+
   private void replace(int partition, Amount amount) {
     Amount before = byPartition.put(partition, amount);
     total = total.minus(before == null ? NOTHING : before).plus(amount);

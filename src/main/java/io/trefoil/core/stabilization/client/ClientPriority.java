@@ -28,6 +28,9 @@ public final class ClientPriority {
   /// What a register costs that is sent, or received and written.
   private static final int COPY_COST = 8;
 
+  /// So many registers are skipped for one credit.
+  private static final int SKIPPED_PER_CREDIT = 3;
+
   /// So many bytes of registers cost 1 more.
   private static final int BYTES_PER_CREDIT = 4 << 10;
 
@@ -37,6 +40,10 @@ public final class ClientPriority {
   /// The most that is owed. Time alone pays it in five seconds.
   private static final int MOST_DEBT = 50_000;
 
+  /// So long after a client was found waiting, the node still counts as busy. Even a full node has
+  /// many moments in which no client has waited for long.
+  private static final Duration STILL_BUSY = Duration.ofSeconds(1);
+
   /// When work that waits is tried again.
   private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -44,6 +51,7 @@ public final class ClientPriority {
   private final LocalCopies local;
   private long earned;
   private long credit;
+  private long busyUntilNanos = Long.MIN_VALUE;
 
   /// @param patience how long a client may wait before copying slows down
   public ClientPriority(Duration patience, LocalCopies local) {
@@ -57,7 +65,10 @@ public final class ClientPriority {
     long total = CREDIT_PER_REQUEST * local.requests() + turn.nanos() / NANOS_PER_CREDIT;
     credit = Math.clamp(credit + total - earned, -MOST_DEBT, MOST_CREDIT);
     earned = total;
-    boolean isHeld = credit <= 0 && local.isClientWaiting(patience);
+    if (local.isClientWaiting(patience)) {
+      busyUntilNanos = turn.nanos() + STILL_BUSY.toNanos();
+    }
+    boolean isHeld = credit <= 0 && turn.nanos() < busyUntilNanos;
     if (isHeld) {
       turn.wake(new ClientPriorityDue(), PAUSE);
     }
@@ -72,6 +83,11 @@ public final class ClientPriority {
   /// Records registers that the disk has read: a part of a copy, or a copy that is erased.
   public void read(long registers, long bytes) {
     credit -= STEP_COST + registers + bytes / BYTES_PER_CREDIT;
+  }
+
+  /// Records registers that the disk went through without decoding them.
+  public void skipped(long registers, long bytes) {
+    credit -= registers / SKIPPED_PER_CREDIT + bytes / BYTES_PER_CREDIT;
   }
 
   /// Records a page that was sent or has arrived.

@@ -63,7 +63,9 @@ public final class SurplusEraser {
   public void fill(StabilizationTurn turn) {
     while (!allowed.isEmpty() && hasRoom() && !priority.mustWait(turn)) {
       long ticket = scanner.ticket();
-      long keys = local.drop(allowed.remove(), ticket);
+      int partition = allowed.remove();
+      long keys = local.keys(partition);
+      local.drop(partition, ticket);
       erasing.put(ticket, KEYS_PER_ERASURE + keys);
       priority.read(keys, 0);
     }

@@ -5,6 +5,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Comparing;
@@ -214,7 +215,7 @@ public final class SyncClient {
             }
           }
         };
-    scanner.read(session.state.partition, after, listener, turn);
+    scanner.read(new Selection.OfPartition(session.state.partition, after), listener, turn);
   }
 
   private void partRead(

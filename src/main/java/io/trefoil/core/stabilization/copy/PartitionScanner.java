@@ -44,11 +44,11 @@ public final class PartitionScanner {
     return ++tickets;
   }
 
-  /// Reads the part of a partition that begins behind a key.
-  public void read(int partition, Optional<Key> after, Listener listener, StabilizationTurn turn) {
+  /// Reads the first part of a selection.
+  public void read(Selection.OfPartition selection, Listener listener, StabilizationTurn turn) {
     long ticket = ticket();
-    readings.put(ticket, new Reading(partition, listener));
-    turn.scan(ticket, new Selection.OfPartition(partition, after), partBytes);
+    readings.put(ticket, new Reading(selection.partition(), listener));
+    turn.scan(ticket, selection, partBytes);
   }
 
   /// The disk delivered a part.

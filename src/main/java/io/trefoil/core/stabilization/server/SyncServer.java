@@ -6,6 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.client.ClientPriority;
@@ -25,7 +26,6 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -171,7 +171,7 @@ public final class SyncServer {
             sum(question, compare, new Summing(none, turn.nanos(), Optional.empty()), turn);
           }
         }
-        case Fetch fetch -> collect(question, fetch, fetch.after(), List.of(), turn);
+        case Fetch fetch -> sendPage(question, fetch, turn);
         case Compared _, Page _, EpochMismatch _ ->
             Check.that(false, "only questions are worked on");
       }
@@ -188,7 +188,7 @@ public final class SyncServer {
   private void sum(Question question, Compare compare, Summing before, StabilizationTurn turn) {
     read(
         question,
-        before.after(),
+        new Selection.OfPartition(compare.partition(), before.after()),
         (registers, last, later) -> {
           CopyDigest digest = table.addToDigest(question.state(), before.digest(), registers, last);
           if (last) {
@@ -202,33 +202,34 @@ public final class SyncServer {
         turn);
   }
 
-  /// Collects registers of the requested buckets until they fill a page, and answers.
-  private void collect(
-      Question question,
-      Fetch fetch,
-      Optional<Key> after,
-      List<StoredRegister> before,
-      StabilizationTurn turn) {
+  /// Reads a page of the requested buckets, and answers.
+  private void sendPage(Question question, Fetch fetch, StabilizationTurn turn) {
+    int partition = fetch.partition();
     read(
         question,
-        after,
+        new Selection.OfPartition(partition, fetch.after(), key -> isWanted(key, fetch.mask())),
         (registers, last, later) -> {
-          var entries = new ArrayList<>(before);
-          registers.stream()
-              .filter(stored -> isWanted(stored.key(), fetch.mask()))
-              .map(stored -> stored.copiedIn(fetch.epoch()))
-              .forEach(entries::add);
-          long bytes = StoredRegister.bytesOf(entries);
-          if (last || bytes >= settings.pageBytes()) {
-            priority.copied(entries.size(), bytes);
-            Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
-            Ballot floor = local.floor(fetch.partition());
-            answer(question, new Page(fetch.number(), fetch.after(), entries, next, floor), later);
-          } else {
-            collect(question, fetch, PartitionScanner.lastKey(registers), entries, later);
+          var entries = registers.stream().map(stored -> stored.copiedIn(fetch.epoch())).toList();
+          priority.copied(entries.size(), StoredRegister.bytesOf(entries));
+          if (last) {
+            payForOtherBuckets(fetch);
           }
+          Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
+          Ballot floor = local.floor(partition);
+          answer(question, new Page(fetch.number(), fetch.after(), entries, next, floor), later);
         },
         turn);
+  }
+
+  /// A copy is stored by key and not by bucket, so the disk goes through all of it. The number of
+  /// skipped keys is an estimate: each wanted bucket has one key, and the rest are spread evenly.
+  private void payForOtherBuckets(Fetch fetch) {
+    long keys = local.keys(fetch.partition());
+    int wanted = Long.bitCount(fetch.mask());
+    if (keys > wanted) {
+      long skipped = (keys - wanted) * (BucketSums.BUCKETS - wanted) / BucketSums.BUCKETS;
+      priority.skipped(skipped, local.bytes(fetch.partition()) / keys * skipped);
+    }
   }
 
   private static boolean isWanted(Key key, long mask) {
@@ -273,7 +274,8 @@ public final class SyncServer {
 
   /// Reads the next part, unless the voters have changed meanwhile, because then the copy may be
   /// erased.
-  private void read(Question question, Optional<Key> after, Part part, StabilizationTurn turn) {
+  private void read(
+      Question question, Selection.OfPartition selection, Part part, StabilizationTurn turn) {
     SyncState state = question.state();
     PartitionScanner.Listener listener =
         new PartitionScanner.Listener() {
@@ -293,7 +295,7 @@ public final class SyncServer {
           }
         };
     working.add(question);
-    scanner.read(state.partition, after, listener, turn);
+    scanner.read(selection, listener, turn);
   }
 
   /// Answers a question that was worked on, with something else than sums.
