@@ -64,6 +64,9 @@ public final class RocksDatabase implements AutoCloseable {
 
   private static final double BLOOM_BITS_PER_KEY = 10;
 
+  /// So much of a write buffer is a filter of its keys. Most reads then need not search the buffer.
+  private static final double WRITE_BUFFER_FILTER_SHARE = 0.01;
+
   /// A table is compacted soon if this share of its rows are deletions. Until then the values that
   /// they delete take space.
   private static final double DELETIONS = 0.25;
@@ -141,7 +144,10 @@ public final class RocksDatabase implements AutoCloseable {
         TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
             PART_ROWS, PART_DELETIONS, DELETIONS);
     common.setTablePropertiesCollectorFactory(List.of(deletions));
-    ColumnFamilyOptions family = familyOptions(common, cache, filter);
+    ColumnFamilyOptions family =
+        familyOptions(common, cache, filter)
+            .setMemtableWholeKeyFiltering(true)
+            .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
     ColumnFamilyOptions indexFamily =
         familyOptions(common, cache, filter)
             .setWriteBufferSize(INDEX_BUFFER_BYTES)
