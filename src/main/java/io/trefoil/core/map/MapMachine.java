@@ -200,8 +200,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     return council.progressOf(node);
   }
 
-  /// Returns the surplus copies of this node that it may delete, once each.
-  public List<Integer> takeDroppable() {
+  /// The surplus copies that this node may delete, if the steward has answered since the last call.
+  public Optional<List<Integer>> takeDroppable() {
     return councilClient.takeDroppable();
   }
 

@@ -221,9 +221,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     registers.begin(now, EffectAdapter.REGISTERS.to(turn));
     last = now;
     take(input, turn);
-    List<Integer> surplus = maps.takeDroppable();
-    if (!surplus.isEmpty()) {
-      stabilizer.drop(surplus, now, EffectAdapter.STABILIZER.to(turn));
+    Optional<List<Integer>> surplus = maps.takeDroppable();
+    if (surplus.isPresent()) {
+      stabilizer.drop(surplus.get(), now, EffectAdapter.STABILIZER.to(turn));
     }
     handleOwnMessages(turn);
   }

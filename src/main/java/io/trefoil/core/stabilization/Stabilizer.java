@@ -126,8 +126,8 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return sessions.count();
   }
 
-  /// Begins to erase copies that the council no longer needs. Copies of partitions that this node
-  /// votes for meanwhile stay.
+  /// Begins to erase copies that the council no longer needs, and no longer erases others. Copies
+  /// of partitions that this node votes for meanwhile stay.
   public void drop(
       List<Integer> surplus, Now now, Sink<StabilizationMessage, StabilizationAlarm, Void> out) {
     eraser.allow(surplus);

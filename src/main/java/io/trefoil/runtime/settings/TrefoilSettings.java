@@ -289,8 +289,8 @@ public interface TrefoilSettings {
     long bytesPerSecond();
 
     /// `trefoil.copy.client-patience`: how long a client may wait before copying slows down; a
-    /// duration from 0 to 60 s, default 25 ms. Until no client waits that long, copying follows the
-    /// rate of the clients' requests, with at least about 1,000 small registers a second. With
+    /// duration from 0 to 60 s, default 25 ms. While clients often wait that long, copying follows
+    /// the rate of the clients' requests, with at least about 1,000 small registers a second. With
     /// less, copies take longer.
     @WithDefault("25ms")
     Duration clientPatience();

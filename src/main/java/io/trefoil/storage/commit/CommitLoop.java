@@ -30,10 +30,10 @@ import java.util.concurrent.RejectedExecutionException;
 ///
 /// A read sees every write submitted before it. A register with an unfinished write, or in a
 /// partition that is being erased, is answered from memory once that write is durable. All others
-/// are read from the store: at once if that needs no disk ([MemoryLookups]), else on a reader
-/// thread, which never waits for a sync. A scan starts once all writes submitted before it are
-/// durable, so that it returns nothing that a crash could undo. Scans of whole partitions have a
-/// thread of their own, so that no client waits behind them.
+/// are read from the store: at once if that needs no disk and [MemoryLookups] allows it, else on a
+/// reader thread, which never waits for a sync. A scan starts once all writes submitted before it
+/// are durable, so that it returns nothing that a crash could undo. Scans of whole partitions have
+/// a thread of their own, so that no client waits behind them.
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {

@@ -16,6 +16,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -63,6 +64,21 @@ class ClientPriorityTest {
     }
 
     assertEquals(100_000 / 110, net.site(1).counted.size() - before, 30);
+  }
+
+  /// With the limit, the node would read 91 of these partitions in a second.
+  @Test
+  void oneSlowRequestEachSecondHardlySlowsTheWorkDown() {
+    partitions(4_096, ReplicaSet.of(1, ids(1)), 90, 10);
+    net.site(1).start();
+    for (int second = 0; second < 3; second++) {
+      net.site(1).areClientsWaiting = true;
+      net.run(Duration.ofMillis(30));
+      net.site(1).areClientsWaiting = false;
+      net.run(Duration.ofMillis(970));
+    }
+
+    assertEquals(4_096, net.site(1).counted.size());
   }
 
   /// Each copy of node 2 lacks one of 3,000 keys. Its source pays 3,020 to sum up its own copy,
@@ -155,9 +171,9 @@ class ClientPriorityTest {
 
   /// Node 1 erased all its surplus copies in one commit, and the writes of clients waited for it.
   @ParameterizedTest
-  @CsvSource({"2000, 1", "100, 8", "1, 31"})
-  void fewCopiesAreErasedAtOnce(int registers, int atOnce) {
-    eraseSurplus(100, registers, false);
+  @CsvSource({"2000, 10, 1", "100, 10, 8", "1, 10, 31", "2, 1000000, 2"})
+  void fewCopiesAreErasedAtOnce(int registers, int valueBytes, int atOnce) {
+    eraseSurplus(100, registers, valueBytes, false);
     assertEquals(atOnce, net.site(1).dropped.size());
     net.run(Duration.ofSeconds(2));
     assertEquals(100, net.site(1).dropped.size());
@@ -165,21 +181,29 @@ class ClientPriorityTest {
 
   @Test
   void erasingIsAsSlowAsReadingWhileClientsWait() {
-    eraseSurplus(300, 490, true);
+    eraseSurplus(300, 490, 10, true);
     assertEquals(20, perSecond(10, net.site(1).dropped::size), 1);
   }
 
   /// The new map may need the copies, although this node does not vote for them.
   @Test
   void anotherMapEndsThePermissionToErase() {
-    eraseSurplus(100, 100, false);
+    eraseSurplus(100, 100, 10, false);
     net.site(1).tell(new Notice.MapAdopted(2));
     net.run(Duration.ofSeconds(2));
     assertEquals(8, net.site(1).dropped.size());
   }
 
-  private void eraseSurplus(int count, int registers, boolean areClientsWaiting) {
-    partitions(count, ReplicaSet.of(1, ids(2)), registers, 10);
+  @Test
+  void anAnswerThatAllowsNothingEndsThePermissionToErase() {
+    eraseSurplus(100, 100, 10, false);
+    net.site(1).allowToDrop(List.of());
+    net.run(Duration.ofSeconds(2));
+    assertEquals(8, net.site(1).dropped.size());
+  }
+
+  private void eraseSurplus(int count, int registers, int valueBytes, boolean areClientsWaiting) {
+    partitions(count, ReplicaSet.of(1, ids(2)), registers, valueBytes);
     start(areClientsWaiting, false);
     net.site(1).allowToDrop(IntStream.range(0, count).boxed().toList());
   }

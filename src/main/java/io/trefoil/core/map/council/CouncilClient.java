@@ -86,7 +86,7 @@ public final class CouncilClient {
   private ReplicationHealth health = ReplicationHealth.NONE;
   private long healthNanos;
   private Optional<NodeId> steward = Optional.empty();
-  private List<Integer> droppable = List.of();
+  private Optional<List<Integer>> droppable = Optional.empty();
 
   /// @param self this node
   public CouncilClient(
@@ -131,7 +131,7 @@ public final class CouncilClient {
     map = Optional.of(next);
     isVouched = isMajorityVouching(next.council());
     moving = next.replicaSets().stream().anyMatch(ReplicaSet::isMoving);
-    droppable = List.of();
+    droppable = Optional.empty();
     if (!lease.isHeld(next.council(), turn.now())) {
       report(next, view.progress(), turn);
     }
@@ -290,7 +290,7 @@ public final class CouncilClient {
       steward = Optional.of(from);
       health = noted.health();
       healthNanos = report.at.nanos();
-      droppable = report.epoch == map.get().epoch() ? noted.droppable() : droppable;
+      droppable = report.epoch == map.get().epoch() ? Optional.of(noted.droppable()) : droppable;
     }
   }
 
@@ -356,11 +356,11 @@ public final class CouncilClient {
     return steward;
   }
 
-  /// Returns the copies that can be deleted here, once each. They are listed again while they are
-  /// still reported.
-  public List<Integer> takeDroppable() {
+  /// The copies that can be deleted here, if the steward has answered since the last call. Each
+  /// answer replaces the earlier ones.
+  public Optional<List<Integer>> takeDroppable() {
     var taken = droppable;
-    droppable = List.of();
+    droppable = Optional.empty();
     return taken;
   }
 

@@ -40,9 +40,12 @@ public final class ClientPriority {
   /// The most that is owed. Time alone pays it in five seconds.
   private static final int MOST_DEBT = 50_000;
 
-  /// So long after a client was found waiting, the node still counts as busy. Even a full node has
-  /// many moments in which no client has waited for long.
-  private static final Duration STILL_BUSY = Duration.ofSeconds(1);
+  /// A node stays busy so many times as long as its clients were found waiting. Even a full node
+  /// has many moments in which no client has waited for long (docs/decisions/0055).
+  private static final int BUSY_FACTOR = 10;
+
+  /// A node stays busy for so long at most after a client was found waiting.
+  private static final Duration LONGEST_BUSY = Duration.ofSeconds(1);
 
   /// When work that waits is tried again.
   private static final Duration PAUSE = Duration.ofMillis(20);
@@ -51,6 +54,7 @@ public final class ClientPriority {
   private final LocalCopies local;
   private long earned;
   private long credit;
+  private long checkedNanos;
   private long busyUntilNanos = Long.MIN_VALUE;
 
   /// @param patience how long a client may wait before copying slows down
@@ -59,20 +63,29 @@ public final class ClientPriority {
     this.local = local;
   }
 
-  /// Whether new work must wait: a client has waited for too long, and stabilization has had its
-  /// share. If so, an alarm is set for the next try.
+  /// Whether new work must wait: a client has lately waited for too long, and stabilization has had
+  /// its share. If so, an alarm is set for the next try.
   public boolean mustWait(StabilizationTurn turn) {
     long total = CREDIT_PER_REQUEST * local.requests() + turn.nanos() / NANOS_PER_CREDIT;
     credit = Math.clamp(credit + total - earned, -MOST_DEBT, MOST_CREDIT);
     earned = total;
-    if (local.isClientWaiting(patience)) {
-      busyUntilNanos = turn.nanos() + STILL_BUSY.toNanos();
-    }
-    boolean isHeld = credit <= 0 && turn.nanos() < busyUntilNanos;
+    boolean isHeld = checkBusy(turn.nanos()) && credit <= 0;
     if (isHeld) {
       turn.wake(new ClientPriorityDue(), PAUSE);
     }
     return isHeld;
+  }
+
+  /// Whether clients wait, or have waited lately. What is found counts for the time since the last
+  /// check, but for one pause at most.
+  private boolean checkBusy(long nanos) {
+    if (local.isClientWaiting(patience)) {
+      long waited = Math.clamp(nanos - checkedNanos, 0, PAUSE.toNanos());
+      long until = Math.max(nanos, busyUntilNanos) + BUSY_FACTOR * waited;
+      busyUntilNanos = Math.min(until, nanos + LONGEST_BUSY.toNanos());
+    }
+    checkedNanos = nanos;
+    return nanos <= busyUntilNanos;
   }
 
   /// Records that a session began, or that a question was asked or taken up.

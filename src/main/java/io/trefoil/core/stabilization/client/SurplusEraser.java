@@ -21,6 +21,9 @@ public final class SurplusEraser {
   /// An erasure counts as so many keys more. The keys of a copy are unknown after a restart.
   private static final int KEYS_PER_ERASURE = 32;
 
+  /// So many bytes of a copy count as one key more.
+  private static final int BYTES_PER_KEY = 4 << 10;
+
   private final LocalCopies local;
   private final SyncTable table;
   private final PartitionScanner scanner;
@@ -42,8 +45,11 @@ public final class SurplusEraser {
   /// Replaces the partitions whose copies may be erased. Those that this node votes for, or does
   /// not hold, are left out.
   public void allow(List<Integer> partitions) {
-    BitSet held = local.held();
     allowed.clear();
+    if (partitions.isEmpty()) {
+      return;
+    }
+    BitSet held = local.held();
     partitions.stream()
         .filter(partition -> held.get(partition) && table.find(partition).isEmpty())
         .forEach(allowed::add);
@@ -65,9 +71,10 @@ public final class SurplusEraser {
       long ticket = scanner.ticket();
       int partition = allowed.remove();
       long keys = local.keys(partition);
+      long bytes = local.bytes(partition);
       local.drop(partition, ticket);
-      erasing.put(ticket, KEYS_PER_ERASURE + keys);
-      priority.read(keys, 0);
+      erasing.put(ticket, KEYS_PER_ERASURE + keys + bytes / BYTES_PER_KEY);
+      priority.read(keys, bytes);
     }
   }
 
