@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
 /// The register protocol of one node: a coordinator for the operations of its clients, and a
@@ -224,6 +225,11 @@ public final class RegisterMachine
   @Override
   public void catchingUp(NodeId voter) {
     pendingRepair.waitFor(voter, turn.now());
+  }
+
+  @Override
+  public void awaitComparisons(IntPredicate isUnfinished) {
+    pendingRepair.awaitComparisons(isUnfinished);
   }
 
   @Override

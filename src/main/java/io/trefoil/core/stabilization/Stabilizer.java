@@ -116,6 +116,11 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return table.partitionsToCopy();
   }
 
+  /// About how many bytes the keys with a value take here.
+  public long heldBytes() {
+    return local.bytes();
+  }
+
   /// The bytes of registers copied from others since the start.
   public long copiedBytes() {
     return client.copiedBytes();

@@ -72,7 +72,7 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
             .flatMap(map -> map.replicaSets().stream())
             .filter(set -> set.contains(node.id()))
             .count();
-    return bytesLeft(toCopy, voted - toCopy, node.progress().bytes());
+    return bytesLeft(toCopy, voted - toCopy, node.stabilizer().heldBytes());
   }
 
   /// Estimates the bytes still to be copied from the size of the partitions that are already here.

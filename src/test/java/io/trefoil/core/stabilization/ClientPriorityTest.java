@@ -3,6 +3,7 @@ package io.trefoil.core.stabilization;
 import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
 import static io.trefoil.core.stabilization.StabilizationNetwork.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Input;
@@ -91,6 +92,18 @@ class ClientPriorityTest {
     start(true, false);
 
     assertEquals(10_000 / 4_470.0, perSecond(20, this::received), 0.2);
+  }
+
+  /// Else a slow comparison would be overtaken by repairs of single keys, which cost more.
+  @Test
+  void theRegistersKnowWhichComparisonsAreLeft() {
+    partitions(300, JOINING, 100, 10);
+    start(true, true);
+    assertTrue(net.site(1).isUnfinished.test(299));
+
+    net.map(Collections.nCopies(300, ReplicaSet.of(3, ids(1, 2))).toArray(ReplicaSet[]::new));
+    net.run(Duration.ofSeconds(60));
+    assertFalse(net.site(1).isUnfinished.test(299));
   }
 
   /// With a fixed number of partitions a second, a node with many keys did nothing but read.

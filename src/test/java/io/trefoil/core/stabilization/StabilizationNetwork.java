@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// Stabilizers with disks in memory and links between them.
@@ -114,6 +115,7 @@ public final class StabilizationNetwork
     final Map<Integer, NavigableMap<Key, Register>> disk = new TreeMap<>();
     final Map<Integer, Ballot> floors = new TreeMap<>();
     final Set<Integer> pending = new TreeSet<>();
+    IntPredicate isUnfinished = _ -> false;
 
     /// By partition: since when a key is pending that a comparison clears.
     final Map<Integer, Long> pendingNanos = new TreeMap<>();
@@ -171,6 +173,11 @@ public final class StabilizationNetwork
     @Override
     public void catchingUp(NodeId voter) {
       // The registers look after their repairs.
+    }
+
+    @Override
+    public void awaitComparisons(IntPredicate isUnfinished) {
+      this.isUnfinished = isUnfinished;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 
 /// This node's copies of whole partitions, as stabilization uses them: it compares them with those
 /// of other voters, and installs what is missing here.
@@ -83,6 +84,12 @@ public interface LocalCopies extends CopyDamage {
   /// Takes note that a restarted voter compares its copies. It fetches what it has missed, which is
   /// cheaper than a repair of each key. So these repairs wait for a moment.
   void catchingUp(NodeId voter);
+
+  /// Names the partitions whose voters have comparisons left to do here. These clear the keys that
+  /// are pending from an earlier epoch, so such keys are not repaired one by one meanwhile.
+  ///
+  /// @param isUnfinished whether a copy here is not yet both complete and in sync
+  void awaitComparisons(IntPredicate isUnfinished);
 
   /// How many requests of its clients this node has taken since its start.
   long requests();

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /// Repairs keys that have been pending here for long, because a coordinator died before it told all
 /// voters, or a voter was down. Once all voters are alive, they are asked what they hold, and the
@@ -25,7 +26,8 @@ import java.util.Optional;
 /// A voter that was away has missed many keys. They are repaired in groups, and the next group
 /// begins as soon as the last one has succeeded. So the pace follows what the voters can do. If a
 /// repair fails, the next group waits for the regular time. A voter that was restarted fetches
-/// these keys itself, and they are not repaired meanwhile.
+/// these keys itself, and they are not repaired meanwhile. The same holds when the voters have
+/// changed, because they all compare their copies then.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.
@@ -72,6 +74,8 @@ public final class PendingRepair {
 
   private final Map<NodeId, CatchingUp> catchingUp = new LinkedHashMap<>();
 
+  private IntPredicate isUnfinished = _ -> false;
+
   /// When a voter began to catch up, and until when it is waited for, on the monotonic clock.
   private record CatchingUp(long beganNanos, long untilNanos) {}
 
@@ -92,14 +96,23 @@ public final class PendingRepair {
         (first, last) -> new CatchingUp(first.beganNanos, last.untilNanos));
   }
 
+  /// The same as [io.trefoil.core.register.protocol.LocalCopies#awaitComparisons].
+  public void awaitComparisons(IntPredicate isUnfinished) {
+    this.isUnfinished = isUnfinished;
+  }
+
   /// Whether a voter of the key is about to fetch it.
   private boolean isFetched(PendingKeys.Entry entry) {
+    Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
+    if (voters.isEmpty()) {
+      return false;
+    }
+    if (entry.ballot().epoch() < voters.get().epoch() && isUnfinished.test(entry.partition())) {
+      return true;
+    }
     for (var voter : catchingUp.entrySet()) {
       if (entry.sinceNanos() <= voter.getValue().beganNanos
-          && directory
-              .replicaSet(entry.partition())
-              .filter(s -> s.contains(voter.getKey()))
-              .isPresent()) {
+          && voters.get().contains(voter.getKey())) {
         return true;
       }
     }

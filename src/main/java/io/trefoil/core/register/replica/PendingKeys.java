@@ -14,12 +14,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /// The keys that one replica accepted and that are not yet known to be on every voter, oldest
-/// first. Bounded: beyond the bound single keys are no longer recorded, and their partition must be
-/// compared as a whole.
+/// first. Bounded: beyond the bound the oldest keys are no longer recorded, and their partitions
+/// must be compared as a whole. Not the newest: then every partition that is written would
+/// overflow, again and again.
 public final class PendingKeys {
 
   /// About what one recorded key takes.
@@ -44,10 +46,10 @@ public final class PendingKeys {
     }
   }
 
-  private final Map<Key, Entry> entries = new LinkedHashMap<>();
+  private final SequencedMap<Key, Entry> entries = new LinkedHashMap<>();
   private final Map<Integer, Set<Key>> keys = new LinkedHashMap<>();
 
-  /// By partition: when a key was last accepted that could not be recorded.
+  /// By partition: the latest time of a key that is no longer recorded.
   private final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
 
   private final int capacity;
@@ -59,16 +61,17 @@ public final class PendingKeys {
 
   /// A key was accepted here under a ballot.
   void add(int partition, Key key, Ballot ballot, int valueBytes, Now now) {
-    if (entries.size() >= capacity) {
-      overflowedNanos.put(partition, now.nanos());
-      return;
-    }
     Entry before = entries.remove(key);
     if (before == null) {
       keys.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).add(key);
     }
     long first = before == null ? now.nanos() : before.firstNanos;
     entries.put(key, new Entry(partition, key, ballot, valueBytes, now.nanos(), first));
+    if (entries.size() > capacity) {
+      Entry oldest = entries.firstEntry().getValue();
+      overflowedNanos.merge(oldest.partition, oldest.sinceNanos, Math::max);
+      remove(oldest);
+    }
   }
 
   /// Every voter holds this ballot. A later one is still pending.
@@ -169,7 +172,8 @@ public final class PendingKeys {
   public BitSet overdue(Duration grace, Now now) {
     BitSet overdue = overflowed();
     for (Entry entry : entries.values()) {
-      if (now.nanos() - entry.firstNanos > grace.toNanos() + entry.transferNanos()) {
+      if (!overdue.get(entry.partition)
+          && now.nanos() - entry.firstNanos > grace.toNanos() + entry.transferNanos()) {
         overdue.set(entry.partition);
       }
     }

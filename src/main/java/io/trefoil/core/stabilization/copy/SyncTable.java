@@ -48,6 +48,7 @@ public final class SyncTable {
     this.rules = rules;
     this.hasReturned = directory.partitions() > 0;
     local.listen(kept);
+    local.awaitComparisons(unfinished::get);
   }
 
   /// The sums of a copy, if they are known without reading it.

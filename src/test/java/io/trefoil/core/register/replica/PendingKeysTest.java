@@ -39,17 +39,29 @@ class PendingKeysTest {
     for (int i = 0; i < 6; i++) {
       add(i / 3, "k" + i, i);
     }
-    assertEquals(List.of("k0", "k1", "k2", "k3"), keys());
-    assertEquals(BitSet.valueOf(new long[] {0b10}), pending.overflowed());
-    pending.settle(1, Long.MAX_VALUE);
+    assertEquals(List.of("k2", "k3", "k4", "k5"), keys());
+    assertEquals(BitSet.valueOf(new long[] {0b1}), pending.overflowed());
+    pending.settle(0, Long.MAX_VALUE);
     assertEquals(new BitSet(), pending.overflowed());
+  }
+
+  /// While one of five nodes was dead, all 4,096 partitions overflowed, and were compared again and
+  /// again.
+  @Test
+  void aPartitionWithAllItsVotersDoesNotOverflowBecauseOfOthers() {
+    for (int i = 0; i < 20; i++) {
+      add(0, "missed" + i, i);
+      add(1, "k" + i, i);
+      pending.settle(new Key("k" + i), Ballot.ZERO);
+    }
+    assertEquals(BitSet.valueOf(new long[] {0b1}), pending.overflowed());
   }
 
   /// The last comparison with one of the voters may be from before it went away.
   @Test
   void anOlderComparisonSaysNothingOfKeysThatWereNotRecorded() {
     for (int i = 0; i < 5; i++) {
-      add(i / 4, "k" + i, 100);
+      add(i == 0 ? 1 : 0, "k" + i, 100 + i);
     }
     pending.settle(1, 99);
     assertTrue(pending.overflowed().get(1));
