@@ -16,7 +16,7 @@ import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.register.protocol.RegisterSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.runtime.host.NodeServices;
@@ -181,8 +181,7 @@ public final class TestCluster implements AutoCloseable {
             32,
             1_000,
             Duration.ofMinutes(1),
-            RegisterSettings.DEFAULT_MEMORY,
-            RegisterSettings.ANY_NUMBER,
+            RegisterMemory.DEFAULT,
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
             CopyPolicy.DEFAULT);

@@ -8,6 +8,7 @@ import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
@@ -29,8 +30,7 @@ import java.util.Set;
 /// @param tokens ring tokens per unit of weight, if this node founds the cluster
 /// @param maxOpenOperations more client operations at once are refused
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
-/// @param memoryBytes about how much memory the registers may take, and what is remembered of them
-/// @param cachedRegisters how many registers are kept in memory at most
+/// @param memory how much is kept in memory for the registers
 /// @param membership settings of the membership protocol
 /// @param policy when the map changes, and how
 /// @param copies how fast copies are made, and how often they are compared
@@ -47,8 +47,7 @@ public record NodeSettings(
     int tokens,
     int maxOpenOperations,
     Duration idempotency,
-    long memoryBytes,
-    int cachedRegisters,
+    RegisterMemory memory,
     MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copies) {
@@ -70,8 +69,7 @@ public record NodeSettings(
         recoveredState.run() > 1,
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
-        memoryBytes,
-        cachedRegisters,
+        memory,
         recoveredState.copies(),
         rules);
   }

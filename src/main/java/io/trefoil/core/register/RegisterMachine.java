@@ -20,6 +20,7 @@ import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
@@ -86,13 +87,13 @@ public final class RegisterMachine
       RandomGenerator random,
       RegisterSettings settings) {
     this.rules = settings.rules();
-    long listBytes = settings.memoryBytes() / 6;
-    this.pending = new PendingKeys(listBytes);
+    RegisterMemory memory = settings.memory();
+    long listBytes = memory.bytes() / 6;
+    this.pending = new PendingKeys(listBytes, memory.pendingKeys());
     this.history = new AcceptHistory(settings.forgetful(), listBytes);
     this.copies = new CopyTable(self, directory, rules, settings.copies());
     this.store =
-        new RegisterStore(
-            copies, counter, rules, settings.memoryBytes() / 2, settings.cachedRegisters());
+        new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
     this.replica =
         new Replica(

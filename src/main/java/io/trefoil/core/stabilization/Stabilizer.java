@@ -192,7 +192,8 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ -> {
         // Client, server and eraser go on after every input.
       }
-      case StabilizationAlarm.ScrubDue _ -> scrubber.due(turn);
+      case StabilizationAlarm.ScrubDue _ -> scrubber.scrubDue(turn);
+      case StabilizationAlarm.OverflowDue _ -> scrubber.overflowDue(turn);
     }
   }
 

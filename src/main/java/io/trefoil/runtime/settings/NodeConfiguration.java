@@ -70,8 +70,7 @@ public record NodeConfiguration(
         node.tokens(),
         node.maxOpenOperations(),
         node.idempotency(),
-        node.memoryBytes(),
-        node.cachedRegisters(),
+        node.memory(),
         node.membership(),
         node.policy(),
         node.copies());

@@ -9,7 +9,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
-import io.trefoil.core.register.protocol.RegisterSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -148,8 +148,7 @@ public final class SettingsReader {
             MAX_TOKENS),
         between("trefoil.limits.open-operations", settings.limits().openOperations(), 1, MAX_OPEN),
         remembered(time("trefoil.idempotency-time", settings.idempotencyTime(), SECOND, HOUR)),
-        Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP,
-        ImageMode.current() == ImageMode.NATIVE_RUN ? CACHED_NATIVELY : RegisterSettings.ANY_NUMBER,
+        memory(),
         membership(),
         policy(),
         copies());
@@ -287,6 +286,12 @@ public final class SettingsReader {
           "is " + count + "; it must be a power of two, such as " + Integer.highestOneBit(count));
     }
     return new Partitions(count);
+  }
+
+  private static RegisterMemory memory() {
+    var memory = RegisterMemory.of(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+    boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
+    return isNative ? memory.withCachedRegisters(CACHED_NATIVELY) : memory;
   }
 
   private MembershipSettings membership() {

@@ -4,6 +4,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
@@ -36,6 +37,9 @@ public record WorldSettings(
     MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copies) {
+
+  /// With a seed that is a multiple of this, a node records only a few pending keys.
+  public static final int FEW_PENDING_EVERY = 5;
 
   /// The name of every simulated cluster.
   public static final String CLUSTER = "simulated";
@@ -162,9 +166,11 @@ public record WorldSettings(
   }
 
   /// A real node has many more keys than it keeps in memory, and a scenario has few. So with every
-  /// third seed, a node keeps only two.
-  private int cachedRegisters() {
-    return seed % 3 == 0 ? 2 : RegisterSettings.ANY_NUMBER;
+  /// third seed, a node keeps only two. With every fifth, it records only two pending keys.
+  private RegisterMemory memory() {
+    RegisterMemory usual = RegisterMemory.DEFAULT;
+    RegisterMemory memory = seed % 3 == 0 ? usual.withCachedRegisters(2) : usual;
+    return seed % FEW_PENDING_EVERY == 0 ? memory.withPendingKeys(2) : memory;
   }
 
   NodeSettings node(Host host, List<Address> seeds) {
@@ -181,8 +187,7 @@ public record WorldSettings(
         tokens,
         RegisterSettings.DEFAULT_MAX_OPEN,
         IDEMPOTENCY,
-        RegisterSettings.DEFAULT_MEMORY,
-        cachedRegisters(),
+        memory(),
         membership,
         policy,
         copies);

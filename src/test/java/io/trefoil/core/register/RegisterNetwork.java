@@ -21,6 +21,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -51,7 +52,7 @@ final class RegisterNetwork
 
   /// Nodes from 0 on, all of which run; the first three vote.
   RegisterNetwork(int nodes, Set<Rule> rules) {
-    this(nodes, rules, RegisterSettings.DEFAULT_MEMORY);
+    this(nodes, rules, RegisterMemory.DEFAULT.bytes());
   }
 
   /// The same with other memory for the registers of a node.
@@ -147,8 +148,7 @@ final class RegisterNetwork
               runs > 1,
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
-              memoryBytes,
-              RegisterSettings.ANY_NUMBER,
+              RegisterMemory.of(memoryBytes),
               List.copyOf(copies.values()),
               rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);

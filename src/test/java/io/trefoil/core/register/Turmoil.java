@@ -22,6 +22,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -304,8 +305,7 @@ final class Turmoil
               runs > 1,
               Duration.ofMillis(1),
               IDEMPOTENCY,
-              RegisterSettings.DEFAULT_MEMORY,
-              RegisterSettings.ANY_NUMBER,
+              RegisterMemory.DEFAULT,
               copies,
               rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);

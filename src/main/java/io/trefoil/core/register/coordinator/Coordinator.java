@@ -68,7 +68,14 @@ public final class Coordinator {
     this.settler = new SettleBatcher(directory);
     this.operations =
         new OpenOperations(
-            directory, live, answerTimes, clock, settler, queue, rules, settings.memoryBytes() / 2);
+            directory,
+            live,
+            answerTimes,
+            clock,
+            settler,
+            queue,
+            rules,
+            settings.memory().bytes() / 2);
     this.change = new PreparedChange(self, directory, operations, live, queue, random, rules);
     this.parts = new Phase.Parts(operations, change, live);
   }
@@ -149,12 +156,16 @@ public final class Coordinator {
     return delegate.deadlineMillis() > 0 && rules.contains(Rule.STOP_AT_DEADLINE);
   }
 
-  /// Makes all voters of a key hold the same, if all are alive.
+  /// Whether all voters of a partition are alive and have space.
+  public boolean canRepair(int partition) {
+    return directory.replicaSet(partition).filter(live::areAllAliveWithSpace).isPresent();
+  }
+
+  /// Makes all voters of a key hold the same, if [#canRepair] allows it.
   ///
-  /// @return whether they are
+  /// @return whether it does
   public boolean repair(Key key, RegisterTurn turn) {
-    Optional<ReplicaSet> voters = directory.replicaSet(directory.partitionOf(key));
-    if (voters.isEmpty() || !live.areAllAliveWithSpace(voters.get())) {
+    if (!canRepair(directory.partitionOf(key))) {
       return false;
     }
     openRepair(key, turn)

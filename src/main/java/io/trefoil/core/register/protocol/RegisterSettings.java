@@ -13,9 +13,7 @@ import java.util.Set;
 /// @param collectAfter how long a tombstone that all voters hold is kept. It must exceed the
 ///   difference between clocks: the floor that replaces the tombstone refuses lower ballots
 /// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
-/// @param memoryBytes about how much memory the replica may take for the registers that were used
-///   last, and for what it remembers of the last writes
-/// @param cachedRegisters how many of those registers it keeps at most, however small they are
+/// @param memory how much is kept in memory
 /// @param copies the partitions of which the disk holds a copy
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
@@ -23,19 +21,12 @@ public record RegisterSettings(
     boolean forgetful,
     Duration collectAfter,
     Duration idempotency,
-    long memoryBytes,
-    int cachedRegisters,
+    RegisterMemory memory,
     List<PartitionCopy> copies,
     Set<Rule> rules) {
 
   /// How many operations are kept open unless an operator says otherwise.
   public static final int DEFAULT_MAX_OPEN = 10_000;
-
-  /// How much memory a replica may take in the simulator.
-  public static final long DEFAULT_MEMORY = 128L << 20;
-
-  /// A number of cached registers that is never reached. Their bytes are still bounded.
-  public static final int ANY_NUMBER = Integer.MAX_VALUE;
 
   /// How long outcomes are remembered unless an operator says otherwise: a minute in which
   /// operations may be repeated, the longest time of a request, and a quarter of both for clocks

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /// Repairs keys that have been pending here for long, because a coordinator died before it told all
 /// voters, or a voter was down. Once all voters are alive, they are asked what they hold, and the
@@ -153,12 +154,18 @@ public final class PendingRepair {
   /// @param nanos since when this node should repair the key, on the monotonic clock
   private record Due(PendingKeys.Entry entry, long nanos) {}
 
-  /// The keys that this node should repair now, the earliest first.
+  /// The keys that this node should repair now, the earliest first. Keys that must wait are not
+  /// counted as examined, or they would hold up all keys behind them.
   private List<Due> due(Now now) {
     catchingUp.values().removeIf(voter -> voter.untilNanos <= now.nanos());
     List<Due> due = new ArrayList<>();
     long latest = now.nanos() - PATIENCE.toNanos();
-    for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, this::isFetched)) {
+    Map<Integer, Boolean> canRepair = new LinkedHashMap<>();
+    Predicate<PendingKeys.Entry> mustWait =
+        entry ->
+            !canRepair.computeIfAbsent(entry.partition(), coordinator::canRepair)
+                || isFetched(entry);
+    for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, mustWait)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
       long waitNanos = PATIENCE.toNanos() + rank * PATIENCE_PER_RANK.toNanos();

@@ -55,8 +55,9 @@ public final class PendingKeys {
   private final int capacity;
 
   /// @param capacityBytes about how much memory the recorded keys may take
-  public PendingKeys(long capacityBytes) {
-    this.capacity = Math.toIntExact(capacityBytes / ENTRY_BYTES);
+  /// @param most how many keys are recorded at most
+  public PendingKeys(long capacityBytes, int most) {
+    this.capacity = (int) Math.min(most, capacityBytes / ENTRY_BYTES);
   }
 
   /// A key was accepted here under a ballot.
@@ -155,7 +156,7 @@ public final class PendingKeys {
         && entry.ballot.equals(settled.ballot());
   }
 
-  /// How many keys are pending, those of overflowed partitions left out.
+  /// How many keys are recorded as pending.
   public int size() {
     return entries.size();
   }

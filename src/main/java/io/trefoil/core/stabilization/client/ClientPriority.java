@@ -77,9 +77,9 @@ public final class ClientPriority {
   }
 
   /// Whether clients wait, or have waited lately. What is found counts for the time since the last
-  /// check, but for one pause at most.
+  /// check, but for one pause at most. So one check is enough for all the work of a turn.
   private boolean checkBusy(long nanos) {
-    if (local.isClientWaiting(patience)) {
+    if (nanos != checkedNanos && local.isClientWaiting(patience)) {
       long waited = Math.clamp(nanos - checkedNanos, 0, PAUSE.toNanos());
       long until = Math.max(nanos, busyUntilNanos) + BUSY_FACTOR * waited;
       busyUntilNanos = Math.min(until, nanos + LONGEST_BUSY.toNanos());

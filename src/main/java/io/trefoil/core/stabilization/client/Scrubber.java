@@ -4,6 +4,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm.OverflowDue;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.ScrubDue;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
@@ -15,10 +16,14 @@ import java.util.stream.IntStream;
 
 /// Has every partition compared again at regular intervals, one after another, because a disk does
 /// not report silent corruption. A partition keeps its state until a difference is found.
+/// Partitions whose pending keys have overflowed are compared sooner.
 public final class Scrubber {
 
   /// The wait while there is nothing to compare.
   private static final Duration IDLE = Duration.ofSeconds(10);
+
+  /// How often overflowed partitions are looked for, however rare the scrub is.
+  private static final Duration OVERFLOW_EVERY = Duration.ofSeconds(1);
 
   /// How many overflowed partitions are compared at once while none of them becomes equal.
   private static final int FEWEST_OVERFLOWED = 8;
@@ -48,15 +53,19 @@ public final class Scrubber {
     this.queue = queue;
   }
 
-  /// Sets the alarm for the next partition.
+  /// Sets the first alarms.
   public void start(StabilizationTurn turn) {
+    wakeForScrub(turn);
+    turn.wake(new OverflowDue(), OVERFLOW_EVERY);
+  }
+
+  private void wakeForScrub(StabilizationTurn turn) {
     int count = table.count();
     turn.wake(new ScrubDue(), count == 0 ? IDLE : every.dividedBy(count));
   }
 
-  /// Queues the next partition for comparison, and some of those that overflowed while a voter was
-  /// away.
-  public void due(StabilizationTurn turn) {
+  /// Queues the next partition for comparison.
+  public void scrubDue(StabilizationTurn turn) {
     table
         .following(last)
         .ifPresent(
@@ -65,15 +74,17 @@ public final class Scrubber {
               table.forgetSums(state);
               scrub(state);
             });
-    scrubOverflowed();
-    start(turn);
+    wakeForScrub(turn);
   }
 
+  /// Queues some of the partitions that overflowed while a voter was away.
+  ///
   /// A copy that lacks keys needs two comparisons: one to fetch them, and one to find it equal. So
   /// the second half of these partitions is queued again the next time. The first half is passed
   /// even if it is still overflowed, or partitions that are written all the time would block the
   /// others.
-  private void scrubOverflowed() {
+  public void overflowDue(StabilizationTurn turn) {
+    turn.wake(new OverflowDue(), OVERFLOW_EVERY);
     BitSet overflowed = local.overflowed();
     int equal = overflowedBefore - overflowed.cardinality();
     overflowedBefore = overflowed.cardinality();

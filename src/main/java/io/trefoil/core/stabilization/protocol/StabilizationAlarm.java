@@ -19,4 +19,7 @@ public sealed interface StabilizationAlarm {
 
   /// The next partition is due for a regular check.
   record ScrubDue() implements StabilizationAlarm {}
+
+  /// The next partitions are due of which not all pending keys are recorded.
+  record OverflowDue() implements StabilizationAlarm {}
 }

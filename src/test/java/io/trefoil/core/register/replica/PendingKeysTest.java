@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PendingKeysTest {
 
-  private final PendingKeys pending = new PendingKeys(4 * PendingKeys.ENTRY_BYTES);
+  private final PendingKeys pending = new PendingKeys(4 * PendingKeys.ENTRY_BYTES, 100);
 
   @Test
   void aPartitionSettlesUpToATimeAndTheOthersStay() {
@@ -71,7 +71,7 @@ class PendingKeysTest {
 
   @Test
   void settlingAPartitionCopiesNoKeysOfOthers() {
-    PendingKeys many = new PendingKeys(Integer.MAX_VALUE);
+    PendingKeys many = new PendingKeys(Integer.MAX_VALUE, Integer.MAX_VALUE);
     for (int i = 0; i < 50_002; i++) {
       many.add(Math.min(i, 2), new Key("k" + i), Ballot.ZERO, 0, new Now(0, 0));
     }
