@@ -228,6 +228,13 @@ public final class Simulation {
     return isStable() && Invariants.areTombstonesGone(world);
   }
 
+  /// A stable cluster may have a write that is still on its way to the last voter.
+  private boolean isNothingPending() {
+    return world.hosts().stream()
+        .flatMap(host -> host.machine().stream())
+        .allMatch(machine -> ((Node) machine).registers().pendingKeys() == 0);
+  }
+
   private boolean awaitStable() {
     return await(STABLE_WITHIN, this::isStable, "a cluster that nobody writes to is stable");
   }
@@ -235,6 +242,9 @@ public final class Simulation {
   /// Waits until nothing happens any more, and checks the content of every node.
   private boolean awaitRest() {
     if (!awaitStable()) {
+      return false;
+    }
+    if (!await(STABLE_WITHIN, this::isNothingPending, "at rest no key is pending")) {
       return false;
     }
     if (!await(FORGOTTEN_WITHIN, this::isAtRest, "at rest every tombstone is forgotten")) {

@@ -95,6 +95,13 @@ class ChangingMapsTest {
     assertTrue(report.isClean(), report::summary);
   }
 
+  /// The last write is acknowledged just before the end. The run waits until all voters have it.
+  @Test
+  void theLastWriteReachesAllVotersBeforeTheEnd() {
+    Report report = Simulation.run(SimulationSettings.of(246_000_174, 5, Scenario.MAYHEM));
+    assertTrue(report.isClean(), report::summary);
+  }
+
   /// All voters of a partition had changed while the first watchers waited. So their node never
   /// found a log without a gap, and refused all watchers as long as they came back.
   @ParameterizedTest

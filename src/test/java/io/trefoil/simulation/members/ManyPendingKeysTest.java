@@ -1,10 +1,12 @@
 package io.trefoil.simulation.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.simulation.Cluster;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -57,6 +60,20 @@ class ManyPendingKeysTest {
     cluster.assertClean();
   }
 
+  /// With this seed, a node also keeps only a few registers in memory.
+  @Test
+  void tombstonesThatAreNoLongerRecordedAreForgotten() {
+    Cluster cluster = Cluster.ready(WorldSettings.of(3 * WorldSettings.FEW_PENDING_EVERY, 3));
+    List<Key> keys = keys(_ -> true, 20);
+    write(cluster, 0, keys);
+
+    send(cluster, 0, keys, key -> new Operation.Delete(key, new Condition.Always()));
+
+    assertFalse(Invariants.areTombstonesGone(cluster.world));
+    cluster.await(SOON, "they are gone", () -> Invariants.areTombstonesGone(cluster.world));
+    cluster.assertClean();
+  }
+
   @Test
   void keysOfADeadVoterDoNotHoldUpTheRepairOfOthers() {
     Cluster cluster = Cluster.ready(WorldSettings.of(1, 4));
@@ -89,10 +106,15 @@ class ManyPendingKeysTest {
   }
 
   private static void write(Cluster cluster, int host, List<Key> keys) {
+    send(cluster, host, keys, key -> Cluster.put(key, "v", new Condition.Always()));
+  }
+
+  private static void send(
+      Cluster cluster, int host, List<Key> keys, Function<Key, Operation> operation) {
     List<Optional<Outcome>> answers = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       int sent = i + 1;
-      cluster.begin(host, Cluster.put(keys.get(i), "v", new Condition.Always()), answers);
+      cluster.begin(host, operation.apply(keys.get(i)), answers);
       if (sent % WRITES_AT_ONCE == 0 || sent == keys.size()) {
         cluster.await(SOON, "all are answered", () -> answers.size() == sent);
       }

@@ -147,11 +147,14 @@ public final class PendingKeys {
     return entries.containsKey(key);
   }
 
-  /// Whether a settled record is pending here and has no bytes, as a tombstone.
+  /// Whether a settled record may be a tombstone: it is pending here and has no bytes, or it may
+  /// have overflowed.
   boolean mayBeDeleted(Settled settled) {
     Entry entry = entries.get(settled.key());
-    return entry != null
-        && entry.valueBytes == 0
+    if (entry == null) {
+      return overflowedNanos.containsKey(settled.partition());
+    }
+    return entry.valueBytes == 0
         && entry.partition == settled.partition()
         && entry.ballot.equals(settled.ballot());
   }
