@@ -59,4 +59,12 @@ class DocumentedRunsTest {
     String command = "trefoil " + run.substring(0, run.indexOf(" --", run.indexOf("--seed") + 6));
     assertTrue(captured.out().contains(command), "it says how to repeat it: " + captured.out());
   }
+
+  /// Otherwise the run would show another fault, and not what the rule is needed for.
+  @ParameterizedTest
+  @MethodSource("runs")
+  void itIsCleanWithTheRule(String run) {
+    TestConsole captured = new TestConsole();
+    assertEquals(0, captured.run(run.replaceAll(" --without \\w+", "").split(" ")), captured::out);
+  }
 }
