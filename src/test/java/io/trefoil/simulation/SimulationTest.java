@@ -34,10 +34,10 @@ class SimulationTest {
 
   @Test
   void aBrokenRunSaysHowToRepeatIt() {
-    SimulationSettings settings = SimulationSettings.of(0, 5, Scenario.LOSSY);
+    SimulationSettings settings = SimulationSettings.of(250, 5, Scenario.LOSSY);
     Report broken = Simulation.run(settings.without(List.of("RESOLVE_BEFORE_RETRY")));
     assertFalse(broken.isClean());
-    String command = "trefoil simulate --seed 0 --nodes 5 --scenario lossy";
+    String command = "trefoil simulate --seed 250 --nodes 5 --scenario lossy";
     assertTrue(broken.summary().contains(command), broken::summary);
     assertTrue(broken.summary().contains(" --without RESOLVE_BEFORE_RETRY"), broken::summary);
     assertEquals(
