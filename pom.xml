@@ -172,7 +172,7 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
       <exclusions>
-        <!-- It would put every method of every protobuf message into the executable (docs/decisions/0041). -->
+        <!-- It would put every method of every protobuf message into the executable (decision 0041). -->
         <exclusion>
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-grpc-common</artifactId>
@@ -540,7 +540,7 @@
                 <id>default-test</id>
                 <configuration>
                   <!-- The node shares a large heap with the builds of Quarkus. The serial collector would stop it for
-                       seconds, and after such a pause a node refuses requests (docs/decisions/0027). -->
+                       seconds, and after such a pause a node refuses requests (decision 0027). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</argLine>
                   <runOrder>alphabetical</runOrder>
                   <forkCount>3</forkCount>
@@ -574,7 +574,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (docs/decisions/0043). -->
+                  <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500</argLine>
                   <includes>
                     <include>io/trefoil/cli/simulate/DocumentedRunsTest.java</include>
@@ -644,7 +644,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The builder's default processor has no instructions for AES (docs/decisions/0042). -->
+      <!-- The builder's default processor has no instructions for AES (decision 0042). -->
       <id>native-x86</id>
       <activation>
         <property>

@@ -31,21 +31,21 @@ cluster:
   # -- DNS domain of the Kubernetes cluster, part of the seeds' names.
   domain: cluster.local
 
-# -- Other settings of the nodes, without the prefix `trefoil.` (docs/operations.md, "Settings"). Example:
+# -- Other settings of the nodes, without the prefix `trefoil.` (docs/guides/operations.md, "Settings"). Example:
 # {eviction-delay: 2m, storage.sync: always, limits.open-operations: 20000}. A change restarts the pods one by
 # one.
 settings: {}
 
 sealing:
   # -- Secret with the keys that encrypt packets between the pods (`trefoil.peer.keys-file`). Empty: the chart makes
-  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/operations.md,
+  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/guides/operations.md,
   # "Sealing").
   existingSecret: ""
   # -- Entry of the secret that has the keys.
   secretKey: keys
 
 access:
-  # -- Secret that says who may use the HTTP API (docs/security.md). Its entry `tokens` is the file that
+  # -- Secret that says who may use the HTTP API (docs/guides/security.md). Its entry `tokens` is the file that
   # `trefoil token` writes. Its entry `token` is the token of an operator: the pods use it when they stop and when
   # the number of pods changes. Empty: the chart makes both at the first installation and keeps the token.
   existingSecret: ""
@@ -56,7 +56,7 @@ access:
 
 image:
   # -- Repository of the image, such as registry.example.org/trefoil. You must set it: there is no public image, so
-  # build and push your own (docs/operations.md, "Image").
+  # build and push your own (docs/guides/operations.md, "Image").
   repository: ""
   # -- Tag of the image. Empty: the chart's appVersion.
   tag: ""
@@ -96,7 +96,7 @@ scaleDown:
 persistence:
   # -- Keeps data on a volume per pod. false: data is in memory only. If all three pods restart, the data is lost.
   enabled: true
-  # -- Size of each pod's volume. To change it later takes three steps (docs/operations.md, "A larger volume").
+  # -- Size of each pod's volume. To change it later takes three steps (docs/guides/operations.md, "A larger volume").
   size: 10Gi
   # -- Storage class. null: the cluster's default; "": volumes that you made beforehand.
   storageClassName: null
@@ -228,7 +228,7 @@ metrics:
     enabled: false
     labels: {}
     # -- Address of the runbooks in the alerts, if you publish them. The alert's name and .md follow.
-    runbookBase: docs/runbooks
+    runbookBase: docs/guides/runbooks
   dashboard:
     # -- Installs the dashboard as a config map. Grafana's sidecar finds it by the label.
     enabled: false

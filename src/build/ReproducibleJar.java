@@ -25,7 +25,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /// A step of the build: gives the jar of the classes that Quarkus generates the same bytes in every
-/// build (docs/decisions/0038). In Quarkus 3.34, two things in them depend on chance:
+/// build (decision 0038). In Quarkus 3.34, two things in them depend on chance:
 /// - The steps of a start pass objects to each other under numbered keys. The numbers depend on the
 ///   order of the build's threads. They are given again, in the order of their first use.
 /// - The classes of settings are loaded and registered in the order of a hash set. They are sorted.
@@ -83,7 +83,7 @@ final class ReproducibleJar {
   private static void expect(boolean isAsKnown) {
     if (!isAsKnown) {
       throw new IllegalStateException(
-          "This Quarkus generates other classes than 3.34. See docs/decisions/0038.");
+          "This Quarkus generates other classes than 3.34. See decision 0038.");
     }
   }
 

@@ -1,5 +1,5 @@
 # Alerts, as a list of Prometheus rules. The chart replaces the names between at signs. Each alert has a
-# page in docs/runbooks.
+# page in docs/guides/runbooks.
 - alert: TrefoilNodeDown
   # A pod answers while it opens its store, but the node's own metrics are missing.
   expr: >-

@@ -4,7 +4,7 @@
 {{- $seeds := int .Values.cluster.seeds -}}
 {{- $own := not .Values.cluster.externalSeeds -}}
 {{- if not .Values.image.repository -}}
-{{- fail "image.repository is empty, and there is no public image: build one (docs/operations.md, \"Image\"), push it to your registry, and set image.repository=REGISTRY/trefoil and image.tag." -}}
+{{- fail "image.repository is empty, and there is no public image: build one (docs/guides/operations.md, \"Image\"), push it to your registry, and set image.repository=REGISTRY/trefoil and image.tag." -}}
 {{- end -}}
 {{- if and (lt $replicas 3) (not .Values.allowFewerThanThree) -}}
 {{- fail (printf "replicas is %d, but each key has three copies: use 3 or more, or set allowFewerThanThree=true and cluster.seeds=%d for a cluster that may fail." $replicas $replicas) -}}

@@ -6,7 +6,7 @@ info:
   description: |
     A fault-tolerant key-value store. Three nodes keep each key; any node answers any request. All
     operations on one key are linearizable. Each operation has exactly one of these outcomes: done,
-    refused (a condition did not hold), not done (safe to repeat), unknown. docs/http.md has examples.
+    refused (a condition did not hold), not done (safe to repeat), unknown. docs/reference/http.md has examples.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -512,7 +512,7 @@ paths:
       description: |
         Server-sent events, sent when the answering node learns of them, until the client disconnects or
         the process stops. Each has a kind (`event`) and JSON (`data`) with the time, the name of the
-        sending node, and fields that depend on the kind; docs/http.md lists them. A client that is too
+        sending node, and fields that depend on the kind; docs/reference/http.md lists them. A client that is too
         slow gets the event `lost` with the number of skipped events. A comment every ten seconds shows
         that the connection is alive.
       responses:

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /// A [Transport] on an event loop of its own. That loop reads and writes the sockets, encrypts and
-/// encodes, so that the node's loop only runs the protocols (docs/decisions/0050).
+/// encodes, so that the node's loop only runs the protocols (decision 0050).
 ///
 /// The messages of one turn change loops together, and keep their order. If the node is behind,
 /// this loop waits for it. Packets then wait in the sockets, as they do if there is one loop. The

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How keys are named, in requests sent byte by byte: docs/http.md, "Keys".
+/// How keys are named, in requests sent byte by byte: docs/reference/http.md, "Keys".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class KeyTargetTest extends ApiTest {

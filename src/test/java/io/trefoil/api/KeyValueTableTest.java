@@ -15,7 +15,7 @@ import io.trefoil.core.operation.Operation.Get;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Row by row what docs/http.md says of keys and values.
+/// Row by row what docs/reference/http.md says of keys and values.
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class KeyValueTableTest extends ApiTest {

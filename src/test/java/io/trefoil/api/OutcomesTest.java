@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Every end of an operation that is not plain success, as its client sees it: docs/http.md,
-/// "Errors".
+/// Every end of an operation that is not plain success, as its client sees it:
+/// docs/reference/http.md, "Errors".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class OutcomesTest extends ApiTest {

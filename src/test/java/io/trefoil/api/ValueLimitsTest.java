@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Values at and over their limits, announced and not: docs/http.md, "Values".
+/// Values at and over their limits, announced and not: docs/reference/http.md, "Values".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class ValueLimitsTest extends ApiTest {

@@ -48,12 +48,12 @@ class DocumentedCommandsTest {
     assertTrue(calls.size() > 100, () -> "only " + calls.size() + " were found");
   }
 
-  /// Three pods refuse it, as docs/runbooks/README.md says where it names the command.
+  /// Three pods refuse it, as docs/guides/runbooks/README.md says where it names the command.
   @Test
   void noRunbookOfAnAlertTakesAMemberOutThatIsNotLost() throws IOException {
     assertEquals(
         List.of("decommission POD --watch"),
-        calls("docs/runbooks").stream()
+        calls("docs/guides/runbooks").stream()
             .filter(call -> call.startsWith("decommission ") && !call.contains(" --lost"))
             .toList());
   }
@@ -65,7 +65,7 @@ class DocumentedCommandsTest {
         .toArray(String[]::new);
   }
 
-  /// In docs/metrics.md, `trefoil create` is the name of a span.
+  /// In docs/reference/metrics.md, `trefoil create` is the name of a span.
   private static List<String> calls(String folder) throws IOException {
     try (Stream<Path> pages = Files.walk(Path.of(folder))) {
       return pages

@@ -31,8 +31,8 @@ class DocumentedStepsTest {
 
   static List<HasMetadata> manifests() throws IOException {
     String text =
-        Files.readString(Path.of("docs/runbooks/README.md"))
-            + Files.readString(Path.of("docs/operations.md"));
+        Files.readString(Path.of("docs/guides/runbooks/README.md"))
+            + Files.readString(Path.of("docs/guides/operations.md"));
     KubernetesSerialization reader = new KubernetesSerialization();
     return MANIFEST
         .matcher(text)

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Alerts, dashboard and docs/metrics.md, held to what a running node tells.
+/// Alerts, dashboard and docs/reference/metrics.md, held to what a running node tells.
 @QuarkusTest
 class MonitoringTest {
 
@@ -74,7 +74,7 @@ class MonitoringTest {
       assertFalse(rule.getAnnotations().get("summary").isBlank());
       assertTrue(Set.of("warning", "critical").contains(rule.getLabels().get("severity")));
     }
-    try (var pages = Files.list(Path.of("docs/runbooks"))) {
+    try (var pages = Files.list(Path.of("docs/guides/runbooks"))) {
       assertEquals(
           alerts,
           pages
@@ -83,7 +83,7 @@ class MonitoringTest {
               .collect(Collectors.toCollection(TreeSet::new)));
     }
     for (String alert : alerts) {
-      String page = Files.readString(Path.of("docs/runbooks", alert + ".md"));
+      String page = Files.readString(Path.of("docs/guides/runbooks", alert + ".md"));
       assertTrue(page.startsWith("# " + alert + "\n"), alert);
       assertTrue(RUNBOOK.matcher(page).matches(), alert + " has other parts");
     }
@@ -175,7 +175,7 @@ class MonitoringTest {
 
   private static Map<String, String> described() throws IOException {
     Pattern row = Pattern.compile("(?m)^\\| `(trefoil_[a-z_]+)` \\| (\\w+) \\|.*\\|$");
-    Matcher rows = row.matcher(Files.readString(Path.of("docs/metrics.md")));
+    Matcher rows = row.matcher(Files.readString(Path.of("docs/reference/metrics.md")));
     Map<String, String> found = new TreeMap<>();
     while (rows.find()) {
       found.put(rows.group(1), rows.group(2));

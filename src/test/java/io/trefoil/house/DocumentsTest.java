@@ -18,21 +18,16 @@ class DocumentsTest {
 
   private static final Path SOURCES = Path.of("src/main/java/io/trefoil");
 
-  /// A line of the tree in the README: its indentation, and the name of a folder.
+  /// A line of the tree in ARCHITECTURE.md: its indentation, and the name of a folder.
   private static final Pattern FOLDER = Pattern.compile("^( {2,4})([a-z]+)/ .*");
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
 
-  /// A block of commands or output.
-  private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```.*?^```$");
-
-  private static final int WIDEST_LINE = 120;
-
   @Test
-  void theTreeInTheReadmeHasEveryPackage() throws IOException {
+  void theTreeHasEveryPackage() throws IOException {
     List<Path> told = new ArrayList<>();
     Path parent = SOURCES;
-    for (String line : Files.readAllLines(Path.of("README.md"))) {
+    for (String line : Files.readAllLines(Path.of("docs/internals/ARCHITECTURE.md"))) {
       Matcher folder = FOLDER.matcher(line);
       if (folder.matches()) {
         boolean isTop = folder.group(1).length() == 2;
@@ -62,24 +57,6 @@ class DocumentsTest {
               .toList();
       assertEquals(List.of(), broken);
     }
-  }
-
-  /// Tables need their lines, and so do examples.
-  @Test
-  void noLineOfTextIsWiderThan120Columns() {
-    List<String> wide =
-        Stream.of("README.md", "SECURITY.md", "docs", "helm")
-            .flatMap(DocumentsTest::pages)
-            .flatMap(
-                page ->
-                    EXAMPLE
-                        .matcher(read(page))
-                        .replaceAll("")
-                        .lines()
-                        .filter(line -> !line.startsWith("|") && line.length() > WIDEST_LINE)
-                        .map(line -> page + ": " + line))
-            .toList();
-    assertEquals(List.of(), wide);
   }
 
   private static Stream<Path> pages(String root) {

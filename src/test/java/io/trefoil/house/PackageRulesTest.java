@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which package may import which, the table of docs/ARCHITECTURE.md row by row; and what the
-/// protocol and the simulator must do without ([Bans]).
+/// Which package may import which, the table of docs/internals/ARCHITECTURE.md row by row; and what
+/// the protocol and the simulator must do without ([Bans]).
 class PackageRulesTest {
 
   /// Every package under io.trefoil, and what it may import of the others. A protocol's messages

@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /// Serves the OpenAPI description, `META-INF/openapi.yaml`: as it is written, or as JSON. The paths
-/// are those of other Quarkus services (docs/decisions/0041).
+/// are those of other Quarkus services (decision 0041).
 @Singleton
 public class ApiDescription {
 

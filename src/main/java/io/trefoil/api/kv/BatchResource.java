@@ -44,8 +44,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Carries out many independent operations in one request, as docs/http.md describes. A wrong one
-/// fails alone.
+/// Carries out many independent operations in one request, as docs/reference/http.md describes. A
+/// wrong one fails alone.
 @Singleton
 @Path(BatchResource.ROOT)
 public class BatchResource {

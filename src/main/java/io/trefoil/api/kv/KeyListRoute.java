@@ -26,8 +26,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/// `GET /v1/kv` without a key lists keys, as docs/http.md describes. It is not a resource of the
-/// framework, because that could not end a stream with an explanation.
+/// `GET /v1/kv` without a key lists keys, as docs/reference/http.md describes. It is not a resource
+/// of the framework, because that could not end a stream with an explanation.
 @Singleton
 public class KeyListRoute {
 

@@ -36,11 +36,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads and writes keys over HTTP, as docs/http.md describes. Each method checks the whole request
-/// before it starts the operation. The key is read from the raw request target.
+/// Reads and writes keys over HTTP, as docs/reference/http.md describes. Each method checks the
+/// whole request before it starts the operation. The key is read from the raw request target.
 ///
 /// It is not a resource of the framework: values are bytes, so nothing has to be negotiated or
-/// converted, and nearly all requests come here (docs/decisions/0039).
+/// converted, and nearly all requests come here (decision 0039).
 @Singleton
 public class KeyValueRoute {
 

@@ -21,8 +21,8 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
-/// `GET /v1/watch` tells clients which keys change, as docs/http.md describes. It is not a resource
-/// of the framework, because it must know how much a client has read.
+/// `GET /v1/watch` tells clients which keys change, as docs/reference/http.md describes. It is not
+/// a resource of the framework, because it must know how much a client has read.
 @Singleton
 public class WatchRoute {
 

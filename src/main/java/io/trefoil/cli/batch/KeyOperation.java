@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/// Makes the operations of a batch as JSON, in the form that docs/http.md describes. The caller may
-/// add more fields.
+/// Makes the operations of a batch as JSON, in the form that docs/reference/http.md describes. The
+/// caller may add more fields.
 public final class KeyOperation {
 
   private KeyOperation() {}

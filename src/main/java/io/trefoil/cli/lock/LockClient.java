@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Takes and releases one lock, with requests that any client can send (docs/locks.md).
+/// Takes and releases one lock, with requests that any client can send (docs/guides/locks.md).
 ///
 /// The lock is a key whose value expires. Another key counts the holders. Its number is the fencing
 /// token: a later holder has a higher one.

@@ -20,7 +20,7 @@ import io.trefoil.core.register.protocol.CopyDamage;
 import java.util.Set;
 
 /// Lists keys over all partitions, or those of one, page by page. Every node asks for its clients,
-/// and answers what it holds itself (docs/protocols/listing.md).
+/// and answers what it holds itself (docs/internals/protocols/listing.md).
 public final class ListingMachine implements Machine<ListingMessage, ListingAlarm, Void> {
 
   private final KeyLister lister;

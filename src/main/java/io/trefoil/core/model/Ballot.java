@@ -1,7 +1,7 @@
 package io.trefoil.core.model;
 
 /// The number of one attempt to write a register. Higher ballots win. Ballots are unique, because a
-/// node never repeats a draw. Safety depends on that, not on the clock (docs/decisions/0003).
+/// node never repeats a draw. Safety depends on that, not on the clock (decision 0003).
 ///
 /// @param epoch the partition's epoch in which the ballot was drawn; 0 only for [#ZERO]
 /// @param at the node's hybrid time, or later

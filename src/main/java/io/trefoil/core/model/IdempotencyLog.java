@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// A log is accepted under a ballot, like a record. A change replaces both at once. A blind write
 /// replaces only the record, because it has not read the log. So the log can have a lower ballot
-/// than the record (docs/decisions/0026).
+/// than the record (decision 0026).
 ///
 /// @param ballot the ballot under which it was accepted; [Ballot#ZERO] if none ever was
 /// @param entries the operations, oldest first

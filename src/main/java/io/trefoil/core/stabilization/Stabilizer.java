@@ -34,7 +34,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Completes the copies of all partitions that this node votes for, proves that they equal the
-/// co-voters' copies, and detects when they no longer do (docs/protocols/stabilization.md).
+/// co-voters' copies, and detects when they no longer do
+/// (docs/internals/protocols/stabilization.md).
 ///
 /// Whenever the voters of a partition change, each voter reads its copy, compares bucket sums with
 /// a co-voter, and copies the buckets whose sums differ. Later comparisons use the sums from that

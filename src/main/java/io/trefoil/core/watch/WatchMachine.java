@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Tells the watchers of this node which keys change, and other nodes what changes here
-/// (docs/protocols/watch.md).
+/// (docs/internals/protocols/watch.md).
 public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Void> {
 
   private final ChangeFollower follower;

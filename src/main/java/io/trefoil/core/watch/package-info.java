@@ -1,3 +1,3 @@
 /// Tells watchers which keys change. Begin with [WatchMachine]; rules and reasons are in
-/// docs/protocols/watch.md.
+/// docs/internals/protocols/watch.md.
 package io.trefoil.core.watch;

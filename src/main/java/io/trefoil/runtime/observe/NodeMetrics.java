@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/// The metrics of one node; docs/metrics.md lists all of them.
+/// The metrics of one node; docs/reference/metrics.md lists all of them.
 public final class NodeMetrics implements NodeListener {
 
   private static final String MALFORMED = "malformed";

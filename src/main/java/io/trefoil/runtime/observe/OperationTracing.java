@@ -19,7 +19,7 @@ import java.util.function.Function;
 /// voter, from the question to the answer. A voter slower than the quorum answers after the
 /// operation's end. If a voter never answers, its span ends with an error.
 ///
-/// docs/metrics.md lists the names and attributes.
+/// docs/reference/metrics.md lists the names and attributes.
 public final class OperationTracing implements NodeListener {
 
   private static final AttributeKey<String> OPERATION = AttributeKey.stringKey("trefoil.operation");

@@ -11,7 +11,7 @@ import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 ///   this machine only.
 /// - `quarkus.vertx.event-loops-pool-size`: one event loop for two processors serves HTTP. The node
 ///   has a loop of its own, and each further one makes it wake up more often for less work
-///   (docs/decisions/0037).
+///   (decision 0037).
 public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
 
   @Override

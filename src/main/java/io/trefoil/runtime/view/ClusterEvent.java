@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// An event in the cluster, for people and programs outside: `GET /v1/cluster/events` returns them.
-/// docs/http.md lists the kinds and their fields.
+/// docs/reference/http.md lists the kinds and their fields.
 ///
 /// @param kind what happened, in one word
 /// @param fields the details by name: strings, numbers, booleans, lists and maps of them; null for

@@ -8,7 +8,8 @@ import io.trefoil.simulation.world.World;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The rules that must hold after every event, and those that must hold at rest (docs/testing.md).
+/// The rules that must hold after every event, and those that must hold at rest
+/// (docs/guides/testing.md).
 public final class Invariants {
 
   private Invariants() {}

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Clients take one lock again and again, as docs/locks.md describes: a key whose value expires,
-/// and a counter of the holders. Some holders freeze until long after their time.
+/// Clients take one lock again and again, as docs/guides/locks.md describes: a key whose value
+/// expires, and a counter of the holders. Some holders freeze until long after their time.
 ///
 /// No two hold the lock at the same time, and a later holder has a higher number.
 public final class Locks implements Workload {

@@ -3,7 +3,7 @@ package io.trefoil.storage.commit;
 /// Decides whether a read first looks into the store's memory, on the event loop. A lookup that
 /// finds the register saves the way to a reader thread and back. One that does not costs twice as
 /// much as that saves. So lookups stop while fewer than two of three succeed, as in a store that is
-/// much larger than its cache (docs/decisions/0056).
+/// much larger than its cache (decision 0056).
 final class MemoryLookups {
 
   private static final int MISS_COST = 2;

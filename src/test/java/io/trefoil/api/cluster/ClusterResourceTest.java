@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The cluster and the place of a key, as JSON: docs/http.md, "Cluster".
+/// The cluster and the place of a key, as JSON: docs/reference/http.md, "Cluster".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class ClusterResourceTest extends ApiTest {

@@ -49,7 +49,7 @@ class ExamplesTest {
   @Test
   void everyCurlCommandHasTheStatusThatIsWrittenBesideIt() throws Exception {
     assumeTrue(isThere("curl"), "there is no curl");
-    String document = Files.readString(Path.of("docs/http.md"));
+    String document = Files.readString(Path.of("docs/reference/http.md"));
     String section =
         document.substring(
             document.indexOf("## Keys and values"), document.indexOf("## Listing keys"));
@@ -114,9 +114,9 @@ class ExamplesTest {
     assertEquals("2", store.get(key).readEntity(String.class));
   }
 
-  /// The program of docs/http.md that begins like this.
+  /// The program of docs/reference/http.md that begins like this.
   private static String program(String fence, String begin) throws IOException {
-    String document = Files.readString(Path.of("docs/http.md"));
+    String document = Files.readString(Path.of("docs/reference/http.md"));
     int start = document.indexOf(fence + "\n" + begin) + fence.length() + 1;
     assertTrue(start > fence.length(), () -> "a program that begins with " + begin);
     return document.substring(start, document.indexOf("```", start));

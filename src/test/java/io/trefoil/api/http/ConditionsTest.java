@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Conditional requests: docs/http.md, "Conditions".
+/// Conditional requests: docs/reference/http.md, "Conditions".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class ConditionsTest extends ApiTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How a client says how it wants its operation done: docs/http.md, "Headers".
+/// How a client says how it wants its operation done: docs/reference/http.md, "Headers".
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class RequestOptionsTest extends ApiTest {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What docs/http.md says of batches.
+/// What docs/reference/http.md says of batches.
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class BatchTest extends ApiTest {

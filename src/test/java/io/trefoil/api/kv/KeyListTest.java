@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What docs/http.md says of listing keys.
+/// What docs/reference/http.md says of listing keys.
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class KeyListTest extends ApiTest {

@@ -83,7 +83,7 @@ class AllowedSitesTest extends ApiTest {
         .statusCode(404);
   }
 
-  /// A fake node with the setting that docs/http.md names.
+  /// A fake node with the setting that docs/reference/http.md names.
   public static final class WithCors implements QuarkusTestProfile {
 
     @Override

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/// A proxy that runs with the configuration of docs/proxies.md, in front of one node. The two other
-/// nodes of that configuration are down.
+/// A proxy that runs with the configuration of docs/guides/proxies.md, in front of one node. The
+/// two other nodes of that configuration are down.
 final class RunningProxy implements AutoCloseable {
 
   /// A proxy program, and what its configuration needs around the part in the document.
@@ -135,7 +135,7 @@ final class RunningProxy implements AutoCloseable {
   }
 
   private static String documented(Kind kind) throws IOException {
-    String document = Files.readString(Path.of("docs/proxies.md"));
+    String document = Files.readString(Path.of("docs/guides/proxies.md"));
     int begin = document.indexOf(kind.fence) + kind.fence.length();
     return document.substring(begin, document.indexOf("```", begin));
   }

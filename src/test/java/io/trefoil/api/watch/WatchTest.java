@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What docs/http.md says of watching, against a real node.
+/// What docs/reference/http.md says of watching, against a real node.
 @QuarkusTest
 @TestProfile(RealNode.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -24,7 +24,7 @@ class ClientProfileTest {
   @BeforeEach
   void write() throws IOException {
     folder = Files.createDirectories(home.resolve(".config").resolve("trefoil"));
-    String example = Files.readString(Path.of("docs/cli.md")).split("```properties\n")[1];
+    String example = Files.readString(Path.of("docs/reference/cli.md")).split("```properties\n")[1];
     Files.writeString(folder.resolve("config"), example.substring(0, example.indexOf("```")));
   }
 

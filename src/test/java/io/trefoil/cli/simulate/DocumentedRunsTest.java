@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// For each rule of the protocols the documents name a run that breaks without it. It must break.
 class DocumentedRunsTest {
 
-  private static final Path DOCUMENTS = Path.of("docs");
+  private static final Path DOCUMENTS = Path.of("docs/internals");
 
   /// A table row that begins with a rule and has a run in it.
   private static final Pattern ROW =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How evenly keys lie, and how many move: the figures of docs/protocols/map.md.
+/// How evenly keys lie, and how many move: the figures of docs/internals/protocols/map.md.
 final class BalanceTest {
 
   private static final int KEYS = 500_000;

@@ -119,7 +119,7 @@ class NodeMetricsTest {
 
   @Test
   void everyReasonOfADroppedPacketIsExplained() throws IOException {
-    String runbook = Files.readString(Path.of("docs/runbooks/TrefoilPacketsRejected.md"));
+    String runbook = Files.readString(Path.of("docs/guides/runbooks/TrefoilPacketsRejected.md"));
     NodeMetrics metrics = metrics();
     for (String reason : NodeMetrics.REASONS) {
       assertTrue(runbook.contains("`" + reason + "`"), reason);

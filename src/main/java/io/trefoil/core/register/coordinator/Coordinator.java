@@ -34,9 +34,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-/// Runs client operations (docs/protocols/registers.md): a read in one round trip if a quorum
-/// agrees, a blind write in one, a change in two. A write that was left unfinished is resolved, or
-/// its outcome is unknown.
+/// Runs client operations (docs/internals/protocols/registers.md): a read in one round trip if a
+/// quorum agrees, a blind write in one, a change in two. A write that was left unfinished is
+/// resolved, or its outcome is unknown.
 ///
 /// Every operation ends by its deadline. If its record was never sent, it is then not done. If its
 /// record may have reached a replica, its outcome is unknown.
@@ -276,9 +276,8 @@ public final class Coordinator {
 
   /// If the live voters are no quorum, the write is prepared first. Then no record is sent that
   /// could leave the outcome unknown. A hot key needs all voters: if two blind writes collide, the
-  /// outcome of the loser can depend on each of them (docs/decisions/0045). A write is also
-  /// prepared while the partition waits for a voter, because its record has to say what it
-  /// replaces.
+  /// outcome of the loser can depend on each of them (decision 0045). A write is also prepared
+  /// while the partition waits for a voter, because its record has to say what it replaces.
   private boolean mayWriteBlindly(OpenOperation operation, Condition condition) {
     ReplicaSet voters = operations.voters(operation);
     return condition instanceof Condition.Always

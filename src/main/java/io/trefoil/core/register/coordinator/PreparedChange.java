@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 /// to the key's first live voter. There all of them queue up instead of outbidding each other. An
 /// operation is delegated once at most, and only before its record was sent. A change is never
 /// taken back: a voter that was only slow would still carry it out, after this node had found the
-/// condition broken and answered refused (docs/decisions/0007).
+/// condition broken and answered refused (decision 0007).
 final class PreparedChange {
 
   private static final int MAX_PAUSE_DOUBLINGS = 6;

@@ -26,9 +26,9 @@ import java.util.Set;
 
 /// Evaluates an operation by a quorum of promises. It is a pure function.
 ///
-/// An operation with an Idempotency-Key is looked up in the key's log (docs/decisions/0026). If it
-/// is there, that is its outcome. If not, it never happened: a log that was chosen is known to
-/// every quorum, and this quorum has promised a higher ballot since.
+/// An operation with an Idempotency-Key is looked up in the key's log (decision 0026). If it is
+/// there, that is its outcome. If not, it never happened: a log that was chosen is known to every
+/// quorum, and this quorum has promised a higher ballot since.
 ///
 /// For any other operation, three questions are answered in this order.
 /// 1. **Was the operation done already?** If the highest record carries the operation's own

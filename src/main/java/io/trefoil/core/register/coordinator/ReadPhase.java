@@ -35,7 +35,7 @@ sealed interface ReadPhase extends Phase {
   /// [PreparedChange] with the identity function, which completes any unfinished write.
   ///
   /// Only the nearest quorum is asked at first. The other voters are asked if these differ, refuse
-  /// or are late (docs/decisions/0047).
+  /// or are late (decision 0047).
   record Reading() implements ReadPhase {
     @Override
     public OperationKind kind() {

@@ -10,7 +10,7 @@ import io.trefoil.core.operation.Request;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages between coordinators and replicas. Table: docs/protocols/registers.md.
+/// The messages between coordinators and replicas. Table: docs/internals/protocols/registers.md.
 public sealed interface RegisterMessage {
 
   /// A request from a coordinator to a replica, about one key.

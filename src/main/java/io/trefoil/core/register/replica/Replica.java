@@ -42,7 +42,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The acceptor: one node's copies of the registers it votes for (docs/protocols/registers.md).
+/// The acceptor: one node's copies of the registers it votes for
+/// (docs/internals/protocols/registers.md).
 ///
 /// Prepares and accepts are checked against the newest state, in the order in which they arrive,
 /// and are answered when their own state is on disk. Reads are answered from the disk's state. So a

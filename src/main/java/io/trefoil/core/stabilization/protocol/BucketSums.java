@@ -15,10 +15,10 @@ import java.util.List;
 /// with a probability of 2^-64.
 ///
 /// Tombstones count like values, because a copy that lacks a tombstone may hold the deleted value
-/// (docs/decisions/0012). Where a key's idempotency log is older than its record, the log's ballot
-/// counts too: copies may differ in it alone. A promise also counts if it is above the record, or
-/// if there is no record. It has a different hash than a record under the same ballot: one copy may
-/// have accepted what another has only promised.
+/// (decision 0012). Where a key's idempotency log is older than its record, the log's ballot counts
+/// too: copies may differ in it alone. A promise also counts if it is above the record, or if there
+/// is no record. It has a different hash than a record under the same ballot: one copy may have
+/// accepted what another has only promised.
 public final class BucketSums {
 
   /// The number of buckets: the number of bits of a `long`.
