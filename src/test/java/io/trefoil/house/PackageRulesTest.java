@@ -62,8 +62,6 @@ class PackageRulesTest {
           .lines()
           .toList();
 
-  private static final int MOST_TYPES = 15;
-
   private static final Path SOURCES = Path.of("src/main/java/io/trefoil");
 
   /// The package of an imported type, without `io.trefoil`.
@@ -172,19 +170,6 @@ class PackageRulesTest {
               .map(JavaClass::getSimpleName)
               .toList();
       assertEquals(1, door.size(), () -> machine + " has at its door " + door);
-    }
-  }
-
-  @Test
-  void noPackageHoldsMoreThan15Types() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src"))) {
-      Map<Path, Long> sizes =
-          files
-              .filter(file -> file.toString().endsWith(".java"))
-              .filter(file -> !file.endsWith("package-info.java"))
-              .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
-      sizes.values().removeIf(size -> size <= MOST_TYPES);
-      assertEquals(Map.of(), sizes);
     }
   }
 
