@@ -24,11 +24,10 @@ import java.util.stream.Stream;
 /// | `spare` | nothing of value: space that the store gives up when the disk is full |
 /// | `native/` | RocksDB's library, copied once |
 ///
-/// Rule for upgrades: a release reads its own format and the one before, which it converts on
-/// opening. It refuses all others.
+/// A folder of another format is refused.
 public final class DataDirectory implements AutoCloseable {
 
-  /// The format that this release writes.
+  /// The format that this release reads and writes.
   static final int FORMAT = 4;
 
   private static final String PREFIX = "trefoil ";
@@ -40,7 +39,6 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
-  private boolean isOlder;
 
   private DataDirectory(Path path, FileChannel channel) {
     this.path = path;
@@ -78,19 +76,6 @@ public final class DataDirectory implements AutoCloseable {
     } catch (UnusableDirectoryException unusable) {
       directory.close();
       throw unusable;
-    }
-  }
-
-  /// Whether the folder has the format before this release's, and must be converted.
-  public boolean isOlder() {
-    return isOlder;
-  }
-
-  /// The folder has been converted.
-  public void upgrade() throws IOException {
-    if (isOlder) {
-      writeFormat();
-      isOlder = false;
     }
   }
 
@@ -171,8 +156,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private void checkVersion(String line) throws UnusableDirectoryException {
-    isOlder = line.equals(PREFIX + (FORMAT - 1));
-    if (isOlder || line.equals(PREFIX + FORMAT)) {
+    if (line.equals(PREFIX + FORMAT)) {
       return;
     }
     throw new UnusableDirectoryException(
@@ -180,9 +164,7 @@ public final class DataDirectory implements AutoCloseable {
         line.matches(PREFIX + "\\d{1,9}")
             ? "has format "
                 + line.substring(PREFIX.length())
-                + ", which this release cannot read: it reads formats "
-                + (FORMAT - 1)
-                + " and "
+                + ", which this release cannot read: it reads format "
                 + FORMAT
             : "has a damaged format file, which reads '" + line + "'");
   }

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Scenarios 13, 15, 24, 25 and 30 with packaged processes: five nodes are killed one by one until
-/// one is left; then the cluster grows to six. All the time a client keeps a copy of the store by
-/// watching it. Each test continues where the last one ended.
+/// With packaged processes: five nodes are killed one by one until one is left; then the cluster
+/// grows to six. All the time a client keeps a copy of the store by watching it. Each test
+/// continues where the last one ended.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LossesIT {
 

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Scenario 26 with packaged processes: a network split that lasts longer than the lease and the
-/// eviction delay. Each test continues where the last one ended. They are skipped on machines
-/// without network namespaces.
+/// With packaged processes: a network split that lasts longer than the lease and the eviction
+/// delay. Each test continues where the last one ended. They are skipped on machines without
+/// network namespaces.
 ///
 /// The two nodes of the minority are in one zone, so no partition has two of its three voters
 /// there. Otherwise such a partition would be unavailable during the split. With the zones, the

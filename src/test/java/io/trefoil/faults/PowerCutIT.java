@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Scenarios 22 and 31 with packaged processes: all replicas of a key are killed at the same time,
-/// while a client writes. `-Dtrefoil.rounds=20` repeats the power cut.
+/// With packaged processes: all replicas of a key are killed at the same time, while a client
+/// writes. `-Dtrefoil.rounds=20` repeats the power cut.
 class PowerCutIT {
 
   private static final int NODES = 4;

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Scenarios 27 and 33 with packaged processes: three nodes are restarted one after the other, one
-/// is frozen, and two are lost for good. Each test continues where the last one ended.
-/// `-Dtrefoil.rounds=2` freezes for 30 s instead of 12.
+/// With packaged processes: three nodes are restarted one after the other, one is frozen, and two
+/// are lost for good. Each test continues where the last one ended. `-Dtrefoil.rounds=2` freezes
+/// for 30 s instead of 12.
 @ParameterizedClass(name = "with {0} loops")
 @ValueSource(ints = {1, 2})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

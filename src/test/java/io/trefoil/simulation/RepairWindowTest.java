@@ -24,8 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Client operations between a node's death and the completion of the third copy, and their results
-/// when the node returns: scenarios 15, 18 and 19. `-Dtrefoil.seeds=200` runs more seeds than the
-/// build does.
+/// when the node returns. `-Dtrefoil.seeds=200` runs more seeds than the build does.
 class RepairWindowTest {
 
   private static final int KEYS = 100;

@@ -30,8 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Clients work while the cluster is split, paused, extended, cut off from power or restarted node
-/// by node: scenarios 24, 26, 27, 31 and 33. `-Dtrefoil.seeds=200` runs more seeds than the build
-/// does.
+/// by node. `-Dtrefoil.seeds=200` runs more seeds than the build does.
 class ScenariosUnderLoadTest {
 
   private static final Duration SOON = Duration.ofSeconds(90);

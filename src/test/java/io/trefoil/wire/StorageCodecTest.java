@@ -9,7 +9,6 @@ import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.IdempotencyLog;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -21,8 +20,6 @@ import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.StorageProto;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -58,15 +55,14 @@ class StorageCodecTest {
     }
   }
 
-  /// Earlier releases stored no ballot with the outcomes, and no refusals.
   @Test
-  void theOutcomesThatAnEarlierReleaseWroteAreRead() throws UnreadableStateException {
+  void aLogWithoutItsBallotIsUnreadable() {
     Version version = new Version(new Ballot(1, HybridTimestamp.ofMillis(9), new NodeId(1), 2));
     var record =
         ModelProto.Record.newBuilder()
             .setVersion(ModelCodec.encode(version.ballot()))
-            .addMemory(
-                ModelProto.Remembered.newBuilder()
+            .addLog(
+                ModelProto.IdempotencyEntry.newBuilder()
                     .setIdempotency(7)
                     .setVersion(ModelCodec.encode(version.ballot())));
     byte[] message =
@@ -79,9 +75,7 @@ class StorageCodecTest {
     bytes[0] = StorageCodec.FORMAT;
     System.arraycopy(message, 0, bytes, 1, message.length);
 
-    var entry = new IdempotencyLog.Entry(7, version, Optional.empty());
-    assertEquals(
-        new IdempotencyLog(HIGH, List.of(entry)), StorageCodec.decodeRegister(bytes).log());
+    assertThrows(UnreadableStateException.class, () -> StorageCodec.decodeRegister(bytes));
   }
 
   @Test

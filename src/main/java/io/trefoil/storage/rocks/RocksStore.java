@@ -104,13 +104,12 @@ public final class RocksStore implements Store {
     }
   }
 
-  /// Builds the index if an earlier release wrote this store, or if the index was found damaged.
+  /// Builds the index if it was found damaged.
   private void completeIndex() throws RocksDBException, IOException {
     boolean isMissing = database.db().get(database.node(), NodeStateTable.NO_INDEX) != null;
-    if (isMissing || directory.isOlder()) {
+    if (isMissing) {
       index.build(reader::decode);
       database.db().delete(database.node(), NodeStateTable.NO_INDEX);
-      directory.upgrade();
     }
   }
 

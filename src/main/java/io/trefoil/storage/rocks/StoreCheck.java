@@ -83,10 +83,6 @@ public final class StoreCheck {
   public static Result of(Path path, StoreCodecs codecs, LongConsumer progress)
       throws UnusableDirectoryException {
     try (DataDirectory directory = DataDirectory.existing(path)) {
-      if (directory.isOlder()) {
-        throw new UnusableDirectoryException(
-            path, "was written by an earlier release: start its node once, then check it");
-      }
       try {
         RocksLibrary.loadWithoutCopy(directory.libraryFolder());
       } catch (IOException failure) {

@@ -29,7 +29,7 @@ final class ClaimCodec {
             .setIncarnation(claim.incarnation())
             .setState(encode(claim.state()))
             .setAbsenceMillis(claim.absence().toMillis())
-            .setProfile(encode(claim.metadata()));
+            .setMetadata(encode(claim.metadata()));
     if (!claim.accuser().equals(claim.subject())) {
       wire.setAccuser(claim.accuser().bits());
     }
@@ -47,7 +47,7 @@ final class ClaimCodec {
         decode(wire.getState()),
         wire.getAccuser() == 0 ? subject : new NodeId(wire.getAccuser()),
         duration(wire.getAbsenceMillis()),
-        decode(wire.getProfile()));
+        decode(wire.getMetadata()));
   }
 
   static List<Claim> decode(List<MembershipProto.Claim> wire) throws UndecodableException {
@@ -71,8 +71,8 @@ final class ClaimCodec {
     return Duration.ofMillis(millis);
   }
 
-  private static MembershipProto.Profile encode(NodeMetadata metadata) {
-    return MembershipProto.Profile.newBuilder()
+  private static MembershipProto.NodeMetadata encode(NodeMetadata metadata) {
+    return MembershipProto.NodeMetadata.newBuilder()
         .setName(metadata.name())
         .setAddress(ModelCodec.encode(metadata.address()))
         .setZone(metadata.zone())
@@ -85,7 +85,8 @@ final class ClaimCodec {
         .build();
   }
 
-  private static NodeMetadata decode(MembershipProto.Profile wire) throws UndecodableException {
+  private static NodeMetadata decode(MembershipProto.NodeMetadata wire)
+      throws UndecodableException {
     unless(wire.getWireVersion() >= 0, "wire-version");
     unless(wire.getDiskUse() >= 0 && wire.getDiskUse() <= DiskMeasured.FULL, "disk-use");
     return new NodeMetadata(

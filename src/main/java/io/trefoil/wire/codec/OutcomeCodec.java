@@ -54,19 +54,19 @@ final class OutcomeCodec {
     var wire = ModelProto.Outcome.Inspected.newBuilder();
     for (ReplicaState replicaState : inspected.replicaStates()) {
       var each =
-          ModelProto.Outcome.Holding.newBuilder()
+          ModelProto.Outcome.ReplicaState.newBuilder()
               .setNode(replicaState.node().bits())
               .setAccepted(ModelCodec.encode(replicaState.accepted()));
       replicaState.record().ifPresent(record -> each.setRecord(RecordCodec.encode(record)));
-      wire.addHoldings(each);
+      wire.addReplicaStates(each);
     }
     return wire.build();
   }
 
   private static Outcome.Inspected decode(ModelProto.Outcome.Inspected wire)
       throws UndecodableException {
-    var replicaStates = new ArrayList<ReplicaState>(wire.getHoldingsCount());
-    for (ModelProto.Outcome.Holding each : wire.getHoldingsList()) {
+    var replicaStates = new ArrayList<ReplicaState>(wire.getReplicaStatesCount());
+    for (ModelProto.Outcome.ReplicaState each : wire.getReplicaStatesList()) {
       replicaStates.add(
           new ReplicaState(
               ModelCodec.node(each.getNode()),

@@ -17,30 +17,31 @@ final class PromiseCodec {
 
   static RegisterProto.Prepare encode(Prepare prepare) {
     return RegisterProto.Prepare.newBuilder()
-        .setExchange(RegisterCodec.encode(prepare.roundId()))
-        .setSubject(RegisterCodec.encode(prepare.location()))
+        .setRoundId(RegisterCodec.encode(prepare.roundId()))
+        .setLocation(RegisterCodec.encode(prepare.location()))
         .setBallot(ModelCodec.encode(prepare.ballot()))
-        .setIntent(encode(prepare.operationInfo()))
+        .setOperationInfo(encode(prepare.operationInfo()))
         .build();
   }
 
   static Prepare decode(RegisterProto.Prepare wire) throws UndecodableException {
     return new Prepare(
-        RegisterCodec.decode(wire.getExchange()),
-        RegisterCodec.decode(wire.getSubject()),
+        RegisterCodec.decode(wire.getRoundId()),
+        RegisterCodec.decode(wire.getLocation()),
         ModelCodec.drawn(wire.getBallot()),
-        decode(wire.getIntent()));
+        decode(wire.getOperationInfo()));
   }
 
-  private static RegisterProto.Intent encode(OperationInfo operationInfo) {
-    return RegisterProto.Intent.newBuilder()
+  private static RegisterProto.OperationInfo encode(OperationInfo operationInfo) {
+    return RegisterProto.OperationInfo.newBuilder()
         .setKind(ModelCodec.encode(operationInfo.kind()))
         .setCondition(RequestCodec.encode(operationInfo.condition()))
         .setVersion(ModelCodec.encode(operationInfo.version()))
         .build();
   }
 
-  private static OperationInfo decode(RegisterProto.Intent wire) throws UndecodableException {
+  private static OperationInfo decode(RegisterProto.OperationInfo wire)
+      throws UndecodableException {
     return new OperationInfo(
         ModelCodec.decode(wire.getKind()),
         RequestCodec.decode(wire.getCondition()),
@@ -50,9 +51,9 @@ final class PromiseCodec {
   static RegisterProto.Promised encode(Promised promised) {
     var wire =
         RegisterProto.Promised.newBuilder()
-            .setExchange(RegisterCodec.encode(promised.roundId()))
+            .setRoundId(RegisterCodec.encode(promised.roundId()))
             .setAccepted(ModelCodec.encode(promised.accepted()))
-            .setRecollection(encode(promised.history()));
+            .setHistory(encode(promised.history()));
     promised
         .record()
         .ifPresent(
@@ -64,15 +65,15 @@ final class PromiseCodec {
   static Promised decode(RegisterProto.Promised wire) throws UndecodableException {
     Ballot accepted = ModelCodec.decode(wire.getAccepted());
     return new Promised(
-        RegisterCodec.decode(wire.getExchange()),
+        RegisterCodec.decode(wire.getRoundId()),
         accepted,
         RecordCodec.decode(wire.hasRecord(), wire.getRecord()),
         RecordCodec.log(wire.getRecord(), accepted),
-        decode(wire.getRecollection()));
+        decode(wire.getHistory()));
   }
 
-  private static RegisterProto.Recollection encode(OperationHistory history) {
-    var wire = RegisterProto.Recollection.newBuilder();
+  private static RegisterProto.OperationHistory encode(OperationHistory history) {
+    var wire = RegisterProto.OperationHistory.newBuilder();
     history.accepted().map(ModelCodec::encode).ifPresent(wire::setAccepted);
     if (history.spanMillis() != Long.MAX_VALUE) {
       wire.setSpanMillis(history.spanMillis());
@@ -80,7 +81,7 @@ final class PromiseCodec {
     return wire.build();
   }
 
-  private static OperationHistory decode(RegisterProto.Recollection wire)
+  private static OperationHistory decode(RegisterProto.OperationHistory wire)
       throws UndecodableException {
     unless(wire.getSpanMillis() >= 0, "span");
     Optional<Ballot> accepted =

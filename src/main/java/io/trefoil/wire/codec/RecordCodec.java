@@ -28,9 +28,9 @@ public final class RecordCodec {
   public static ModelProto.Record encode(Record record, IdempotencyLog log, Ballot accepted) {
     var wire = encoding(record, log.entries());
     if (log.ballot().equals(accepted)) {
-      wire.setMemoryBallot(ModelProto.Ballot.getDefaultInstance());
+      wire.setLogBallot(ModelProto.Ballot.getDefaultInstance());
     } else if (!log.ballot().equals(Ballot.ZERO)) {
-      wire.setMemoryBallot(ModelCodec.encode(log.ballot()));
+      wire.setLogBallot(ModelCodec.encode(log.ballot()));
     }
     return wire.build();
   }
@@ -38,7 +38,7 @@ public final class RecordCodec {
   /// Encodes a record with the outcomes that are proposed with it.
   static ModelProto.Record.Builder encoding(Record record, List<Entry> outcomes) {
     var wire = builder(record);
-    outcomes.forEach(entry -> wire.addMemory(encode(entry)));
+    outcomes.forEach(entry -> wire.addLog(encode(entry)));
     return wire;
   }
 
@@ -52,16 +52,16 @@ public final class RecordCodec {
     return wire;
   }
 
-  private static ModelProto.Remembered encode(Entry entry) {
+  private static ModelProto.IdempotencyEntry encode(Entry entry) {
     var wire =
-        ModelProto.Remembered.newBuilder()
+        ModelProto.IdempotencyEntry.newBuilder()
             .setIdempotency(entry.idempotency())
             .setVersion(ModelCodec.encode(entry.version()));
     entry
         .refusal()
         .ifPresent(
             refusal -> {
-              var refused = ModelProto.Remembered.Refusal.newBuilder();
+              var refused = ModelProto.IdempotencyEntry.Refusal.newBuilder();
               refusal.current().map(ModelCodec::encode).ifPresent(refused::setCurrent);
               wire.setRefusal(refused);
             });
@@ -88,32 +88,34 @@ public final class RecordCodec {
   /// @param accepted the ballot under which the record was accepted
   public static IdempotencyLog log(ModelProto.Record wire, Ballot accepted)
       throws UndecodableException {
-    Ballot stated = ModelCodec.decode(wire.getMemoryBallot());
-    boolean same = wire.hasMemoryBallot() ? stated.equals(Ballot.ZERO) : wire.getMemoryCount() > 0;
+    Ballot stated = ModelCodec.decode(wire.getLogBallot());
+    boolean same = wire.hasLogBallot() && stated.equals(Ballot.ZERO);
+    unless(wire.hasLogBallot() || wire.getLogCount() == 0, "the log has no ballot");
     unless(!stated.above(accepted), "the log's ballot is above the record's");
     return new IdempotencyLog(same ? accepted : stated, outcomes(wire));
   }
 
   /// Decodes the outcomes that came with a record.
   static List<Entry> outcomes(ModelProto.Record wire) throws UndecodableException {
-    if (wire.getMemoryCount() == 0) {
+    if (wire.getLogCount() == 0) {
       return List.of();
     }
-    var outcomes = new ArrayList<Entry>(wire.getMemoryCount());
-    for (ModelProto.Remembered each : wire.getMemoryList()) {
+    var outcomes = new ArrayList<Entry>(wire.getLogCount());
+    for (ModelProto.IdempotencyEntry each : wire.getLogList()) {
       outcomes.add(decode(each));
     }
     return outcomes;
   }
 
-  private static Entry decode(ModelProto.Remembered wire) throws UndecodableException {
+  private static Entry decode(ModelProto.IdempotencyEntry wire) throws UndecodableException {
     unless(wire.getIdempotency() != 0, "idempotency");
     Optional<Refusal> refusal =
         wire.hasRefusal() ? Optional.of(decode(wire.getRefusal())) : Optional.empty();
     return new Entry(wire.getIdempotency(), version(wire.getVersion()), refusal);
   }
 
-  private static Refusal decode(ModelProto.Remembered.Refusal wire) throws UndecodableException {
+  private static Refusal decode(ModelProto.IdempotencyEntry.Refusal wire)
+      throws UndecodableException {
     return new Refusal(
         wire.hasCurrent() ? Optional.of(version(wire.getCurrent())) : Optional.empty());
   }

@@ -57,7 +57,7 @@ public final class RegisterCodec {
       case PREPARE -> PromiseCodec.decode(wire.getPrepare());
       case PROMISED -> PromiseCodec.decode(wire.getPromised());
       case ACCEPT -> decode(wire.getAccept());
-      case ACCEPTED -> new Accepted(decode(wire.getAccepted().getExchange()));
+      case ACCEPTED -> new Accepted(decode(wire.getAccepted().getRoundId()));
       case OUTBID -> decode(wire.getOutbid());
       case TOO_FAR_AHEAD -> decode(wire.getTooFarAhead());
       case WRONG_EPOCH -> decode(wire.getWrongEpoch());
@@ -68,27 +68,27 @@ public final class RegisterCodec {
     };
   }
 
-  static RegisterProto.Exchange encode(RoundId roundId) {
-    return RegisterProto.Exchange.newBuilder()
+  static RegisterProto.RoundId encode(RoundId roundId) {
+    return RegisterProto.RoundId.newBuilder()
         .setOperation(roundId.operation())
         .setRound(roundId.round())
         .build();
   }
 
-  static RoundId decode(RegisterProto.Exchange wire) throws UndecodableException {
-    unless(wire.getRound() > 0, "exchange");
+  static RoundId decode(RegisterProto.RoundId wire) throws UndecodableException {
+    unless(wire.getRound() > 0, "round");
     return new RoundId(wire.getOperation(), wire.getRound());
   }
 
-  static RegisterProto.Subject encode(KeyLocation location) {
-    return RegisterProto.Subject.newBuilder()
+  static RegisterProto.KeyLocation encode(KeyLocation location) {
+    return RegisterProto.KeyLocation.newBuilder()
         .setKey(location.key().text())
         .setPartition(location.partition())
         .setEpoch(location.epoch())
         .build();
   }
 
-  static KeyLocation decode(RegisterProto.Subject wire) throws UndecodableException {
+  static KeyLocation decode(RegisterProto.KeyLocation wire) throws UndecodableException {
     return new KeyLocation(
         ModelCodec.key(wire.getKey()),
         ModelCodec.partition(wire.getPartition()),
@@ -97,21 +97,21 @@ public final class RegisterCodec {
 
   private static RegisterProto.Read encode(Read read) {
     return RegisterProto.Read.newBuilder()
-        .setExchange(encode(read.roundId()))
-        .setSubject(encode(read.location()))
+        .setRoundId(encode(read.roundId()))
+        .setLocation(encode(read.location()))
         .setKind(ModelCodec.encode(read.kind()))
         .build();
   }
 
   private static Read decode(RegisterProto.Read wire) throws UndecodableException {
     return new Read(
-        decode(wire.getExchange()), decode(wire.getSubject()), ModelCodec.decode(wire.getKind()));
+        decode(wire.getRoundId()), decode(wire.getLocation()), ModelCodec.decode(wire.getKind()));
   }
 
   private static RegisterProto.Reported encode(Reported reported) {
     var wire =
         RegisterProto.Reported.newBuilder()
-            .setExchange(encode(reported.roundId()))
+            .setRoundId(encode(reported.roundId()))
             .setAccepted(ModelCodec.encode(reported.accepted()));
     reported.record().ifPresent(record -> wire.setRecord(RecordCodec.encode(record)));
     return wire.build();
@@ -119,84 +119,85 @@ public final class RegisterCodec {
 
   private static Reported decode(RegisterProto.Reported wire) throws UndecodableException {
     return new Reported(
-        decode(wire.getExchange()),
+        decode(wire.getRoundId()),
         ModelCodec.decode(wire.getAccepted()),
         RecordCodec.decode(wire.hasRecord(), wire.getRecord()));
   }
 
   private static RegisterProto.Accept encode(Accept accept) {
     return RegisterProto.Accept.newBuilder()
-        .setExchange(encode(accept.roundId()))
-        .setSubject(encode(accept.location()))
+        .setRoundId(encode(accept.roundId()))
+        .setLocation(encode(accept.location()))
         .setBallot(ModelCodec.encode(accept.ballot()))
         .setRecord(RecordCodec.encoding(accept.record(), accept.outcomes()))
-        .setFooting(encode(accept.acceptMode()))
+        .setAcceptMode(encode(accept.acceptMode()))
         .setKind(ModelCodec.encode(accept.kind()))
         .build();
   }
 
   private static Accept decode(RegisterProto.Accept wire) throws UndecodableException {
     return new Accept(
-        decode(wire.getExchange()),
-        decode(wire.getSubject()),
+        decode(wire.getRoundId()),
+        decode(wire.getLocation()),
         ModelCodec.drawn(wire.getBallot()),
         RecordCodec.decode(wire.getRecord()),
         RecordCodec.outcomes(wire.getRecord()),
-        decode(wire.getFooting()),
+        decode(wire.getAcceptMode()),
         ModelCodec.decode(wire.getKind()));
   }
 
-  private static RegisterProto.Accept.Footing encode(AcceptMode acceptMode) {
+  private static RegisterProto.Accept.AcceptMode encode(AcceptMode acceptMode) {
     return switch (acceptMode) {
-      case BLIND -> RegisterProto.Accept.Footing.FOOTING_BLIND;
-      case PREPARED -> RegisterProto.Accept.Footing.FOOTING_PREPARED;
+      case BLIND -> RegisterProto.Accept.AcceptMode.ACCEPT_MODE_BLIND;
+      case PREPARED -> RegisterProto.Accept.AcceptMode.ACCEPT_MODE_PREPARED;
     };
   }
 
-  private static AcceptMode decode(RegisterProto.Accept.Footing wire) throws UndecodableException {
+  private static AcceptMode decode(RegisterProto.Accept.AcceptMode wire)
+      throws UndecodableException {
     return switch (wire) {
-      case FOOTING_BLIND -> AcceptMode.BLIND;
-      case FOOTING_PREPARED -> AcceptMode.PREPARED;
+      case ACCEPT_MODE_BLIND -> AcceptMode.BLIND;
+      case ACCEPT_MODE_PREPARED -> AcceptMode.PREPARED;
       case UNRECOGNIZED -> throw UndecodableException.newer();
-      case FOOTING_UNSPECIFIED -> throw because("footing");
+      case ACCEPT_MODE_UNSPECIFIED -> throw because("accept-mode");
     };
   }
 
   private static RegisterProto.Accepted encode(Accepted accepted) {
-    return RegisterProto.Accepted.newBuilder().setExchange(encode(accepted.roundId())).build();
+    return RegisterProto.Accepted.newBuilder().setRoundId(encode(accepted.roundId())).build();
   }
 
   private static RegisterProto.Outbid encode(Outbid outbid) {
     return RegisterProto.Outbid.newBuilder()
-        .setExchange(encode(outbid.roundId()))
+        .setRoundId(encode(outbid.roundId()))
         .setHighest(ModelCodec.encode(outbid.highest()))
         .build();
   }
 
   private static Outbid decode(RegisterProto.Outbid wire) throws UndecodableException {
-    return new Outbid(decode(wire.getExchange()), ModelCodec.decode(wire.getHighest()));
+    return new Outbid(decode(wire.getRoundId()), ModelCodec.decode(wire.getHighest()));
   }
 
   private static RegisterProto.TooFarAhead encode(TooFarAhead tooFarAhead) {
     return RegisterProto.TooFarAhead.newBuilder()
-        .setExchange(encode(tooFarAhead.roundId()))
+        .setRoundId(encode(tooFarAhead.roundId()))
         .setWallMillis(tooFarAhead.wallMillis())
         .build();
   }
 
   private static TooFarAhead decode(RegisterProto.TooFarAhead wire) throws UndecodableException {
-    return new TooFarAhead(decode(wire.getExchange()), wire.getWallMillis());
+    return new TooFarAhead(decode(wire.getRoundId()), wire.getWallMillis());
   }
 
   private static RegisterProto.WrongEpoch encode(WrongEpoch wrongEpoch) {
     return RegisterProto.WrongEpoch.newBuilder()
-        .setExchange(encode(wrongEpoch.roundId()))
+        .setRoundId(encode(wrongEpoch.roundId()))
         .setEpoch(wrongEpoch.epoch())
         .build();
   }
 
   private static WrongEpoch decode(RegisterProto.WrongEpoch wire) throws UndecodableException {
-    return new WrongEpoch(decode(wire.getExchange()), ModelCodec.epoch(wire.getEpoch()));
+    return new WrongEpoch(decode(wire.getRoundId()), ModelCodec.epoch(wire.getEpoch()));
   }
 
   private static RegisterProto.Settle encode(Settle settle) {
@@ -239,7 +240,7 @@ public final class RegisterCodec {
 
   private static RegisterProto.Delegate encode(Delegate delegate) {
     return RegisterProto.Delegate.newBuilder()
-        .setExchange(encode(delegate.roundId()))
+        .setRoundId(encode(delegate.roundId()))
         .setRun(delegate.run())
         .setRequest(RequestCodec.encode(delegate.request()))
         .setDeadlineMillis(delegate.deadlineMillis())
@@ -249,7 +250,7 @@ public final class RegisterCodec {
   private static Delegate decode(RegisterProto.Delegate wire) throws UndecodableException {
     unless(wire.getRun() > 0, "run");
     return new Delegate(
-        decode(wire.getExchange()),
+        decode(wire.getRoundId()),
         wire.getRun(),
         RequestCodec.decode(wire.getRequest()),
         wire.getDeadlineMillis());
@@ -257,12 +258,12 @@ public final class RegisterCodec {
 
   private static RegisterProto.Delegated encode(Delegated delegated) {
     return RegisterProto.Delegated.newBuilder()
-        .setExchange(encode(delegated.roundId()))
+        .setRoundId(encode(delegated.roundId()))
         .setOutcome(OutcomeCodec.encode(delegated.outcome()))
         .build();
   }
 
   private static Delegated decode(RegisterProto.Delegated wire) throws UndecodableException {
-    return new Delegated(decode(wire.getExchange()), OutcomeCodec.decode(wire.getOutcome()));
+    return new Delegated(decode(wire.getRoundId()), OutcomeCodec.decode(wire.getOutcome()));
   }
 }

@@ -32,7 +32,8 @@ public final class StabilizationCodec {
       case Fetch fetch -> wire.setFetch(encode(fetch));
       case Page page -> wire.setPage(encode(page));
       case EpochMismatch epochMismatch ->
-          wire.setMisfit(StabilizationProto.Misfit.newBuilder().setEpoch(epochMismatch.epoch()));
+          wire.setEpochMismatch(
+              StabilizationProto.EpochMismatch.newBuilder().setEpoch(epochMismatch.epoch()));
     }
     return wire.build();
   }
@@ -45,7 +46,8 @@ public final class StabilizationCodec {
       case COMPARED -> decode(number, wire.getCompared());
       case FETCH -> decode(number, wire.getFetch());
       case PAGE -> decode(number, wire.getPage());
-      case MISFIT -> new EpochMismatch(number, ModelCodec.epoch(wire.getMisfit().getEpoch()));
+      case EPOCH_MISMATCH ->
+          new EpochMismatch(number, ModelCodec.epoch(wire.getEpochMismatch().getEpoch()));
       case BODY_NOT_SET -> throw UndecodableException.newer();
     };
   }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Scenario 29 with a number of nodes that suits a build. `-Dtrefoil.nodes=100 -Dtrefoil.keys=10000
-/// -Dtrefoil.partitions=8192` is the full scenario, which takes a minute or two. `-Dtrefoil.seed`
+/// One of many nodes dies, in a cluster of a size that suits a build. The full size takes a minute
+/// or two: `-Dtrefoil.nodes=100 -Dtrefoil.keys=10000 -Dtrefoil.partitions=8192`. `-Dtrefoil.seed`
 /// selects another run.
 class StoreTrialTest {
 

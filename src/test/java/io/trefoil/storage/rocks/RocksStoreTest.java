@@ -42,6 +42,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RocksStoreTest extends StoreContract {
 
@@ -209,18 +211,6 @@ class RocksStoreTest extends StoreContract {
   }
 
   @Test
-  void aStoreOfAnEarlierReleaseGetsItsIndex() throws Exception {
-    store.commit(List.of(Samples.write(3, "apple", 1), Samples.write(4, "pear", 2)), true);
-    store.close();
-    withoutIndex();
-    Files.writeString(folder.resolve("one/format"), "trefoil 3\n");
-    store = open(folder.resolve("one"));
-
-    assertEquals(List.of("apple", "pear"), keys());
-    assertEquals("trefoil 4\n", Files.readString(folder.resolve("one/format")));
-  }
-
-  @Test
   void aDamagedIndexIsBuiltAnew() throws Exception {
     store.commit(List.of(Samples.write(3, "apple", 1)), true);
     store.close();
@@ -248,10 +238,11 @@ class RocksStoreTest extends StoreContract {
     return store.scan(all, 1 << 20).registers().stream().map(row -> row.key().text()).toList();
   }
 
-  @Test
-  void newerFormatIsRefused() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void anotherFormatIsRefused(int format) throws IOException {
     store.close();
-    Files.writeString(folder.resolve("one/format"), "trefoil 5\n");
+    Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
 
     UnusableDirectoryException refusal =
         assertThrows(UnusableDirectoryException.class, () -> open(folder.resolve("one")));
@@ -259,7 +250,8 @@ class RocksStoreTest extends StoreContract {
     assertTrue(
         refusal
             .getMessage()
-            .endsWith("has format 5, which this release cannot read: it reads formats 3 and 4."),
+            .endsWith(
+                "has format " + format + ", which this release cannot read: it reads format 4."),
         refusal.getMessage());
   }
 

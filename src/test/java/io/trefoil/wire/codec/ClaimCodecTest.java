@@ -90,13 +90,13 @@ class ClaimCodecTest {
     refused("state", wire -> wire.setStateValue(0));
     refused("duration", wire -> wire.setAbsenceMillis(-1));
     refused("duration", wire -> wire.setAbsenceMillis(Long.MAX_VALUE));
-    refused("address", wire -> wire.getProfileBuilder().getAddressBuilder().setPort(0));
-    refused("address", wire -> wire.getProfileBuilder().getAddressBuilder().setPort(65_536));
-    refused("address", wire -> wire.getProfileBuilder().getAddressBuilder().setHost(""));
-    refused("name", wire -> wire.getProfileBuilder().setName("é".repeat(128)));
-    refused("weight", wire -> wire.getProfileBuilder().setWeight(0));
-    refused("disk-use", wire -> wire.getProfileBuilder().setDiskUse(101));
-    refused("epoch", wire -> wire.getProfileBuilder().setEpoch(-1));
+    refused("address", wire -> wire.getMetadataBuilder().getAddressBuilder().setPort(0));
+    refused("address", wire -> wire.getMetadataBuilder().getAddressBuilder().setPort(65_536));
+    refused("address", wire -> wire.getMetadataBuilder().getAddressBuilder().setHost(""));
+    refused("name", wire -> wire.getMetadataBuilder().setName("é".repeat(128)));
+    refused("weight", wire -> wire.getMetadataBuilder().setWeight(0));
+    refused("disk-use", wire -> wire.getMetadataBuilder().setDiskUse(101));
+    refused("epoch", wire -> wire.getMetadataBuilder().setEpoch(-1));
   }
 
   private static void refused(String word, Consumer<MembershipProto.Claim.Builder> mistake) {

@@ -222,7 +222,7 @@ class PacketCodecTest {
   void aMistakeInOneMessageRejectsThePacket() {
     var nack = EncodedMessage.of(new Message.OfMembership(new MembershipMessage.Nack(1))).wire();
     var read = EncodedMessage.of(new RandomMessages(1).next()).wire().toBuilder();
-    read.getRegisterBuilder().getReadBuilder().getSubjectBuilder().setKey("");
+    read.getRegisterBuilder().getReadBuilder().getLocationBuilder().setKey("");
 
     assertEquals("key", rejected(frame(nack, read.build())));
   }

@@ -133,7 +133,7 @@ public final class Coordinator {
         .open(client, inTime(delegate, left), turn)
         .ifPresent(
             operation -> {
-              if (left <= 0 && isLimited(delegate)) {
+              if (left <= 0 && rules.contains(Rule.STOP_AT_DEADLINE)) {
                 Outcome late = new Outcome.NotDone(new Outcome.Reason.Late());
                 operations.finish(operation, late, turn);
               } else {
@@ -146,14 +146,9 @@ public final class Coordinator {
   /// The request with the time that its client has left.
   private Request inTime(Delegate delegate, long leftMillis) {
     Request request = delegate.request();
-    return isLimited(delegate)
+    return rules.contains(Rule.STOP_AT_DEADLINE)
         ? request.within(Math.clamp(leftMillis, 1, request.timeoutMillis()))
         : request;
-  }
-
-  /// Whether the message says when the client's time is over. One from an earlier release does not.
-  private boolean isLimited(Delegate delegate) {
-    return delegate.deadlineMillis() > 0 && rules.contains(Rule.STOP_AT_DEADLINE);
   }
 
   /// Whether all voters of a partition are alive and have space.

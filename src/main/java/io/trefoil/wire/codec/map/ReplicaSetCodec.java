@@ -7,7 +7,7 @@ import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.ReplicaSet.Absent;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WireLimits;
-import io.trefoil.wire.proto.MapProto.ClusterMap.Particular;
+import io.trefoil.wire.proto.MapProto;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,10 @@ final class ReplicaSetCodec {
   private ReplicaSetCodec() {}
 
   /// @param places the index of each member in the list of members
-  static Particular encode(int partition, ReplicaSet set, Map<NodeId, Integer> places) {
+  static MapProto.ClusterMap.ReplicaSet encode(
+      int partition, ReplicaSet set, Map<NodeId, Integer> places) {
     var wire =
-        Particular.newBuilder()
+        MapProto.ClusterMap.ReplicaSet.newBuilder()
             .setPartition(partition)
             .addAllOld(ClusterMapCodec.places(set.old(), places))
             .addAllAges(ages(set))
@@ -40,7 +41,7 @@ final class ReplicaSetCodec {
   }
 
   /// @param ids the members, in the order of the list
-  static ReplicaSet decode(Particular set, long epoch, List<NodeId> ids)
+  static ReplicaSet decode(MapProto.ClusterMap.ReplicaSet set, long epoch, List<NodeId> ids)
       throws UndecodableException {
     List<NodeId> old = voters(set.getOldList(), ids);
     List<NodeId> target = set.getTargetCount() == 0 ? old : voters(set.getTargetList(), ids);
@@ -58,7 +59,8 @@ final class ReplicaSetCodec {
         absent(set, epoch, ids));
   }
 
-  private static List<Absent> absent(Particular set, long epoch, List<NodeId> ids)
+  private static List<Absent> absent(
+      MapProto.ClusterMap.ReplicaSet set, long epoch, List<NodeId> ids)
       throws UndecodableException {
     unless(set.getAbsentCount() <= 2 * WireLimits.VOTERS, "absent");
     unless(set.getAbsentAgesCount() == set.getAbsentCount(), "absent");

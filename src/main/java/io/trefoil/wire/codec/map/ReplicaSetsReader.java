@@ -20,7 +20,7 @@ final class ReplicaSetsReader {
   private final int partitions;
   private final int votersEach;
   private int nextVoter;
-  private int nextParticular;
+  private int nextSet;
 
   /// A reader for a map's replica sets.
   ///
@@ -34,7 +34,7 @@ final class ReplicaSetsReader {
 
   List<ReplicaSet> read() throws UndecodableException {
     unless(votersEach >= 1 && votersEach <= WireLimits.VOTERS, "voters");
-    long plain = (long) partitions - wire.getParticularsCount();
+    long plain = (long) partitions - wire.getReplicaSetsCount();
     unless(wire.getVotersCount() == plain * votersEach, "voters");
     var sets = new ArrayList<ReplicaSet>(partitions);
     for (EpochRun run : wire.getEpochsList()) {
@@ -51,9 +51,9 @@ final class ReplicaSetsReader {
   }
 
   private ReplicaSet next(int partition, long epoch) throws UndecodableException {
-    if (nextParticular < wire.getParticularsCount()
-        && wire.getParticulars(nextParticular).getPartition() == partition) {
-      return ReplicaSetCodec.decode(wire.getParticulars(nextParticular++), epoch, ids);
+    if (nextSet < wire.getReplicaSetsCount()
+        && wire.getReplicaSets(nextSet).getPartition() == partition) {
+      return ReplicaSetCodec.decode(wire.getReplicaSets(nextSet++), epoch, ids);
     }
     unless(nextVoter < wire.getVotersCount(), "voters");
     List<NodeId> voters =

@@ -39,7 +39,7 @@ final class ReplicaSetsWriter {
       if (isPlain(set)) {
         wire.addAllVoters(ClusterMapCodec.places(set.old(), places));
       } else {
-        wire.addParticulars(ReplicaSetCodec.encode(partition, set, places));
+        wire.addReplicaSets(ReplicaSetCodec.encode(partition, set, places));
       }
     }
     writeEpochs(wire);

@@ -60,7 +60,7 @@ final class ReportCodec {
     return MapProto.ReportAnswer.newBuilder()
         .setNumber(noted.number())
         .setGranted(noted.granted())
-        .setSummary(encode(noted.health()))
+        .setHealth(encode(noted.health()))
         .setDroppable(encode(noted.droppable()))
         .setSteward(noted.steward().bits())
         .setTicket(noted.ticket())
@@ -71,14 +71,14 @@ final class ReportCodec {
     return new ReportAnswer(
         wire.getNumber(),
         wire.getGranted(),
-        decode(wire.getSummary()),
+        decode(wire.getHealth()),
         decode(wire.getDroppable()),
         new NodeId(wire.getSteward()),
         wire.getTicket());
   }
 
-  private static MapProto.Summary encode(ReplicationHealth health) {
-    return MapProto.Summary.newBuilder()
+  private static MapProto.ReplicationHealth encode(ReplicationHealth health) {
+    return MapProto.ReplicationHealth.newBuilder()
         .setEpoch(health.epoch())
         .setTotal(health.total())
         .setWhole(health.fullyReplicated())
@@ -90,7 +90,8 @@ final class ReportCodec {
         .build();
   }
 
-  private static ReplicationHealth decode(MapProto.Summary wire) throws UndecodableException {
+  private static ReplicationHealth decode(MapProto.ReplicationHealth wire)
+      throws UndecodableException {
     return new ReplicationHealth(
         ModelCodec.epoch(wire.getEpoch()),
         wire.getTotal(),

@@ -46,8 +46,8 @@ final class SurveyCodec {
   static MapProto.Surveyed encode(Surveyed surveyed) {
     var wire = MapProto.Surveyed.newBuilder().setNumber(surveyed.number());
     for (NodeUsage nodeUsage : surveyed.nodeUsages()) {
-      wire.addStocks(
-          MapProto.Surveyed.Stock.newBuilder()
+      wire.addNodeUsages(
+          MapProto.Surveyed.NodeUsage.newBuilder()
               .setNode(nodeUsage.node().bits())
               .setKeys(nodeUsage.keys())
               .setBytes(nodeUsage.bytes()));
@@ -58,12 +58,12 @@ final class SurveyCodec {
   }
 
   static Surveyed decode(MapProto.Surveyed wire) throws UndecodableException {
-    unless(wire.getStocksCount() <= WireLimits.MEMBERS, "stocks");
+    unless(wire.getNodeUsagesCount() <= WireLimits.MEMBERS, "usages");
     unless(wire.getCompleteCount() <= 2 * WireLimits.VOTERS, "complete");
-    var nodeUsages = new ArrayList<NodeUsage>(wire.getStocksCount());
-    for (MapProto.Surveyed.Stock stock : wire.getStocksList()) {
+    var nodeUsages = new ArrayList<NodeUsage>(wire.getNodeUsagesCount());
+    for (MapProto.Surveyed.NodeUsage usage : wire.getNodeUsagesList()) {
       nodeUsages.add(
-          new NodeUsage(ModelCodec.node(stock.getNode()), stock.getKeys(), stock.getBytes()));
+          new NodeUsage(ModelCodec.node(usage.getNode()), usage.getKeys(), usage.getBytes()));
     }
     unless(wire.getOutdatedCount() <= WireLimits.MEMBERS, "outdated");
     return new Surveyed(

@@ -100,7 +100,7 @@ class ClusterMapCodecTest {
     refused("member", wire -> wire.setVoters(0, wire.getVoters(1)));
     refused("voters", wire -> wire.setVotersEach(0));
     refused("voters", wire -> wire.addVoters(0));
-    refused("voters", wire -> wire.addParticulars(particular(0)));
+    refused("voters", wire -> wire.addReplicaSets(replicaSet(0)));
     refused("epochs", wire -> wire.clearEpochs());
     refused("epochs", wire -> wire.addEpochs(wire.getEpochs(0)));
     refused("epoch", wire -> wire.setEpochs(0, wire.getEpochs(0).toBuilder().setEpoch(2)));
@@ -113,8 +113,8 @@ class ClusterMapCodecTest {
         "epochs", wire -> wire.setEpochs(0, wire.getEpochs(0).toBuilder().setPartitions(1 << 30)));
   }
 
-  private static MapProto.ClusterMap.Particular particular(int partition) {
-    return MapProto.ClusterMap.Particular.newBuilder().setPartition(partition).addOld(0).build();
+  private static MapProto.ClusterMap.ReplicaSet replicaSet(int partition) {
+    return MapProto.ClusterMap.ReplicaSet.newBuilder().setPartition(partition).addOld(0).build();
   }
 
   private static void refused(String word, Consumer<MapProto.ClusterMap.Builder> mistake) {
