@@ -28,6 +28,8 @@ import io.trefoil.cli.keys.PutCommand;
 import io.trefoil.cli.keys.WatchCommand;
 import io.trefoil.cli.load.LoadCommand;
 import io.trefoil.cli.local.LocalCommand;
+import io.trefoil.cli.local.LocalKillCommand;
+import io.trefoil.cli.local.LocalStartCommand;
 import io.trefoil.cli.lock.LockCommand;
 import io.trefoil.cli.recovery.RecoveryCommand;
 import io.trefoil.cli.recovery.RecoveryDiscardCommand;
@@ -115,7 +117,10 @@ public final class CommandRunner {
   private static List<CommandGroup> all(Console console) {
     return List.of(
         new CommandGroup(new ServeCommand(console)),
-        new CommandGroup(new LocalCommand(console)),
+        new CommandGroup(
+            new LocalCommand(console),
+            new LocalKillCommand(console),
+            new LocalStartCommand(console)),
         new CommandGroup(new PutCommand(console)),
         new CommandGroup(new GetCommand(console)),
         new CommandGroup(new DeleteCommand(console)),

@@ -60,6 +60,24 @@ class LocalClusterIT {
     }
   }
 
+  /// A comment in the example is the output of its line.
+  @Test
+  @Order(0)
+  void theExampleOfTheReadmeKillsANodeAndTheValueIsStillThere() throws IOException {
+    String readme = Files.readString(Path.of("README.md"));
+    int begin = readme.indexOf("./trefoil put");
+    String example = readme.substring(begin, readme.indexOf("```", begin));
+    ProcessHandle killed = cluster.process(1);
+    for (String line : example.lines().toList()) {
+      String[] parts = line.substring("./trefoil ".length()).split(" +# ");
+      String output = cluster.type(parts[0]);
+      if (parts.length > 1) {
+        assertEquals(parts[1], output.strip());
+      }
+    }
+    assertFalse(killed.isAlive());
+  }
+
   @Test
   @Order(1)
   void whatOneNodeWroteEveryOtherReads() {
@@ -120,7 +138,9 @@ class LocalClusterIT {
   @Test
   @Order(4)
   void theDeathIsToldWithTheCommandThatStartsTheNodeAgain() {
-    Awaitility.await().atMost(AGAIN).until(() -> cluster.remarks().contains("node-2 (process "));
+    Awaitility.await()
+        .atMost(AGAIN)
+        .until(() -> cluster.remarks().contains("trefoil local start node-2"));
     assertTrue(cluster.local().isAlive());
   }
 
@@ -172,7 +192,8 @@ class LocalClusterIT {
   @Test
   @Order(8)
   void whenItIsToldToEndNoneOfItsProcessesIsLeft() {
-    ProcessHandle node = cluster.process(1);
+    // This is node-1, which the example of the README has started again.
+    ProcessHandle node = cluster.local().children().findAny().orElseThrow();
     cluster.local().destroy();
     Awaitility.await().atMost(AGAIN).until(() -> !cluster.local().isAlive());
     assertFalse(node.isAlive());

@@ -3,6 +3,7 @@ package io.trefoil.cli.client;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.cli.local.ClusterFile;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.EnvironmentCheck;
 import java.net.URI;
@@ -35,7 +36,7 @@ public final class EndpointOptions {
       description =
           "The address of a node, or several with commas between them. The next node is tried only"
               + " if nothing was done at the last one. Default: TREFOIL_ENDPOINT, else"
-              + " http://localhost:8080.")
+              + " all nodes of a running 'trefoil local', else http://localhost:8080.")
   private List<URI> given;
 
   @Option(
@@ -129,10 +130,16 @@ public final class EndpointOptions {
 
   private List<URI> defaultEndpoints() {
     try {
-      return Endpoint.parseAll(profile().endpoint().orElse(DEFAULT));
+      return Endpoint.parseAll(profile().endpoint().orElseGet(EndpointOptions::onThisMachine));
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
+  }
+
+  private static String onThisMachine() {
+    return ClusterFile.read(ClusterFile.defaultLink(System.getenv()))
+        .map(ClusterFile::endpoints)
+        .orElse(DEFAULT);
   }
 
   private Optional<Path> file(Path option, String name) {

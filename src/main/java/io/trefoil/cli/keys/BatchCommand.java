@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     name = "batch",
     header = "Carry out the operations of a file, many in one request.",
     description =
-        "Each line is a JSON document with method, key and more, as docs/reference/http.md describes. The"
+        "Each line is a JSON document with method, key and more (docs/reference/http.md). The"
             + " operations are independent: they take effect in any order. The outcomes are printed"
             + " in the order of the lines, one per line.",
     footer = {

@@ -2,6 +2,7 @@ package io.trefoil.cli.local;
 
 import io.trefoil.files.OwnerOnly;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,12 +17,19 @@ public final class ChildProcess {
 
   private final LocalNode node;
   private final List<String> command;
+  private final List<String> extra;
   private final Process process;
 
-  private ChildProcess(LocalNode node, List<String> command, Process process) {
+  private ChildProcess(LocalNode node, List<String> command, List<String> extra, Redirect log)
+      throws IOException {
     this.node = node;
-    this.command = command;
-    this.process = process;
+    this.command = List.copyOf(command);
+    this.extra = List.copyOf(extra);
+    Files.createDirectories(node.data(), OwnerOnly.FOLDER);
+    List<String> all = new ArrayList<>(command);
+    all.addAll(extra);
+    process = new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(log).start();
+    process.getOutputStream().close();
   }
 
   /// Starts a node's process. Its output goes to its log file, which replaces the log of an earlier
@@ -32,16 +40,12 @@ public final class ChildProcess {
   /// @throws IOException if it cannot be started
   public static ChildProcess start(LocalNode node, List<String> command, List<String> extra)
       throws IOException {
-    Files.createDirectories(node.data(), OwnerOnly.FOLDER);
-    List<String> all = new ArrayList<>(command);
-    all.addAll(extra);
-    Process process =
-        new ProcessBuilder(all)
-            .redirectErrorStream(true)
-            .redirectOutput(node.log().toFile())
-            .start();
-    process.getOutputStream().close();
-    return new ChildProcess(node, List.copyOf(command), process);
+    return new ChildProcess(node, command, extra, Redirect.to(node.log().toFile()));
+  }
+
+  /// Starts another process of the same node, which continues its log.
+  ChildProcess startAgain() throws IOException {
+    return new ChildProcess(node, command, extra, Redirect.appendTo(node.log().toFile()));
   }
 
   /// The node.
@@ -74,10 +78,15 @@ public final class ChildProcess {
     process.destroy();
   }
 
+  /// Kills the process (SIGKILL), and waits until it has ended.
+  void kill() throws InterruptedException {
+    process.destroyForcibly().waitFor();
+  }
+
   /// Waits until the process has ended. After the timeout it is killed.
   public void awaitEnd(Duration timeout) throws InterruptedException {
     if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-      process.destroyForcibly().waitFor();
+      kill();
     }
   }
 

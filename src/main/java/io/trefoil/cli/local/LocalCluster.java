@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -23,6 +24,8 @@ public final class LocalCluster implements AutoCloseable {
   private final ReadinessPoll readinessPoll = new ReadinessPoll();
   private final List<ChildProcess> children = new ArrayList<>();
   private final Duration stopTimeout;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile BiConsumer<ChildProcess, Integer> ended = (_, _) -> {};
   private volatile boolean stopping;
 
   /// A cluster whose nodes are not started yet.
@@ -45,7 +48,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /// The nodes' processes.
+  /// The latest process of each node.
   public synchronized List<ChildProcess> children() {
     return List.copyOf(children);
   }
@@ -73,26 +76,89 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /// Waits until all processes have ended, and reports each one that ends by itself. The report is
-  /// delayed by half a second, and left out if this process is stopped meanwhile, because Ctrl-C
-  /// reaches all processes at the same time.
+  /// From now on, reports each process that has ended. The report is delayed by half a second, and
+  /// left out if this process is stopped meanwhile, because Ctrl-C reaches all processes at the
+  /// same time.
   ///
   /// @param ended takes the process and its exit code
-  public void watch(BiConsumer<ChildProcess, Integer> ended) {
-    CompletableFuture<?>[] ends =
-        children().stream()
-            .map(
-                childProcess ->
-                    childProcess
-                        .ended()
-                        .thenAcceptAsync(code -> reportEnd(childProcess, code, ended), DELAYED))
-            .toArray(CompletableFuture[]::new);
-    CompletableFuture.allOf(ends).join();
+  /// @return completes when the present processes have ended and are reported
+  public synchronized CompletableFuture<Void> watch(BiConsumer<ChildProcess, Integer> ended) {
+    this.ended = ended;
+    return CompletableFuture.allOf(
+        children.stream().map(this::reportEnd).toArray(CompletableFuture[]::new));
   }
 
-  /// Whether the cluster is being stopped.
-  public boolean isStopping() {
-    return stopping;
+  /// Kills a node, and waits until its process has ended.
+  ///
+  /// @return a sentence that says so
+  /// @throws CommandFailedException if there is no such node, or it does not run
+  synchronized String kill(String name) throws InterruptedException {
+    ChildProcess child = named(name);
+    if (!child.isAlive()) {
+      throw new CommandFailedException(ExitCode.REFUSED, name + " is not running");
+    }
+    child.kill();
+    return name + " was killed";
+  }
+
+  /// Starts a node again, and waits until it is ready. While others are down it may not get ready;
+  /// then it is enough that it has started.
+  ///
+  /// @return a sentence that says how far it got
+  /// @throws CommandFailedException if there is no such node, if it runs already, or as
+  ///   [#awaitReady]
+  String startAgain(String name, Duration timeout) throws IOException, InterruptedException {
+    ChildProcess child = replace(name);
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!readinessPoll.isReady(child.node())) {
+      List<String> down =
+          children().stream().filter(each -> !each.isAlive()).map(LocalCluster::name).toList();
+      if (!child.isAlive()) {
+        endedEarly(child);
+      }
+      if (!down.isEmpty() && readinessPoll.hasStarted(child.node())) {
+        return name + " has started; still down: " + String.join(", ", down);
+      }
+      if (System.nanoTime() > deadline) {
+        throw tooLate(child, timeout);
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+    return name + " is ready";
+  }
+
+  private synchronized ChildProcess replace(String name) throws IOException {
+    ChildProcess old = named(name);
+    if (stopping) {
+      throw new CommandFailedException(ExitCode.REFUSED, "the cluster is being stopped");
+    }
+    if (old.isAlive()) {
+      throw new CommandFailedException(ExitCode.REFUSED, name + " is already running");
+    }
+    PortCheck.checkAgain(old.node());
+    ChildProcess child = old.startAgain();
+    children.set(children.indexOf(old), child);
+    reportEnd(child);
+    return child;
+  }
+
+  private ChildProcess named(String name) {
+    List<String> names = children.stream().map(LocalCluster::name).toList();
+    if (!names.contains(name)) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "no node is named '" + name + "'; the nodes are " + String.join(", ", names));
+    }
+    return children.get(names.indexOf(name));
+  }
+
+  private static String name(ChildProcess child) {
+    return child.node().name();
+  }
+
+  /// Waits until another thread has closed the cluster.
+  void awaitClosed() throws InterruptedException {
+    closed.await();
   }
 
   /// Stops all processes and waits until they have ended. Can be called again, and from any thread.
@@ -110,6 +176,7 @@ public final class LocalCluster implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     readinessPoll.close();
+    closed.countDown();
   }
 
   /// If the cluster is being stopped, a new process is stopped immediately.
@@ -122,11 +189,16 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private void reportEnd(
-      ChildProcess childProcess, int code, BiConsumer<ChildProcess, Integer> ended) {
-    if (!stopping) {
-      ended.accept(childProcess, code);
-    }
+  private CompletableFuture<Void> reportEnd(ChildProcess child) {
+    return child
+        .ended()
+        .thenAcceptAsync(
+            code -> {
+              if (!stopping) {
+                ended.accept(child, code);
+              }
+            },
+            DELAYED);
   }
 
   private void endedEarly(ChildProcess childProcess) {

@@ -25,6 +25,8 @@ import picocli.CommandLine.Option;
             + " in one folder. The next run uses the same data.",
     footer = {
       "  trefoil local",
+      "  trefoil local kill node-1                 # in another terminal",
+      "  trefoil local start node-1",
       "  trefoil local --nodes 5 --data /tmp/five --fresh",
       "  trefoil local --http-port 9080 --peer-port 9400",
       "  trefoil local -Dquarkus.log.level=DEBUG   # any setting, for every node"
@@ -58,7 +60,7 @@ public final class LocalCommand implements Callable<Integer> {
   @Option(
       names = "--http-port",
       paramLabel = "PORT",
-      defaultValue = "8080",
+      defaultValue = "" + LocalPlan.DEFAULT_HTTP_PORT,
       description =
           "The HTTP port of the first node. Each further node adds 1. Default: ${DEFAULT-VALUE}.")
   private int httpPort;
@@ -103,9 +105,9 @@ public final class LocalCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      return new LocalRun(console, output.json())
-          .run(plan(), NodeCommandLine.ofThisProcess(heap), fresh, patience())
-          .code();
+      new LocalRun(console, output.json(), ClusterFile.defaultLink(System.getenv()))
+          .run(plan(), NodeCommandLine.ofThisProcess(heap), fresh, patience());
+      return ExitCode.OK.code();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     } catch (IOException e) {

@@ -24,6 +24,8 @@ public record LocalPlan(
   /// The maximum number of nodes.
   public static final int MAX_SIZE = 20;
 
+  static final int DEFAULT_HTTP_PORT = 8080;
+
   private static final int PEER_STEP = 10;
   private static final int MAX_PORT = 65_535;
 
@@ -91,6 +93,11 @@ public record LocalPlan(
     all.put("quarkus.http.port", Integer.toString(node.httpPort()));
     all.putAll(settings);
     return all;
+  }
+
+  /// The HTTP addresses of all nodes, separated by commas.
+  String endpoints() {
+    return nodes().stream().map(LocalNode::http).collect(Collectors.joining(","));
   }
 
   private String seeds() {

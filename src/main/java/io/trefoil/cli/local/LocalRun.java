@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.Table;
+import io.trefoil.files.FileErrors;
+import io.trefoil.files.OwnerOnly;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,19 +22,22 @@ final class LocalRun {
 
   private final Console console;
   private final boolean json;
+  private final Path defaultLink;
 
-  LocalRun(Console console, boolean json) {
+  /// @param defaultLink as [ClusterFile#defaultLink]
+  LocalRun(Console console, boolean json, Path defaultLink) {
     this.console = console;
     this.json = json;
+    this.defaultLink = defaultLink;
   }
 
-  /// Starts the nodes and prints a message when they are ready. Returns when they have all ended or
-  /// this process is stopped.
+  /// Starts the nodes and prints a message when they are ready. Returns when this process is
+  /// stopped.
   ///
   /// @param fresh whether to delete the data of earlier runs
   /// @param timeout how long to wait until the nodes are ready
   /// @throws CommandFailedException if the cluster cannot start; then no node is running
-  ExitCode run(LocalPlan plan, NodeCommandLine program, boolean fresh, Duration timeout)
+  void run(LocalPlan plan, NodeCommandLine program, boolean fresh, Duration timeout)
       throws IOException, InterruptedException {
     PortCheck.check(plan);
     try (LocalFolder folder = LocalFolder.lock(plan.folder(), fresh);
@@ -40,15 +46,58 @@ final class LocalRun {
       Runtime.getRuntime().addShutdownHook(onSignal);
       try {
         start(cluster, sealed(plan, folder), program, timeout);
-        printReady(cluster, plan);
-        cluster.watch(this::printEnded);
+        takeOrders(cluster, plan, timeout);
       } finally {
         removeHook(onSignal);
       }
-      if (!cluster.isStopping()) {
-        console.message("no node is running any more; the data stays in " + plan.folder());
-      }
-      return ExitCode.REFUSED;
+    }
+  }
+
+  private void takeOrders(LocalCluster cluster, LocalPlan plan, Duration timeout)
+      throws IOException, InterruptedException {
+    becomeDefault(plan);
+    cluster.watch((child, code) -> printEnded(child, code, plan));
+    ControlPort.Handler handler =
+        (order, node) ->
+            switch (order) {
+              case KILL -> cluster.kill(node);
+              case START -> cluster.startAgain(node, timeout);
+            };
+    try (var port = new ControlPort(handler);
+        var _ = port.file(plan).publish(plan.folder())) {
+      printReady(cluster, plan);
+      cluster.awaitClosed();
+    }
+  }
+
+  /// A running cluster stays the default, unless this one has the port that all examples use.
+  private void becomeDefault(LocalPlan plan) {
+    if (plan.httpPort() != LocalPlan.DEFAULT_HTTP_PORT
+        && ClusterFile.read(defaultLink).isPresent()) {
+      return;
+    }
+    try {
+      Files.createDirectories(defaultLink.getParent(), OwnerOnly.FOLDER);
+      Files.deleteIfExists(defaultLink);
+      Files.createSymbolicLink(defaultLink, plan.folder());
+    } catch (IOException e) {
+      console.message("other commands need --data or --endpoint: " + FileErrors.sentence(e));
+    }
+  }
+
+  /// An order as the user types it.
+  private String order(String verb, LocalNode node, LocalPlan plan) {
+    String order = "trefoil local " + verb + " " + node.name();
+    return isDefault(plan)
+        ? order
+        : order + " " + NodeCommandLine.shellText(List.of("--data", plan.folder().toString()));
+  }
+
+  private boolean isDefault(LocalPlan plan) {
+    try {
+      return Files.isSameFile(defaultLink, plan.folder());
+    } catch (IOException _) {
+      return false;
     }
   }
 
@@ -97,29 +146,33 @@ final class LocalRun {
     hints(plan).forEach(console::print);
   }
 
-  private static List<String> hints(LocalPlan plan) {
+  private List<String> hints(LocalPlan plan) {
     String first = plan.nodes().getFirst().http();
     String last = plan.nodes().getLast().http();
+    LocalNode node = plan.nodes().getFirst();
     return List.of(
         "",
         "data     " + plan.folder() + "  (kept; --fresh deletes it)",
         "browse   " + first + "/q/swagger-ui",
         "try      curl -X PUT -H 'Content-Type: text/plain' -d hello " + first + "/v1/kv/greeting",
         "         curl " + last + "/v1/kv/greeting",
+        "         trefoil get greeting" + (isDefault(plan) ? "" : " -e " + plan.endpoints()),
+        "crash    " + order("kill", node, plan),
+        "         " + order("start", node, plan),
         "stop     Ctrl-C");
   }
 
-  private void printEnded(ChildProcess childProcess, int code) {
+  private void printEnded(ChildProcess childProcess, int code, LocalPlan plan) {
     console.message(
         childProcess.node().name()
             + " (process "
             + childProcess.pid()
             + ") ended with exit code "
             + code
-            + "; the other nodes continue. Its log is "
+            + ". Its log is "
             + childProcess.node().log()
             + ". To start it again, run this in another terminal:\n  "
-            + NodeCommandLine.shellText(childProcess.command()));
+            + order("start", childProcess.node(), plan));
   }
 
   private static ObjectNode json(LocalCluster cluster, LocalPlan plan) {

@@ -27,6 +27,16 @@ public final class PortCheck {
     }
   }
 
+  /// The same for a node that is started again, and cannot have other ports.
+  static void checkAgain(LocalNode node) {
+    boolean isHttpFree = tcpIsFree(node.httpPort());
+    if (!isHttpFree || !isFree(node.peerPort())) {
+      int port = isHttpFree ? node.peerPort() : node.httpPort();
+      throw new CommandFailedException(
+          ExitCode.REFUSED, "port " + port + " of " + node.name() + " is used by another program");
+    }
+  }
+
   /// Whether a port of this machine's loopback address is free for both TCP and UDP.
   public static boolean isFree(int port) {
     return tcpIsFree(port) && udpIsFree(port);

@@ -20,7 +20,16 @@ final class ReadinessPoll implements AutoCloseable {
 
   /// Whether a node is ready now. A node that does not answer is not ready.
   boolean isReady(LocalNode node) {
-    URI uri = URI.create("http://" + LocalPlan.HOST + ":" + node.httpPort() + "/q/health/ready");
+    return isUp(node, "ready");
+  }
+
+  /// Whether a node has opened its data and its sockets.
+  boolean hasStarted(LocalNode node) {
+    return isUp(node, "started");
+  }
+
+  private boolean isUp(LocalNode node, String check) {
+    URI uri = URI.create("http://" + LocalPlan.HOST + ":" + node.httpPort() + "/q/health/" + check);
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).build();
     try {
       HttpResponse<Void> response = http.send(request, BodyHandlers.discarding());

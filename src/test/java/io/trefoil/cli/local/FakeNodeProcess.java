@@ -33,9 +33,10 @@ public final class FakeNodeProcess {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer server = HttpServer.create(address, 0);
     server.createContext(
-        "/q/health/ready",
+        "/q/health/",
         exchange -> {
-          exchange.sendResponseHeaders(status, -1);
+          boolean asksForStart = exchange.getRequestURI().getPath().endsWith("/started");
+          exchange.sendResponseHeaders(asksForStart ? 200 : status, -1);
           exchange.close();
         });
     server.start();

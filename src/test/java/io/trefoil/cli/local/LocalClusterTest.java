@@ -88,11 +88,8 @@ class LocalClusterTest {
     cluster.start(FakeClusters.plan(2, folder, "ready"), FakeClusters.program());
     cluster.awaitReady(LONG, _ -> {});
     List<String> told = Collections.synchronizedList(new ArrayList<>());
-    Thread watch =
-        Thread.startVirtualThread(
-            () ->
-                cluster.watch(
-                    (childProcess, code) -> told.add(childProcess.node().name() + " " + code)));
+    var watch =
+        cluster.watch((childProcess, code) -> told.add(childProcess.node().name() + " " + code));
     kill(cluster.children().getFirst());
     assertTrue(cluster.children().getLast().isAlive());
     kill(cluster.children().getLast());
@@ -105,12 +102,10 @@ class LocalClusterTest {
     cluster.start(FakeClusters.plan(1, folder, "ready"), FakeClusters.program());
     cluster.awaitReady(LONG, _ -> {});
     List<ChildProcess> told = Collections.synchronizedList(new ArrayList<>());
-    Thread watch =
-        Thread.startVirtualThread(() -> cluster.watch((childProcess, _) -> told.add(childProcess)));
+    var watch = cluster.watch((childProcess, _) -> told.add(childProcess));
     cluster.close();
     watch.join();
     assertEquals(List.of(), told);
-    assertTrue(cluster.isStopping());
   }
 
   @Test
@@ -121,6 +116,35 @@ class LocalClusterTest {
     assertEquals(
         FakeClusters.program().serve(plan.settings(plan.nodes().getFirst(), true)), command);
     assertFalse(command.contains("--stop-with"));
+  }
+
+  @Test
+  void aNodeThatStartsAgainMustGetReadyOnlyIfAllOthersRun() throws Exception {
+    cluster.start(FakeClusters.plan(2, folder, "unready"), FakeClusters.program());
+    cluster.kill("node-1");
+    cluster.kill("node-2");
+    assertEquals("node-1 has started; still down: node-2", cluster.startAgain("node-1", LONG));
+    assertStartFails("node-2", Duration.ofSeconds(1), "node-2 is not ready after 1 s");
+  }
+
+  @Test
+  void aNodeThatDiesAgainIsToldWithItsLog() throws IOException {
+    cluster.start(FakeClusters.plan(1, folder, "dies"), FakeClusters.program());
+    cluster.children().getFirst().ended().join();
+    assertStartFails("node-1", LONG, "the disk is full");
+  }
+
+  @Test
+  void aClosedClusterStartsNoNode() throws IOException {
+    cluster.start(FakeClusters.plan(1, folder, "ready"), FakeClusters.program());
+    cluster.close();
+    assertStartFails("node-1", LONG, "the cluster is being stopped");
+  }
+
+  private void assertStartFails(String name, Duration timeout, String reason) {
+    var refused =
+        assertThrows(CommandFailedException.class, () -> cluster.startAgain(name, timeout));
+    assertTrue(refused.getMessage().contains(reason), refused.getMessage());
   }
 
   private static void kill(ChildProcess childProcess) {

@@ -10,14 +10,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,45 +33,53 @@ class LocalRunTest {
   private static final Duration LONG = WaitLimit.LONGEST;
 
   private final TestConsole captured = new TestConsole();
+  private final TestConsole other = new TestConsole();
+  private final List<Thread> runs = new ArrayList<>();
 
   @TempDir private Path folder;
+  @TempDir private Path state;
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    for (Thread run : runs) {
+      run.interrupt();
+      run.join();
+    }
+  }
 
   @Test
-  void whenReadyItTellsWhereEverythingIsAndStaysUntilTheNodesEnd() throws IOException {
+  void whenReadyItTellsWhereEverythingIsAndHowADeadNodeReturns() throws IOException {
     LocalPlan plan = FakeClusters.plan(2, folder, "ready");
-    var run = run(plan, false);
+    run(plan, false);
     Awaitility.await().atMost(LONG).until(() -> captured.out().contains("Ctrl-C"));
     for (var node : plan.nodes()) {
       assertTrue(captured.out().contains(node.name() + "  " + node.http() + "  " + node.peer()));
     }
     assertTrue(captured.out().contains("data     " + folder), captured.out());
     assertTrue(captured.out().contains(plan.nodes().getFirst().http() + "/q/swagger-ui"));
-    assertFalse(run.isDone());
     pids(captured.out()).forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
-    assertEquals(ExitCode.REFUSED, run.join());
-    assertTrue(captured.err().contains("ended with exit code 137; the other nodes continue"));
-    assertTrue(captured.err().contains(" serve -Dtrefoil.node.name=node-1 "), captured.err());
-    assertTrue(captured.err().contains("no node is running any more; the data stays in " + folder));
+    Awaitility.await()
+        .atMost(LONG)
+        .until(() -> captured.err().contains("\n  trefoil local start node-1\n"));
+    assertTrue(captured.err().contains("ended with exit code 137"));
   }
 
   @Test
   void programsAreToldTheSame() throws IOException {
     LocalPlan plan = FakeClusters.plan(1, folder, "ready");
-    var run = run(plan, true);
+    run(plan, true);
     Awaitility.await().atMost(LONG).until(() -> captured.out().endsWith("}\n"));
     JsonNode node = new ObjectMapper().readTree(captured.out()).path("nodes").path(0);
     assertEquals("node-1", node.path("name").asText());
     assertEquals(plan.nodes().getFirst().http(), node.path("http").asText());
     assertEquals("serve", node.path("command").path(5).asText());
-    ProcessHandle.of(node.path("pid").asLong()).orElseThrow().destroyForcibly();
-    run.join();
   }
 
   @Test
   void nothingIsStartedWhenAPortIsTaken() throws IOException {
     LocalPlan plan = FakeClusters.plan(2, folder.resolve("new"), "ready");
     try (ServerSocket _ = new ServerSocket(plan.nodes().getLast().httpPort())) {
-      LocalRun run = new LocalRun(captured.console(), false);
+      LocalRun run = new LocalRun(captured.console(), false, link());
       assertThrows(
           CommandFailedException.class, () -> run.run(plan, FakeClusters.program(), false, LONG));
     }
@@ -76,31 +89,116 @@ class LocalRunTest {
   @Test
   void whenOneDiesDuringTheStartTheOthersAreEnded() throws IOException {
     LocalPlan plan = FakeClusters.plan(2, folder, "dies");
-    LocalRun run = new LocalRun(captured.console(), false);
+    LocalRun run = new LocalRun(captured.console(), false, link());
     assertThrows(
         CommandFailedException.class, () -> run.run(plan, FakeClusters.program(), false, LONG));
     assertEquals("", captured.out());
-    assertEquals(
-        0,
-        ProcessHandle.current()
-            .children()
-            .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
-            .count());
+    assertEquals(0, processes());
   }
 
-  private CompletableFuture<ExitCode> run(LocalPlan plan, boolean json) {
-    return CompletableFuture.supplyAsync(
+  @Test
+  void evenTheLastNodeReturnsWithItsLogAndEndsWithTheCluster() throws Exception {
+    ready(folder);
+    assertOrder("kill", "node-1", 0, "node-1 was killed");
+    assertEquals(0, processes());
+    assertOrder("start", "node-1", 0, "node-1 is ready");
+    assertEquals(1, processes());
+    assertEquals("stand-in node-1\n".repeat(2), Files.readString(folder.resolve("node-1.log")));
+    stop();
+    assertEquals(0, processes());
+  }
+
+  @Test
+  void aRefusedOrderNamesItsCause() throws IOException {
+    assertOrder("kill", "node-1", 3, "found no running cluster of yours in " + folder);
+    int port = ready(folder).httpPort();
+    assertOrder("kill", "node-9", 1, "no node is named 'node-9'; the nodes are node-1");
+    assertOrder("start", "node-1", 1, "node-1 is already running");
+    assertOrder("kill", "node-1", 0, "node-1 was killed");
+    assertOrder("kill", "node-1", 1, "node-1 is not running");
+    try (var _ = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
+      assertOrder("start", "node-1", 1, "port " + port + " of node-1 is used by another program");
+    }
+    assertEquals(2, other.run("local", "--data=" + folder, "kill", "node-0"));
+    assertTrue(other.err().contains("options must stand after 'kill'"), other.err());
+  }
+
+  @Test
+  void anOrderNeedsTheSecretThatOnlyTheUserCanRead() throws IOException {
+    ready(folder);
+    var forged = new ClusterFile("", ClusterFile.read(folder).orElseThrow().port(), "guessed");
+    assertThrows(
+        CommandFailedException.class,
+        () -> ControlPort.send(forged, ControlPort.Order.KILL, "node-1"));
+    assertEquals(1, processes());
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"),
+        Files.getPosixFilePermissions(folder.resolve(ClusterFile.NAME)));
+  }
+
+  @Test
+  void theFirstClusterIsTheDefaultForAsLongAsItRuns() throws InterruptedException {
+    LocalPlan first = ready(folder);
+    LocalPlan second = ready(state.resolve("second"));
+    assertEquals(first.endpoints(), ClusterFile.read(link()).orElseThrow().endpoints());
+    Awaitility.await().atMost(LONG).until(() -> captured.out().contains("kill node-1 --data "));
+    assertTrue(captured.out().contains("get greeting -e " + second.endpoints()), captured.out());
+    stop();
+    assertTrue(Files.exists(link().resolve(ClusterFile.NAME)));
+    assertEquals(Optional.empty(), ClusterFile.read(link()));
+    assertOrder("kill", "node-1", 3, "found no running cluster");
+    LocalPlan third = ready(second.folder());
+    assertEquals(third.endpoints(), ClusterFile.read(link()).orElseThrow().endpoints());
+  }
+
+  @Test
+  void aClusterRunsWithoutAStateFolder() throws IOException {
+    Files.createFile(link().getParent());
+    ready(folder);
+    assertTrue(captured.err().contains("other commands need --data"), captured.err());
+    assertOrder("kill", "node-1", 0, "node-1 was killed");
+  }
+
+  private void assertOrder(String verb, String node, int code, String sentence) {
+    assertEquals(code, other.run("local", verb, node, "--data=" + folder), other.err());
+    String said = code == 0 ? other.out() : other.err();
+    assertTrue(said.contains(sentence), said);
+  }
+
+  private long processes() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
+        .count();
+  }
+
+  private Path link() {
+    return ClusterFile.defaultLink(Map.of("XDG_STATE_HOME", state.toString()));
+  }
+
+  private LocalPlan ready(Path data) {
+    LocalPlan plan = FakeClusters.plan(1, data, "ready");
+    run(plan, false);
+    Awaitility.await().atMost(LONG).until(() -> ClusterFile.read(data).isPresent());
+    return plan;
+  }
+
+  private void run(LocalPlan plan, boolean json) {
+    var run = new LocalRun(captured.console(), json, link());
+    Runnable untilInterrupted =
         () -> {
           try {
-            return new LocalRun(captured.console(), json)
-                .run(plan, FakeClusters.program(), false, LONG);
-          } catch (IOException | InterruptedException e) {
+            run.run(plan, FakeClusters.program(), false, LONG);
+          } catch (IOException e) {
             throw new IllegalStateException(e);
+          } catch (InterruptedException _) {
+            // The test has stopped it.
           }
-        });
+        };
+    runs.add(Thread.ofPlatform().start(untilInterrupted));
   }
 
-  private static java.util.List<Long> pids(String table) {
+  private static List<Long> pids(String table) {
     return table
         .lines()
         .filter(line -> line.startsWith("node-"))

@@ -1,11 +1,14 @@
 package io.trefoil.processes.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
+import io.trefoil.cli.console.ExitCode;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -48,7 +51,7 @@ public final class RunningCluster implements AutoCloseable {
     Path err = folder.resolve("local.err");
     List<String> arguments = new ArrayList<>(arguments(size, folder));
     List.of(settings).forEach(setting -> arguments.add("-D" + setting));
-    Process local = Packaged.start(out, err, arguments);
+    Process local = Packaged.startIn(ownFolders(folder) + "exec \"$@\"", out, err, arguments);
     try {
       Awaitility.await()
           .atMost(START)
@@ -61,6 +64,32 @@ public final class RunningCluster implements AutoCloseable {
       local.destroy();
       throw e;
     }
+  }
+
+  /// Keeps commands away from the clusters of the user who runs the tests.
+  private static String ownFolders(Path folder) {
+    return "unset TREFOIL_ENDPOINT TREFOIL_CONTEXT; "
+        + "export XDG_STATE_HOME='%s' XDG_CONFIG_HOME='%1$s'; ".formatted(folder);
+  }
+
+  /// Runs `trefoil` as in a second terminal. It is repeated while it is not done or its outcome is
+  /// unknown, and must then succeed.
+  ///
+  /// @param arguments as a shell takes them
+  /// @return its standard output
+  public String type(String arguments) throws IOException {
+    Path out = folder.resolve("typed.out");
+    Path err = folder.resolve("typed.err");
+    String shell = ownFolders(folder) + "exec \"$@\" " + arguments;
+    int code =
+        Awaitility.await()
+            .alias(arguments)
+            .atMost(START)
+            .until(
+                () -> Packaged.startIn(shell, out, err, List.of()).waitFor(),
+                exit -> exit != ExitCode.NOT_DONE.code() && exit != ExitCode.UNKNOWN.code());
+    assertEquals(0, code, arguments + ": " + Files.readString(err));
+    return Files.readString(out);
   }
 
   private static List<String> arguments(int size, Path folder) {

@@ -1,0 +1,50 @@
+package io.trefoil.cli.local;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.ExitCode;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The arguments that name one node of a running local cluster.
+public final class LocalNodeOptions {
+
+  @Parameters(paramLabel = "NAME", description = "The node, such as node-1.")
+  private String name;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The folder of the cluster. Needed only if several clusters run.")
+  private Path data;
+
+  /// Gives an order for the node, and prints the result.
+  ///
+  /// @throws CommandFailedException if it is not carried out
+  void send(ControlPort.Order order, CommandSpec command, Console console, boolean json) {
+    // An ignored --data would send the order to another cluster.
+    if (!command.parent().commandLine().getParseResult().matchedOptions().isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "options must stand after '" + command.name() + "'");
+    }
+    Path folder = data == null ? ClusterFile.defaultLink(System.getenv()) : data;
+    ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
+    String sentence = ControlPort.send(cluster, order, name);
+    if (json) {
+      console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("detail", sentence));
+    } else {
+      console.print(sentence);
+    }
+  }
+
+  private CommandFailedException noCluster() {
+    return new CommandFailedException(
+        ExitCode.NOT_DONE,
+        "found no running cluster of yours"
+            + (data == null ? "" : " in " + data)
+            + "; start 'trefoil local' and wait until it is ready, or name its folder with --data");
+  }
+}
