@@ -32,7 +32,7 @@ public final class SettingsReader {
   private static final int SHARE_OF_HEAP = 4;
 
   /// How many registers the executable keeps in memory. Its garbage collector is slow, and the node
-  /// stands still while it moves them (decision 0052).
+  /// stands still while it moves them (decision 0043).
   private static final int CACHED_NATIVELY = 4_096;
 
   private static final int PROCESSORS_FOR_TWO_LOOPS = 8;

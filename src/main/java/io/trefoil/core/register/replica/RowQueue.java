@@ -9,7 +9,7 @@ import java.util.List;
 /// rows may have the same key.
 ///
 /// It holds no object for a row. A replica adds rows for every operation and keeps them for
-/// seconds. As objects, the garbage collector would copy each of them (decision 0052).
+/// seconds. As objects, the garbage collector would copy each of them (decision 0043).
 final class RowQueue {
 
   private static final int FIRST_CAPACITY = 16;

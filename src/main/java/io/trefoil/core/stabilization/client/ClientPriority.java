@@ -6,7 +6,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 
 /// Limits comparing and copying to a share of this node's work while one of its clients is kept
-/// waiting (decision 0051). Each request of a client earns credit, and each piece of stabilization
+/// waiting (decision 0044). Each request of a client earns credit, and each piece of stabilization
 /// costs some. So the share is the same on slow and on fast machines. Time earns credit too,
 /// because data that is not copied is at risk.
 ///
@@ -41,7 +41,7 @@ public final class ClientPriority {
   private static final int MOST_DEBT = 50_000;
 
   /// A node stays busy so many times as long as its clients were found waiting. Even a full node
-  /// has many moments in which no client has waited for long (decision 0055).
+  /// has many moments in which no client has waited for long (decision 0044).
   private static final int BUSY_FACTOR = 10;
 
   /// A node stays busy for so long at most after a client was found waiting.

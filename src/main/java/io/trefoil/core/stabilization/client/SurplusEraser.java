@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 
 /// Erases surplus copies, a few at a time. The disk reads a copy to erase it, and the writes of
-/// clients wait behind that (decision 0053).
+/// clients wait behind that (decision 0044).
 public final class SurplusEraser {
 
   /// No further erasure begins while the disk has the work of so many keys to do.

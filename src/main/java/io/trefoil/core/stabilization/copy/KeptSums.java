@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The sums of this node's copies. They are read from disk once, and then follow every write, so
-/// that a comparison need not read the copy again (decision 0049). They are forgotten when the
+/// that a comparison need not read the copy again (decision 0044). They are forgotten when the
 /// voters change, and at each scrub.
 public final class KeptSums implements LocalCopies.WriteListener {
 
