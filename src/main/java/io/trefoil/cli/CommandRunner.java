@@ -168,10 +168,7 @@ public final class CommandRunner {
         .setExecutionExceptionHandler((e, _, parsed) -> failed(console, e, parsed))
         .setExecutionStrategy(parsed -> execute(console, parsed));
     line.getSubcommands().values().forEach(CommandRunner::separate);
-    line.getCommandSpec().usageMessage().exitCodeList(exitCodes());
-    line.getSubcommands()
-        .values()
-        .forEach(command -> command.getCommandSpec().usageMessage().exitCodeList(exitCodes()));
+    listExitCodes(line);
     return line;
   }
 
@@ -180,6 +177,7 @@ public final class CommandRunner {
   private static void separate(CommandLine command) {
     boolean hasSettings = command.getCommandSpec().optionsMap().containsKey("-D");
     command.setPosixClusteredShortOptionsAllowed(hasSettings);
+    command.getSubcommands().values().forEach(CommandRunner::separate);
   }
 
   /// Without a command it is `serve`, as in a container: `trefoil --name a`.
@@ -190,6 +188,11 @@ public final class CommandRunner {
     return isGiven
         ? arguments
         : Stream.concat(Stream.of(SERVE), Stream.of(arguments)).toArray(String[]::new);
+  }
+
+  private static void listExitCodes(CommandLine command) {
+    command.getCommandSpec().usageMessage().exitCodeList(exitCodes());
+    command.getSubcommands().values().forEach(CommandRunner::listExitCodes);
   }
 
   private static Map<String, String> exitCodes() {

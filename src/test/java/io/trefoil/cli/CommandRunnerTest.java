@@ -50,8 +50,9 @@ class CommandRunnerTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @ValueSource(strings = {"local kill", "local start", "recovery list"})
   void everyCommandHelpsWithArgumentsExitCodesAndExamples(String command) {
-    assertEquals(0, captured.run(command, "--help"));
+    assertEquals(0, captured.run((command + " --help").split(" ")));
     String help = captured.out();
     assertTrue(help.contains("Usage: trefoil " + command), help);
     assertTrue(help.contains("\n   4    unknown"), help);

@@ -34,10 +34,9 @@ final class ControlPort implements AutoCloseable {
     String handle(Order order, String node) throws IOException, InterruptedException;
   }
 
-  private static final InetAddress HOST = InetAddress.ofLiteral(LocalPlan.HOST);
   private static final int REQUEST_TIMEOUT_MILLIS = 60_000;
 
-  private final ServerSocket server = new ServerSocket(0, 0, HOST);
+  private final ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral(LocalPlan.HOST));
   private final String secret = TokenCommand.newSecret();
   private final Handler handler;
 
@@ -57,7 +56,7 @@ final class ControlPort implements AutoCloseable {
   /// @return a sentence that says what was done
   /// @throws CommandFailedException if it is refused, or not answered
   static String send(ClusterFile cluster, Order order, String node) {
-    try (var socket = new Socket(HOST, cluster.port())) {
+    try (var socket = new Socket(LocalPlan.HOST, cluster.port())) {
       var out = new DataOutputStream(socket.getOutputStream());
       out.writeUTF(cluster.secret());
       out.writeUTF(order.name());
