@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.node.Node;
@@ -20,7 +21,6 @@ import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,16 +63,17 @@ class ClusterTimeScenariosTest {
     assertEquals(List.of(), world.violations());
   }
 
-  @Test
-  void theTimeFollowsTheClocksWhenTheyAreSet() {
-    assertTrue(isRightAfterClocksWereSet(Rule.ALL));
-  }
-
-  /// Each node whose clock is set finds that the two others disagree, and they repeat what it said
-  /// before.
-  @Test
-  void withoutTheOwnClockInPacketsTheTimeStaysWrongForEver() {
-    assertFalse(isRightAfterClocksWereSet(EnumSet.complementOf(EnumSet.of(Rule.TELL_OWN_CLOCK))));
+  /// The clocks of all machines are an hour slow, and are set one after another. Each node then
+  /// finds that the two others disagree. They must not just repeat what it said before.
+  @RuleTest(Rule.TELL_OWN_CLOCK)
+  void theTimeFollowsTheClocksWhenTheyAreSet(Set<Rule> rules) {
+    var world = start(rules);
+    for (int host = 0; host < 3; host++) {
+      world.apply(new Fault.ClockStep(host, HOUR_MILLIS));
+      world.run(Duration.ofMinutes(1));
+    }
+    world.run(Duration.ofMinutes(5));
+    assertTrue(Invariants.isTimeRight(world), "the time is right");
   }
 
   /// A node that starts knows only the clock of its machine. Before it has heard the others it does
@@ -118,17 +119,6 @@ class ClusterTimeScenariosTest {
     Request request = Request.of(operation).expiringAfter(TTL_MILLIS);
     cluster.world.ask(cluster.world.host(host), request, _ -> {});
     cluster.run(Duration.ofSeconds(1));
-  }
-
-  /// The clocks of all machines are an hour slow, and are set one after another.
-  private static boolean isRightAfterClocksWereSet(Set<Rule> rules) {
-    var world = start(rules);
-    for (int host = 0; host < 3; host++) {
-      world.apply(new Fault.ClockStep(host, HOUR_MILLIS));
-      world.run(Duration.ofMinutes(1));
-    }
-    world.run(Duration.ofMinutes(5));
-    return Invariants.isTimeRight(world);
   }
 
   /// All clocks are an hour ahead, and one voter misses a write. Then the clocks are corrected, and
@@ -197,7 +187,7 @@ class ClusterTimeScenariosTest {
   private static World start(Set<Rule> rules) {
     var world =
         new World(
-            WorldSettings.of(1, 3),
+            WorldSettings.of(Seeds.any(), 3),
             (settings, recovered, seed) -> new Node(settings, recovered, rules, seed));
     world.startAll();
     world.run(Duration.ofSeconds(30));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember.Standing;
@@ -20,11 +21,10 @@ import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,13 +46,14 @@ class OldDisksTest {
     assertTrue(report.isClean(), report::summary);
   }
 
-  @Test
-  void withoutTheRuleARunBreaks() {
-    var others = EnumSet.complementOf(EnumSet.of(Rule.REFUSE_OLD_DISKS));
-    assertTrue(
-        LongStream.range(1, 20)
-            .mapToObj(seed -> SimulationSettings.of(seed, 5, Scenario.OLD_DISKS).with(others))
-            .anyMatch(settings -> !Simulation.run(settings).isClean()));
+  /// The read needs the node whose disk was replaced.
+  @RuleTest(Rule.REFUSE_OLD_DISKS)
+  void anOldDiskBringsNoDeletedKeyBack(Set<Rule> rules) {
+    Cluster cluster = deleted(Seeds.any(), rules);
+    cluster.world.apply(new Fault.Restore(1));
+    cluster.run(SOON);
+    cluster.crash(2);
+    assertEquals(new Outcome.Found(Optional.empty()), cluster.ask(0, Cluster.get(KEY)));
   }
 
   /// The disk is copied, the key is deleted, its tombstone is removed everywhere. The copy still
@@ -60,7 +61,7 @@ class OldDisksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aDeletedKeyStaysDeletedWhenADiskFromBeforeReturns(long seed) {
-    Cluster cluster = deleted(seed);
+    Cluster cluster = deleted(seed, Rule.ALL);
     NodeId before = cluster.world.host(1).id();
 
     cluster.world.apply(new Fault.Restore(1));
@@ -72,7 +73,7 @@ class OldDisksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void itStaysDeletedAlsoIfAllNodesWereStopped(long seed) {
-    Cluster cluster = deleted(seed);
+    Cluster cluster = deleted(seed, Rule.ALL);
     NodeId before = cluster.world.host(1).id();
 
     List.of(0, 1, 2).forEach(cluster::crash);
@@ -88,7 +89,7 @@ class OldDisksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void itStaysDeletedAlsoIfTheNodeHadLeft(long seed) {
-    Cluster cluster = deleted(seed);
+    Cluster cluster = deleted(seed, Rule.ALL);
     NodeId before = cluster.world.host(1).id();
 
     cluster.world.apply(new Fault.Order(1, Standing.LEAVING));
@@ -144,8 +145,8 @@ class OldDisksTest {
     return cluster.node(2).map().orElseThrow().council();
   }
 
-  private static Cluster deleted(long seed) {
-    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
+  private static Cluster deleted(long seed, Set<Rule> rules) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3), rules);
     var put = Cluster.put(KEY, "old", new Condition.Always());
     assertInstanceOf(Outcome.Done.class, cluster.ask(0, put));
     cluster.world.apply(new Fault.Copy(1));

@@ -2,8 +2,10 @@ package io.trefoil.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -20,12 +22,12 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -60,13 +62,22 @@ class ScenariosUnderLoadTest {
     assertEquals(List.of(), lostAfterASplit(seed, HASTY));
   }
 
-  @Test
-  void withoutReunionItIsLost() {
-    var others = EnumSet.complementOf(EnumSet.of(Rule.REUNITE));
-    assertTrue(
-        LongStream.range(1_500, 1_530)
-            .mapToObj(seed -> SimulationSettings.of(seed, 5, Scenario.REUNIONS).with(others))
-            .anyMatch(settings -> !Simulation.run(settings).isClean()));
+  /// Two voters of the key are cut off, write it, and lose power. Then the third goes on alone.
+  @RuleTest(Rule.REUNITE)
+  void votersThatWereGivenUpBringTheirWriteBack(Set<Rule> rules) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 5).with(HASTY), rules);
+    cluster.await(SOON, "it is stable", () -> isReunited(cluster));
+    var key = new Key("key");
+    List<Integer> two = cluster.replicas(key).subList(0, 2);
+    cluster.world.apply(new Fault.Split(List.of(two)));
+    var put = Cluster.put(key, "kept", new Condition.Always());
+    assertInstanceOf(Outcome.Done.class, cluster.ask(two.getFirst(), put));
+    two.forEach(cluster::crash);
+    cluster.await(SOON, "it goes on", () -> Collections.disjoint(two, cluster.replicas(key)));
+    cluster.world.apply(new Fault.Heal());
+    cluster.run(SOON);
+    assertEquals(
+        Optional.of(Cluster.value("kept")), Cluster.found(cluster.ask(0, Cluster.get(key))));
   }
 
   /// Splits five nodes three to two for 45 s, and writes on the small side at once.

@@ -10,6 +10,11 @@ public final class Seeds {
 
   private Seeds() {}
 
+  /// For a scripted case, which ends the same with every seed.
+  public static long any() {
+    return Long.getLong("trefoil.seed", 0);
+  }
+
   /// For scenarios with expected numbers.
   public static LongStream scenario() {
     return some(SCENARIO);
@@ -17,7 +22,7 @@ public final class Seeds {
 
   /// That number of seeds, unless `-Dtrefoil.seeds` is set.
   public static LongStream some(int count) {
-    long first = Long.getLong("trefoil.seed", 0);
+    long first = any();
     return LongStream.range(first, first + Integer.getInteger("trefoil.seeds", count));
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,14 +33,20 @@ class SimulationTest {
     assertEquals(20, report.histories());
   }
 
+  /// Without this rule nearly every run breaks.
   @Test
   void aBrokenRunSaysHowToRepeatIt() {
-    SimulationSettings settings = SimulationSettings.of(250, 5, Scenario.LOSSY);
-    Report broken = Simulation.run(settings.without(List.of("RESOLVE_BEFORE_RETRY")));
-    assertFalse(broken.isClean());
-    String command = "trefoil simulate --seed 250 --nodes 5 --scenario lossy";
+    Report broken =
+        LongStream.range(0, 20)
+            .mapToObj(seed -> SimulationSettings.of(seed, 3, Scenario.FORGERIES))
+            .map(settings -> Simulation.run(settings.without(List.of("ASK_FOR_MAPS"))))
+            .filter(report -> !report.isClean())
+            .findFirst()
+            .orElseThrow();
+    String command =
+        "trefoil simulate --seed " + broken.settings().seed() + " --nodes 3 --scenario forgeries";
     assertTrue(broken.summary().contains(command), broken::summary);
-    assertTrue(broken.summary().contains(" --without RESOLVE_BEFORE_RETRY"), broken::summary);
+    assertTrue(broken.summary().contains(" --without ASK_FOR_MAPS"), broken::summary);
     assertEquals(
         broken.violations(), Simulation.run(broken.settings()).violations(), "it breaks again");
   }

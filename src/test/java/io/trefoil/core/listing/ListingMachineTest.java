@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.MachineNetwork;
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.machine.Command;
@@ -32,9 +33,9 @@ import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,8 +95,9 @@ class ListingMachineTest {
     assertEquals(List.of(), names(list(prefix("a"), key("b"), 10)));
   }
 
-  @Test
-  void aKeyIsReadIfItsVotersHoldDifferentRecords() {
+  @RuleTest(Rule.READ_WHERE_VOTERS_DIFFER)
+  void aKeyIsReadIfItsVotersHoldDifferentRecords(Set<Rule> rules) {
+    restartWith(rules);
     hold("half", value(1), 1);
     hold("newer", value(1), 1, 2, 3);
     hold("newer", value(2), 2);
@@ -109,8 +111,9 @@ class ListingMachineTest {
 
   /// Node 1 has replaced the value by a tombstone that nobody else has, and node 2 missed the
   /// value. Only node 3 still has it, and does not answer.
-  @Test
-  void aKeyIsReadIfOneVoterAloneHoldsItsDeletion() {
+  @RuleTest(Rule.NAME_OPEN_DELETIONS)
+  void aKeyIsReadIfOneVoterAloneHoldsItsDeletion(Set<Rule> rules) {
+    restartWith(rules);
     hold("a", tombstone(2), 1);
     hold("a", value(1), 3);
     net.site(3).crash();
@@ -118,15 +121,13 @@ class ListingMachineTest {
     assertEquals(List.of(new ListedKey(new Key("a"), Optional.empty(), 0)), keys);
   }
 
-  @Test
-  void withoutTheRuleThatKeyIsMissingAlthoughItsDeletionIsNotChosen() {
-    net.rules = EnumSet.complementOf(EnumSet.of(Rule.NAME_OPEN_DELETIONS));
-    net.site(1).crash();
-    net.site(1).start();
-    hold("a", tombstone(2), 1);
-    hold("a", value(1), 3);
-    net.site(3).crash();
-    assertEquals(List.of(), list(ALL, Optional.empty(), 10).keys());
+  @RuleTest(Rule.LIST_BY_QUORUM)
+  void aKeyThatTheFastestVoterMissedIsListed(Set<Rule> rules) {
+    restartWith(rules);
+    hold("a", value(1), 2, 3);
+    net.site(2).pause(Duration.ofSeconds(2));
+    net.site(3).pause(Duration.ofSeconds(2));
+    assertEquals(List.of("a"), names(list(ALL, Optional.empty(), 10)));
   }
 
   /// An expired value may be renewed by an update that found it in time.
@@ -253,6 +254,11 @@ class ListingMachineTest {
       machine.on(new Input.Heard<>(net.site(4).peer(), question), new Now(0, 0), effects::add);
     }
     assertEquals(32, effects.size());
+  }
+
+  private void restartWith(Set<Rule> rules) {
+    net.rules = rules;
+    start();
   }
 
   private Event.KeysListed list(KeyScope scope, Optional<Key> after, int most) {

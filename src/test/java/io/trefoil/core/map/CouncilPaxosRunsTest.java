@@ -3,6 +3,7 @@ package io.trefoil.core.map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
@@ -24,22 +25,23 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The council alone, with nothing but quarrel: every member wants another map all the time,
 /// packets are lost, doubled and late, members crash between a vote and its durability. One map is
-/// decided, and without any of its rules two are.
+/// decided. Scripted cases show that without any of its rules two are.
 final class CouncilPaxosRunsTest {
 
   private static final int STEPS = 1_000;
@@ -62,23 +64,45 @@ final class CouncilPaxosRunsTest {
     assertEquals(RUNS, decided, "once the quarrel is over a map is decided");
   }
 
-  @ParameterizedTest
-  @EnumSource(
-      value = Rule.class,
-      names = {
-        "PERSIST_COUNCIL_VOTES",
-        "KEEP_COUNCIL_PROMISES",
-        "PROPOSE_WHAT_WAS_ACCEPTED",
-        "PROMISE_TO_ONESELF"
-      })
-  void withoutARuleTwoMapsAreDecided(Rule rule) {
-    Run run;
-    long seed = 0;
-    do {
-      run = new Run(seed++, 3, EnumSet.complementOf(EnumSet.of(rule)));
-      run.quarrel();
-    } while (run.decided.size() < 2 && seed < 5_000);
-    assertTrue(run.decided.size() > 1, "no seed below " + seed + " breaks without " + rule);
+  @RuleTest(Rule.PROPOSE_WHAT_WAS_ACCEPTED)
+  void aMemberThatMissedADecisionMakesNoOther(Set<Rule> rules) {
+    var run = new Run(0, 3, rules);
+    run.propose(0, 1);
+    run.propose(2, 1);
+    assertEquals(1, run.decided.size(), "maps of one epoch");
+  }
+
+  @RuleTest(Rule.PERSIST_COUNCIL_VOTES)
+  void aCrashTakesNoVoteBack(Set<Rule> rules) {
+    var run = new Run(0, 3, rules);
+    run.seats.get(1).diskHangs = true;
+    run.propose(0, 1);
+    run.seats.get(1).start();
+    run.propose(2, 1);
+    assertEquals(1, run.decided.size(), "maps of one epoch");
+  }
+
+  @RuleTest(Rule.KEEP_COUNCIL_PROMISES)
+  void aProposalThatWasOvertakenIsNotDecided(Set<Rule> rules) {
+    var run = new Run(0, 3, rules);
+    List<Packet> late = run.prepare(0, 1);
+    run.propose(2, 1);
+    run.release(late, 0, 1);
+    assertEquals(1, run.decided.size(), "maps of one epoch");
+  }
+
+  /// The proposer would take the votes for its first map as votes for its second one.
+  @RuleTest(Rule.PROMISE_TO_ONESELF)
+  void aProposerThatRestartsPutsNoSecondMapUnderItsBallot(Set<Rule> rules) {
+    var run = new Run(0, 3, rules);
+    run.seats.get(0).diskHangs = true;
+    List<Packet> first = run.prepare(0, 1, 2);
+    run.seats.get(0).start();
+    List<Packet> second = run.prepare(0, 1);
+    run.release(first, 1, 2);
+    run.release(second, 0, 1);
+    run.propose(2, 1);
+    assertEquals(1, run.decided.size(), "maps of one epoch");
   }
 
   private static MapMember member(int number, int weight) {
@@ -103,7 +127,7 @@ final class CouncilPaxosRunsTest {
       random = new SplittableRandom(seed);
       this.rules = rules;
       map = new GenesisSettings(5, new Partitions(1), 3, 4).found(9, MEMBERS.subList(0, size));
-      map.council().forEach(id -> seats.add(new Seat(id)));
+      map.council().stream().sorted().forEach(id -> seats.add(new Seat(id)));
       seats.forEach(Seat::start);
     }
 
@@ -134,6 +158,42 @@ final class CouncilPaxosRunsTest {
           seats.getFirst().pursue(wish());
         }
       }
+    }
+
+    /// After a long pause the first of these seats proposes a map. No other seat hears of it.
+    void propose(int... among) {
+      release(prepare(among), among);
+    }
+
+    /// The same, until the map is sent.
+    ///
+    /// @return the packets with the map, which are held back
+    List<Packet> prepare(int... among) {
+      nanos += Duration.ofMinutes(1).toNanos();
+      seats.get(among[0]).pursue(wish());
+      return exchange(packet -> packet.message instanceof MapMessage.Accept, among);
+    }
+
+    void release(List<Packet> held, int... among) {
+      packets.addAll(held);
+      exchange(_ -> false, among);
+    }
+
+    private List<Packet> exchange(Predicate<Packet> isHeld, int... among) {
+      List<Packet> held = new ArrayList<>();
+      while (!packets.isEmpty()) {
+        Packet packet = packets.removeFirst();
+        if (isHeld.test(packet)) {
+          held.add(packet);
+        } else {
+          Arrays.stream(among)
+              .mapToObj(seats::get)
+              .filter(seat -> seat.peer.equals(packet.to))
+              .forEach(seat -> seat.hear(packet.from, packet.message));
+        }
+        seats.forEach(Seat::writeAll);
+      }
+      return held;
     }
 
     private void carry(boolean lost, boolean doubled) {
@@ -167,6 +227,7 @@ final class CouncilPaxosRunsTest {
       private DurabilityBarrier barrier;
       private Outbox outbox;
       private CouncilPaxos paxos;
+      private boolean diskHangs;
 
       Seat(NodeId id) {
         peer = new Peer(id, new Address("10.0.0." + id.bits(), 7400));
@@ -175,6 +236,7 @@ final class CouncilPaxosRunsTest {
       /// Starts, or crashes and starts again: what is not durable is lost.
       void start() {
         unwritten.clear();
+        diskHangs = false;
         barrier = new DurabilityBarrier();
         outbox = new Outbox(peer.id(), Neighbourhood.of(MEMBERS.toArray(MapMember[]::new)));
         var grants = new LeaseGrants(MapPolicy.DEFAULT, Rule.ALL);
@@ -200,6 +262,12 @@ final class CouncilPaxosRunsTest {
           disk = (CouncilVote) next.write();
           barrier.persisted(next.ticket(), moment());
           talk();
+        }
+      }
+
+      void writeAll() {
+        while (!diskHangs && !unwritten.isEmpty()) {
+          write();
         }
       }
 

@@ -23,35 +23,20 @@ import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.ring.ReplicaSet;
 import java.nio.charset.StandardCharsets;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The rules (!) about voters that change and tombstones that go, each with and without. Nodes 0, 1
-/// and 2 vote at first; 3 and 4 may come in.
+/// Voters that change, and tombstones that go. Nodes 0, 1 and 2 vote at first; 3 and 4 may come in.
 class MovingVotersTest {
 
   private static final Key KEY = new Key("k");
   private static final ReplicaSet FIRST = ReplicaSet.of(1, ids(0, 1, 2));
 
   @Test
-  void aCopyFromAnEarlierStayIsErased() {
-    ReplicaSet back = FIRST.moving(2, ids(0, 1, 3)).moved(3).moving(4, ids(0, 1, 2));
-    RegisterNetwork with = written(Rule.ALL);
-    with.site(2).adopt(back);
-    assertEquals(Register.EMPTY, with.site(2).register(KEY));
-
-    RegisterNetwork without = written(without(Rule.ERASE_ON_ENTRY));
-    without.site(2).adopt(back);
-    assertTrue(without.site(2).register(KEY).record().isPresent());
-  }
-
-  @Test
   void aNewVoterErasesRegistersThatBelongToNoCopy() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.site(3).leave(KEY, network.site(0).register(KEY));
     network.site(3).adopt(FIRST.moving(2, ids(0, 1, 3)));
     assertEquals(Register.EMPTY, network.site(3).register(KEY));
@@ -59,14 +44,14 @@ class MovingVotersTest {
 
   @Test
   void aCopyThatNeverLeftIsKept() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.site(1).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3));
     assertTrue(network.site(1).register(KEY).record().isPresent());
   }
 
   @Test
   void anErasedCopyStaysErasedAfterARestart() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.site(2).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3).moving(4, ids(0, 1, 2)));
     network.site(2).start();
     assertEquals(Register.EMPTY, network.site(2).register(KEY));
@@ -74,21 +59,16 @@ class MovingVotersTest {
 
   @Test
   void aRequestOfAnotherEpochIsRefused() {
-    assertTrue(isRefusedInAnotherEpoch(Rule.ALL));
-    assertFalse(isRefusedInAnotherEpoch(without(Rule.REFUSE_OTHER_EPOCH)));
-  }
-
-  private static boolean isRefusedInAnotherEpoch(Set<Rule> rules) {
-    RegisterNetwork network = written(rules);
+    RegisterNetwork network = written();
     network.site(0).adopt(FIRST.moving(2, ids(0, 1, 3)));
     network.ask(4, put("b"));
     network.deliver(f -> to(f) == 0 && f.message() instanceof Accept);
-    return network.packets.stream().anyMatch(f -> f.message() instanceof WrongEpoch);
+    assertTrue(network.packets.stream().anyMatch(f -> f.message() instanceof WrongEpoch));
   }
 
   @Test
   void anOperationGoesOnWithTheNewVoters() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     ReplicaSet moving = FIRST.moving(2, ids(0, 1, 3));
     List.of(0, 1, 2, 3).forEach(node -> network.site(node).adopt(moving));
     long put = network.ask(4, put("b"));
@@ -101,7 +81,7 @@ class MovingVotersTest {
 
   @Test
   void aTombstoneThatAllVotersHoldIsForgottenAndRaisesTheFloor() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     Packet<RegisterMessage> late = lateAccept(network);
     delete(network);
     network.run(4_000);
@@ -111,31 +91,8 @@ class MovingVotersTest {
   }
 
   @Test
-  void withoutTheFloorALateAcceptBringsBackWhatWasDeleted() {
-    RegisterNetwork network = written(without(Rule.RAISE_FLOOR));
-    Packet<RegisterMessage> late = lateAccept(network);
-    delete(network);
-    network.run(4_000);
-    network.deliver(late);
-    assertTrue(network.site(0).register(KEY).record().isPresent());
-  }
-
-  @Test
-  void aTombstoneThatAVoterLacksIsKept() {
-    assertTrue(isKeptWhileAVoterLacksIt(Rule.ALL));
-    assertFalse(isKeptWhileAVoterLacksIt(without(Rule.COLLECT_WHAT_ALL_HOLD)));
-  }
-
-  private static boolean isKeptWhileAVoterLacksIt(Set<Rule> rules) {
-    RegisterNetwork network = written(rules);
-    network.ask(0, new Operation.Delete(KEY, new Condition.Present()));
-    network.run(4_000, f -> to(f) != 2);
-    return network.site(0).register(KEY).record().isPresent();
-  }
-
-  @Test
   void aDeletedKeyIsListedUntilTheDeletionIsChosen() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.ask(4, new Operation.Delete(KEY, new Condition.Always()));
     network.run(100, f -> to(f) == 0 || !(f.message() instanceof Accept));
     assertTrue(network.site(0).register(KEY).record().orElseThrow().value().isEmpty());
@@ -148,7 +105,7 @@ class MovingVotersTest {
   /// What is copied may be older than the tombstone.
   @Test
   void aTombstoneIsKeptWhileItsPartitionIsCopied() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.machine(0).copying(0, true);
     delete(network);
     network.run(4_000);
@@ -162,7 +119,7 @@ class MovingVotersTest {
   /// That all voters held it says nothing about those of today. A repair will ask them.
   @Test
   void aTombstoneIsKeptIfTheVotersHaveChangedSinceAllHeldIt() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     delete(network);
     network.site(0).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3));
     network.run(4_000, _ -> false);
@@ -183,7 +140,7 @@ class MovingVotersTest {
   }
 
   private static boolean isTombstoneKeptBy(ReplicaSet voters) {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     List.of(0, 1, 2, 3).forEach(node -> network.site(node).adopt(voters));
     delete(network);
     network.run(4_000);
@@ -193,7 +150,7 @@ class MovingVotersTest {
   /// With the tombstone the promise would go, too, and the floor lies below it.
   @Test
   void aTombstoneIsKeptAfterAHigherPromise() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     delete(network);
     network.ask(4, new Operation.Put(KEY, Value.of(new byte[0]), new Condition.Present()));
     network.deliver(f -> to(f) == 0 && f.message() instanceof Prepare);
@@ -207,7 +164,7 @@ class MovingVotersTest {
   /// back in the meantime. A negative time could not be sent.
   @Test
   void aLatePromiseStatesHowFarBackItsNodeRemembersWhenItIsSent() {
-    RegisterNetwork network = written(Rule.ALL);
+    RegisterNetwork network = written();
     network.site(2).diskHangs = true;
     network.ask(0, new Operation.Put(KEY, Value.of(new byte[0]), new Condition.Present()));
     Packet<RegisterMessage> prepare =
@@ -235,24 +192,21 @@ class MovingVotersTest {
 
   @Test
   void aVoterReportsOnlyWhatIsOnItsDisk() {
-    assertEquals("a", reportedWhileWriting(Rule.ALL));
-    assertEquals("b", reportedWhileWriting(without(Rule.PERSIST_BEFORE_ANSWER)));
-  }
-
-  private static String reportedWhileWriting(Set<Rule> rules) {
-    RegisterNetwork network = written(rules);
+    RegisterNetwork network = written();
     IntStream.range(0, 3).forEach(voter -> network.site(voter).diskHangs = true);
     network.ask(3, put("b"));
     network.run(10);
     long get = network.ask(4, new Operation.Get(KEY, Consistency.LINEARIZABLE));
     network.run(10);
     var found = assertInstanceOf(Outcome.Found.class, network.outcomes.get(get));
-    return new String(
-        found.record().orElseThrow().value().orElseThrow().bytes(), StandardCharsets.UTF_8);
+    assertEquals(
+        "a",
+        new String(
+            found.record().orElseThrow().value().orElseThrow().bytes(), StandardCharsets.UTF_8));
   }
 
-  private static RegisterNetwork written(Set<Rule> rules) {
-    RegisterNetwork network = new RegisterNetwork(5, rules);
+  private static RegisterNetwork written() {
+    RegisterNetwork network = new RegisterNetwork(5, Rule.ALL);
     network.ask(0, put("a"));
     network.run(100);
     return network;
@@ -282,10 +236,6 @@ class MovingVotersTest {
   private static Operation put(String value) {
     return new Operation.Put(
         KEY, Value.of(value.getBytes(StandardCharsets.UTF_8)), new Condition.Always());
-  }
-
-  private static Set<Rule> without(Rule rule) {
-    return EnumSet.complementOf(EnumSet.of(rule));
   }
 
   private static List<NodeId> ids(int... nodes) {

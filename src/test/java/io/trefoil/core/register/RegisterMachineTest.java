@@ -5,7 +5,6 @@ import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,11 +37,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The paths of docs/internals/protocols/registers.md, one message at a time. Nodes 0, 1 and 2
@@ -353,42 +349,6 @@ class RegisterMachineTest {
   }
 
   @Test
-  void aReplicaKeepsItsPromisesAfterARestart() {
-    assertEquals(1, changesOfOneVersion(Rule.ALL));
-    var forgetful = EnumSet.complementOf(EnumSet.of(Rule.REMEMBER_PROMISES));
-    assertEquals(2, changesOfOneVersion(forgetful), "without the rule one update is lost");
-  }
-
-  /// Two clients change the same version. Node 0 restarts after its promise to the second, and
-  /// before the accept of the first.
-  ///
-  /// @return how many of the two changes are done
-  private static long changesOfOneVersion(Set<Rule> rules) {
-    var network = new RegisterNetwork(4, rules);
-    long put = network.ask(3, put("a"));
-    network.settle();
-    var seen =
-        new Condition.VersionIn(List.of(((Outcome.Done) network.outcomes.get(put)).version()));
-    long first = network.ask(3, new Operation.Put(KEY, value("b"), seen));
-    network.deliver(f -> !(f.message() instanceof Accept) && to(f) != 2 && from(f) != 2);
-    var accepts = List.copyOf(network.packets);
-    network.packets.clear();
-    network.pass(5);
-    long second = network.ask(2, new Operation.Put(KEY, value("c"), seen));
-    network.deliver(f -> !(f.message() instanceof Accept) && to(f) != 1 && from(f) != 1);
-    var later = List.copyOf(network.packets);
-    network.packets.clear();
-    network.site(0).start();
-    accepts.stream().filter(f -> to(f) != 2).forEach(network::deliver);
-    network.deliver(f -> to(f) == 3);
-    later.forEach(network::deliver);
-    network.run(2_500, _ -> true);
-    return Stream.of(first, second)
-        .filter(number -> network.outcomes.get(number) instanceof Outcome.Done)
-        .count();
-  }
-
-  @Test
   void withoutAQuorumNothingIsDoneAndTheMissingAreNamed() {
     network.hide(1);
     network.pass(1);
@@ -629,30 +589,6 @@ class RegisterMachineTest {
     assertEquals(Optional.empty(), network.site(0).register(KEY).record());
     network.run(1_000);
     write(3, put("c"));
-  }
-
-  @Test
-  void withoutTheRuleATombstoneTakesTheOutcomesWithIt() {
-    var other = new RegisterNetwork(4, EnumSet.complementOf(EnumSet.of(Rule.OUTLAST_OUTCOMES)));
-    Request once = new Request(create("a"), Request.Ack.QUORUM, 77, 2_000);
-    long first = other.ask(0, once);
-    other.run(50);
-    other.ask(1, delete());
-    other.run(5_000);
-
-    long again = other.ask(2, once);
-    other.run(50);
-    assertNotEquals(other.outcomes.get(first), other.outcomes.get(again));
-  }
-
-  @Test
-  void withoutTheRuleANodeThatWasFrozenCarriesOn() {
-    var other = new RegisterNetwork(4, EnumSet.complementOf(EnumSet.of(Rule.STOP_AT_DEADLINE)));
-    other.ask(3, create("a"));
-    other.deliver(f -> to(f) != 3);
-    other.skip(5_000);
-    other.settle();
-    assertTrue(other.site(0).register(KEY).record().isPresent());
   }
 
   @Test

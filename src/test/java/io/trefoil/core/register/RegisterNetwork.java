@@ -136,6 +136,9 @@ final class RegisterNetwork
     /// Whether the council has found its disk up to date.
     boolean mayCoordinate = true;
 
+    /// Whether its disk fails to read single registers.
+    boolean isUnreadable;
+
     private Site(int node) {
       super(RegisterNetwork.id(node), new Address("node" + node, 1));
     }
@@ -243,7 +246,9 @@ final class RegisterNetwork
     @Override
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Fetch<RegisterMessage, RegisterAlarm, RegisterWrite> fetch) {
-      return new Input.Fetched<>(fetch.ticket(), register(fetch.key()));
+      return isUnreadable
+          ? new Input.Unreadable<>(fetch.ticket(), 0)
+          : new Input.Fetched<>(fetch.ticket(), register(fetch.key()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Rule;
@@ -24,7 +25,6 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -226,20 +226,21 @@ class StabilizerTest {
     assertEquals(List.of(), net.site(4).progress().behind());
   }
 
-  @Test
-  void voterFromBeforeIsBehindUntilItHasCaughtUp() {
+  /// Node 1 missed a write. If it counted as complete, the move could end with a majority that
+  /// lacks it.
+  @RuleTest(Rule.CATCH_UP_FIRST)
+  void voterFromBeforeIsBehindUntilItHasCaughtUp(Set<Rule> rules) {
+    net.rules = rules;
     net.map(MOVING);
+    net.site(2).put(0, "a", value(1, 1, 10));
+    net.site(3).put(0, "a", value(1, 1, 10));
     start(1);
     net.run(Duration.ofSeconds(5));
-    assertEquals(List.of(0), net.site(1).progress().behind());
+    assertEquals(List.of(0), net.site(1).progress().behind(), "it lacks a chosen record");
     start(3);
     net.run(Duration.ofSeconds(5));
     assertTrue(net.site(1).isComplete(0));
-
-    net.rules = EnumSet.complementOf(EnumSet.of(Rule.CATCH_UP_FIRST));
-    net.site(1).crash();
-    start(1);
-    assertTrue(net.site(1).isComplete(0), "without the rule it would count at once");
+    assertEquals(Set.of(new Key("a")), net.site(1).held(0).keySet());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
@@ -29,7 +30,6 @@ import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,8 +59,9 @@ class WatchMachineTest {
     assertFalse(lastBeginning().isResumed());
   }
 
-  @Test
-  void aChangeIsToldWhenAQuorumHasReportedIt() {
+  @RuleTest(Rule.TELL_WHAT_IS_CHOSEN)
+  void aChangeIsToldWhenAQuorumHasReportedIt(Set<Rule> rules) {
+    machine = machine(rules);
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));
     assertEquals(List.of(), news);
@@ -103,8 +104,9 @@ class WatchMachineTest {
     assertFalse(lastBeginning().isResumed());
   }
 
-  @Test
-  void whenNoLogIsLeftWatchersBeginAnewAtOnce() {
+  @RuleTest(Rule.BEGIN_ANEW_AFTER_GAPS)
+  void whenNoLogIsLeftWatchersBeginAnewAtOnce(Set<Rule> rules) {
+    machine = machine(rules);
     begin();
     answer(1, 2, 1, List.of());
     answer(2, 2, 1, List.of());
@@ -114,17 +116,21 @@ class WatchMachineTest {
       answer(node, 2, 1, List.of());
     }
     passSeconds(1);
+    assertFalse(news.isEmpty(), "the watcher learns that changes may be missing");
     assertFalse(lastBeginning().isResumed());
   }
 
-  @Test
-  void withoutTheRuleItIsNotToldThatChangesMayBeMissing() {
-    machine = machine(EnumSet.complementOf(EnumSet.of(Rule.BEGIN_ANEW_AFTER_GAPS)));
+  /// Nodes 1 and 2 accepted the change. The voters that are left report what is written again.
+  @RuleTest(Rule.FINISH_CHANGES)
+  void aChangeIsToldAlthoughAVoterDiedBeforeItReportedIt(Set<Rule> rules) {
+    machine = machine(rules);
     begin();
-    for (int node = 1; node <= 3; node++) {
-      answer(node, 2, 1, List.of());
-    }
-    assertEquals(List.of(), news);
+    answer(1, 1, 1, List.of(change("a", 1)));
+    passSeconds(3);
+    List<HeldKey> again = rewritten.stream().map(key -> change(key.text(), 2)).toList();
+    answer(1, 1, 2, again);
+    answer(3, 1, 1, again);
+    assertEquals(List.of("a"), toldKeys());
   }
 
   @Test

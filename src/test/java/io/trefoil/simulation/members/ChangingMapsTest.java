@@ -2,16 +2,13 @@ package io.trefoil.simulation.members;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.machine.Rule;
 import io.trefoil.simulation.Report;
 import io.trefoil.simulation.Scenario;
 import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.Simulation;
 import io.trefoil.simulation.SimulationSettings;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangingMapsTest {
 
   private static final int SEEDS = 10;
-  private static final int WINDOW = 40;
   private static final Duration DURATION = Duration.ofSeconds(60);
   private static final List<Scenario> SCENARIOS =
       List.of(
@@ -117,19 +113,6 @@ class ChangingMapsTest {
   void aValueThatWasOnlyRepairedDoesNotReplaceANewerOne() {
     Report report = Simulation.run(SimulationSettings.of(1_389, 5, Scenario.REUNIONS));
     assertTrue(report.isClean(), report::summary);
-  }
-
-  /// Without the rule a run breaks, not far from that seed.
-  @ParameterizedTest
-  @CsvSource({"ERASE_ON_ENTRY, JOINS, 5, 1500", "COLLECT_WHAT_ALL_HOLD, REPLACEMENTS, 3, 15"})
-  void withoutARuleARunBreaks(Rule rule, Scenario scenario, int nodes, long first) {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
-    boolean broken = false;
-    for (long seed = first; !broken && seed < first + WINDOW; seed++) {
-      var settings = SimulationSettings.of(seed, nodes, scenario).with(DURATION);
-      broken = !Simulation.run(settings.with(others)).isClean();
-    }
-    assertTrue(broken, () -> "no seed from " + first + " on breaks without " + rule);
   }
 
   private static SimulationSettings settings(long seed) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
@@ -24,13 +25,11 @@ import io.trefoil.simulation.members.Recording.Packet;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,14 +51,19 @@ class RecordedTrafficTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void afterRestartsTheyChangeNoKeyNoMemberAndNoMap(long seed) {
-    assertEquals(List.of(), changesByReplay(seed, Rule.ALL));
+    assertEquals(List.of(), changesByReplay(seed));
     cluster.assertClean();
   }
 
-  @Test
-  void withoutTheRuleHealthyNodesCountAsOutdated() {
-    List<Event> changes = changesByReplay(0, EnumSet.complementOf(EnumSet.of(Rule.REFUSE_REPLAYS)));
-    assertTrue(changes.stream().anyMatch(Event.DiskOutdated.class::isInstance));
+  @RuleTest(Rule.REFUSE_REPLAYS)
+  void reportsFromBeforeARestartMakeNoDiskOutdated(Set<Rule> rules) {
+    start(Seeds.any(), 3, rules);
+    List<Packet> reports = reportsOf(0);
+    restart(1);
+    cluster.said.clear();
+    repeatForFiveSeconds(reports);
+    cluster.run(A_WHILE);
+    assertEquals(List.of(), changes());
   }
 
   /// After all disks were restored, the recorded runs are higher than the real ones.
@@ -157,8 +161,8 @@ class RecordedTrafficTest {
     }
   }
 
-  private List<Event> changesByReplay(long seed, Set<Rule> rules) {
-    start(seed, NODES, rules);
+  private List<Event> changesByReplay(long seed) {
+    start(seed, NODES, Rule.ALL);
     doWhatIsUndoneLater();
     List<Packet> recorded = recording.packets(_ -> true);
     undo();

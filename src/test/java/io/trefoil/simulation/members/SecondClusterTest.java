@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
@@ -26,14 +27,12 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -111,10 +110,9 @@ class SecondClusterTest {
     assertEquals(1, mapsWithTheWanderer(seed, Rule.ALL));
   }
 
-  @Test
-  void withoutTheRuleItIsInBothMaps() {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.ADMIT_AFTER_REPORT));
-    assertEquals(2, mapsWithTheWanderer(0, others));
+  @RuleTest(Rule.ADMIT_AFTER_REPORT)
+  void aNodeThatKnowsTwoClustersGetsIntoOneMap(Set<Rule> rules) {
+    assertEquals(1, mapsWithTheWanderer(Seeds.any(), rules), "maps with the node");
   }
 
   /// Host 0 is cut off from the others, and has founded a cluster of its own.

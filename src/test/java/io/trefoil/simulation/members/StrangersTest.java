@@ -3,6 +3,7 @@ package io.trefoil.simulation.members;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember.Standing;
@@ -19,11 +20,10 @@ import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A stranger sends every node of an unsealed cluster false claims about one of them, and false
@@ -54,16 +54,15 @@ class StrangersTest {
     cluster.assertClean();
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"ASK_THE_SUBJECT", "ASK_FOR_MAPS", "CHECK_TICKETS", "CHECK_SENDERS"})
-  void withoutARuleOneLieBreaksTheCluster(Rule rule) {
-    var settings = WorldSettings.of(1, NODES);
-    Cluster cluster = Cluster.ready(settings, EnumSet.complementOf(EnumSet.of(rule)));
-
-    cluster.world.apply(new Fault.Forge(0));
-    cluster.run(A_WHILE);
-
-    assertFalse(isWell(cluster));
+  @RuleTest({Rule.ASK_THE_SUBJECT, Rule.ASK_FOR_MAPS, Rule.CHECK_TICKETS, Rule.CHECK_SENDERS})
+  void liesAboutEachMemberDoNoHarm(Set<Rule> rules) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), NODES), rules);
+    cluster.await(A_WHILE, "stable", () -> DataLossGuard.isStable(cluster.world));
+    for (int host = 0; host < NODES; host++) {
+      cluster.world.apply(new Fault.Forge(host));
+      cluster.run(A_WHILE);
+      assertTrue(isWell(cluster), "the same members are active, and take writes");
+    }
   }
 
   /// He numbered his answers like the reports of a node that has not sent many.

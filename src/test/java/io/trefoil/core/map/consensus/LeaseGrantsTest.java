@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.council.Lease;
@@ -19,6 +20,7 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +40,7 @@ final class LeaseGrantsTest {
   private static final long LEASE = Duration.ofSeconds(10).toNanos();
   private static final long SURELY = LEASE + LEASE / 4 + 1;
 
-  private final LeaseGrants grants = new LeaseGrants(MapPolicy.DEFAULT, Rule.ALL);
+  private LeaseGrants grants = new LeaseGrants(MapPolicy.DEFAULT, Rule.ALL);
 
   @Test
   void aMemberThatHasJustStartedWaitsOneLeaseBeforeItForces() {
@@ -142,8 +144,9 @@ final class LeaseGrantsTest {
   }
 
   /// A clock may be a tenth too fast or too slow.
-  @Test
-  void aMemberWithAFastClockOutlastsTheLeaseOfANodeWithASlowOne() {
+  @RuleTest(Rule.OUTLAST_LEASES)
+  void aMemberWithAFastClockOutlastsTheLeaseOfANodeWithASlowOne(Set<Rule> rules) {
+    grants = new LeaseGrants(MapPolicy.DEFAULT, rules);
     grants.inForce(MAP, 0);
     var lease = new Lease(MapPolicy.DEFAULT);
     long granted = 2 * LEASE;
@@ -151,7 +154,7 @@ final class LeaseGrantsTest {
     assertTrue(grants.grant(LOST, 1, Optional.empty(), granted * 11 / 10));
     long almostOver = granted + LEASE * 10 / 9 - 1;
     assertTrue(lease.isHeld(MAP.council(), new Now(almostOver * 9 / 10, 0)));
-    assertFalse(grants.permit(FORCED, almostOver * 11 / 10));
+    assertFalse(grants.permit(FORCED, almostOver * 11 / 10), "the lost node still votes");
   }
 
   @Test

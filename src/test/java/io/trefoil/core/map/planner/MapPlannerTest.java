@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.Neighbourhood;
@@ -46,6 +47,7 @@ final class MapPlannerTest {
   private final Set<NodeId> outdated = new TreeSet<>();
   private final Neighbourhood seen = new Neighbourhood();
   private MapPolicy policy = MapPolicy.DEFAULT;
+  private Set<Rule> rules = Rule.ALL;
   private boolean silent = true;
   private long number;
   private ClusterMap map;
@@ -247,13 +249,15 @@ final class MapPlannerTest {
     assertEquals(3, map.council().size());
   }
 
-  @Test
-  void aMoveEndsWhenTheWholeTargetIsComplete() {
+  @RuleTest(Rule.ARRIVE_COMPLETE)
+  void aMoveEndsWhenTheWholeTargetIsComplete(Set<Rule> rules) {
+    this.rules = rules;
     found(3);
     there(member(4));
     step();
     var moving = moving();
     assertFalse(moving.isEmpty());
+    assertTrue(next().isEmpty(), "old voters stay while nobody has copied their keys");
     IntStream.rangeClosed(1, 3).forEach(n -> complete(n, map.epoch()));
     assertEquals(Optional.empty(), next());
     complete(4, map.epoch());
@@ -885,7 +889,7 @@ final class MapPlannerTest {
   }
 
   private MapPlanner planner() {
-    return new MapPlanner(policy, new TargetSets(), Rule.ALL);
+    return new MapPlanner(policy, new TargetSets(), rules);
   }
 
   private PlannerInput input() {
