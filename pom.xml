@@ -561,7 +561,6 @@
                     <exclude>io/trefoil/cli/lock/LockCommandTest.java</exclude>
                     <exclude>io/trefoil/helm/MonitoringTest.java</exclude>
                     <!-- In the second group. -->
-                    <exclude>io/trefoil/cli/simulate/DocumentedRunsTest.java</exclude>
                     <exclude>io/trefoil/cli/simulate/SimulateCommandTest.java</exclude>
                     <exclude>io/trefoil/core/**</exclude>
                     <exclude>io/trefoil/simulation/**</exclude>
@@ -577,7 +576,6 @@
                   <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500</argLine>
                   <includes>
-                    <include>io/trefoil/cli/simulate/DocumentedRunsTest.java</include>
                     <include>io/trefoil/cli/simulate/SimulateCommandTest.java</include>
                     <include>io/trefoil/core/**/*Test.java</include>
                     <include>io/trefoil/simulation/**/*Test.java</include>

@@ -45,13 +45,12 @@ class SimulateCommandTest {
 
   @Test
   void runsStopAtTheFirstThatIsViolatedUnlessTheyShallNot() throws IOException {
-    String broken =
-        "simulate --seeds 0..11 --nodes 3 --scenario forgeries --without ASK_FOR_MAPS --json";
-    assertEquals(1, captured.run(broken.split(" ")));
-    assertTrue(json().path("runs").asInt() < 12, captured.out());
+    String broken = "simulate --nodes 3 --scenario forgeries --without ASK_FOR_MAPS --json";
+    assertEquals(1, captured.run((broken + " --seeds 0..199").split(" ")));
+    assertTrue(json().path("runs").asInt() < 200, captured.out());
     String command = json().path("violations").get(0).path("command").asText();
     assertTrue(command.endsWith(" --without ASK_FOR_MAPS"), command);
-    assertEquals(1, captured.run((broken + " --keep-going").split(" ")));
+    assertEquals(1, captured.run((broken + " --seeds 0..11 --keep-going").split(" ")));
     assertEquals(12, json().path("runs").asInt());
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.core.register;
 
 import static io.trefoil.core.register.RegisterNetwork.to;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -146,7 +147,7 @@ class RegisterRulesTest {
     network.ask(0, create);
     network.deliver(packet -> to(packet) != 0);
     network.skip(2 * create.timeoutMillis());
-    network.settle();
+    network.run(create.timeoutMillis());
     assertEquals(ABSENT, read(1, 0, 2));
   }
 
@@ -192,7 +193,9 @@ class RegisterRulesTest {
     Version seen = write(put("a"), 0, 1, 2);
     Held plain = hold(put("b"), 3, 0, 1, 2);
     Held conditional = hold(replace(seen, "c"), 4, 0, 1, 2);
-    assertInstanceOf(Outcome.Done.class, release(plain, 3, 0, 1, 2));
+    Outcome told =
+        assertDoesNotThrow(() -> release(plain, 3, 0, 1, 2), "no voter breaks its promise");
+    assertInstanceOf(Outcome.Done.class, told);
     release(conditional, 4, 0, 1, 2);
     assertEquals("b", read(0, 1, 2));
   }

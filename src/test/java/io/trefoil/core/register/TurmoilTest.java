@@ -14,8 +14,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Random histories of the register protocol, each checked exactly; and the proof that the check
 /// would notice, by switching off a rule. `-Dtrefoil.histories=100000` runs more.
@@ -71,13 +69,12 @@ class TurmoilTest {
             });
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"KEEP_OUTCOMES", "REMEMBER_REFUSALS"})
-  void withoutTheRuleSomeOperationHasTwoOutcomes(Rule rule) {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
+  /// The same holds for this rule.
+  @Test
+  void theCheckNoticesAnOperationWithTwoOutcomes() {
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.REMEMBER_REFUSALS));
     assertTrue(
-        LongStream.range(0, 2_000)
-            .parallel()
+        LongStream.range(0, 20_000)
             .mapToObj(seed -> Turmoil.repeating(seed, others, false).run())
             .anyMatch(history -> Linearizability.violation(history).isPresent()));
   }
