@@ -8,10 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
-import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -29,7 +27,6 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -107,12 +104,7 @@ class SecondClusterTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aNodeThatKnowsTwoClustersJoinsOneAndMixesNothing(long seed) {
-    assertEquals(1, mapsWithTheWanderer(seed, Rule.ALL));
-  }
-
-  @RuleTest(Rule.ADMIT_AFTER_REPORT)
-  void aNodeThatKnowsTwoClustersGetsIntoOneMap(Set<Rule> rules) {
-    assertEquals(1, mapsWithTheWanderer(Seeds.any(), rules), "maps with the node");
+    assertEquals(1, mapsWithTheWanderer(seed));
   }
 
   /// Host 0 is cut off from the others, and has founded a cluster of its own.
@@ -125,8 +117,8 @@ class SecondClusterTest {
   }
 
   /// Hosts 0 and 1 are a cluster, and so are 2 and 3. Host 4 has a seed of each.
-  private static long mapsWithTheWanderer(long seed, Set<Rule> rules) {
-    Cluster cluster = new Cluster(WorldSettings.of(seed, 5), rules);
+  private static long mapsWithTheWanderer(long seed) {
+    Cluster cluster = new Cluster(WorldSettings.of(seed, 5));
     for (int host = 0; host < 4; host++) {
       int first = host - host % 2;
       cluster.world.setSeeds(cluster.world.host(host), List.of(first, first + 1));

@@ -102,9 +102,10 @@ final class MapPlannerTest {
     assertTrue(map.replicaSets().stream().anyMatch(set -> set.target().contains(id(4))));
   }
 
-  /// It may have the map of another cluster with the same name.
-  @Test
-  void aNodeThatHasNotReportedStaysOut() {
+  /// It answers pings, but may have the map of another cluster with the same name.
+  @RuleTest(Rule.ADMIT_AFTER_REPORT)
+  void aNodeThatHasNotReportedStaysOut(Set<Rule> rules) {
+    this.rules = rules;
     found(3);
     seen.see(member(4), Presence.ALIVE, Duration.ZERO);
     assertEquals(Optional.empty(), next());
