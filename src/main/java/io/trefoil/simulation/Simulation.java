@@ -40,6 +40,9 @@ public final class Simulation {
   /// A scrub finds a left-over tombstone after two minutes at most, and its outcomes last for one.
   private static final Duration FORGOTTEN_WITHIN = Duration.ofSeconds(300);
 
+  /// In production, evictions come later, and outcomes last longer.
+  private static final int PRODUCTION_FACTOR = 3;
+
   private static final Duration CALM_WITHIN = Duration.ofSeconds(10);
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(10);
   private static final Duration TIMED_WITHIN = Duration.ofSeconds(60);
@@ -107,7 +110,8 @@ public final class Simulation {
 
   private static WorldSettings worldSettings(SimulationSettings settings) {
     var quiet = WorldSettings.of(settings.seed(), settings.nodes());
-    return settings.scenario().world(quiet, new RandomStreams(settings.seed()));
+    var drawn = settings.scenario().world(quiet, new RandomStreams(settings.seed()));
+    return settings.production() ? drawn.inProduction() : drawn;
   }
 
   /// Runs to the end, or to the first violation.
@@ -168,7 +172,7 @@ public final class Simulation {
     world.apply(new Fault.Links(LinkQuality.GOOD));
     world.run(CALM_WITHIN);
     if (changesMaps()
-        && !await(STABLE_WITHIN, this::isStableOrLost, "a healed cluster becomes stable")) {
+        && !await(scaled(STABLE_WITHIN), this::isStableOrLost, "a healed cluster becomes stable")) {
       return false;
     }
     if (isLost() || !await(ANSWERED_WITHIN, this::isReady, "a healed cluster becomes ready")) {
@@ -179,6 +183,10 @@ public final class Simulation {
       return false;
     }
     clients.resume();
+    if (settings.production()) {
+      // Clients still repeat operations whose outcomes are remembered.
+      world.run(world.settings().idempotency());
+    }
     if (changesMaps() && !killOne()) {
       return false;
     }
@@ -236,18 +244,19 @@ public final class Simulation {
   }
 
   private boolean awaitStable() {
-    return await(STABLE_WITHIN, this::isStable, "a cluster that nobody writes to is stable");
+    return await(
+        scaled(STABLE_WITHIN), this::isStable, "a cluster that nobody writes to is stable");
   }
 
   /// Waits until nothing happens any more, and checks the content of every node.
-  private boolean awaitRest() {
+  boolean awaitRest() {
     if (!awaitStable()) {
       return false;
     }
-    if (!await(STABLE_WITHIN, this::isNothingPending, "at rest no key is pending")) {
+    if (!await(scaled(STABLE_WITHIN), this::isNothingPending, "at rest no key is pending")) {
       return false;
     }
-    if (!await(FORGOTTEN_WITHIN, this::isAtRest, "at rest every tombstone is forgotten")) {
+    if (!await(scaled(FORGOTTEN_WITHIN), this::isAtRest, "at rest every tombstone is forgotten")) {
       return false;
     }
     Invariants.atRest(world);
@@ -284,6 +293,10 @@ public final class Simulation {
         .flatMap(Optional::stream)
         .findFirst()
         .ifPresent(sentence -> world.violated("every history is linearizable", sentence));
+  }
+
+  private Duration scaled(Duration limit) {
+    return settings.production() ? limit.multipliedBy(PRODUCTION_FACTOR) : limit;
   }
 
   private boolean await(Duration limit, BooleanSupplier holds, String rule) {

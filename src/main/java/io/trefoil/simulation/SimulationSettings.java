@@ -17,8 +17,15 @@ import java.util.stream.Collectors;
 ///   clients have finished
 /// @param rules the rules of the register protocol in force; all of them, unless a test examines
 ///   what happens without one
+/// @param production whether the nodes have the delays and memory of real ones, instead of those
+///   that make rare events frequent
 public record SimulationSettings(
-    long seed, int nodes, Scenario scenario, Duration duration, Set<Rule> rules) {
+    long seed,
+    int nodes,
+    Scenario scenario,
+    Duration duration,
+    Set<Rule> rules,
+    boolean production) {
 
   /// The largest number of nodes in one run.
   public static final int MAX_NODES = 10_000;
@@ -40,12 +47,12 @@ public record SimulationSettings(
 
   /// A run with all rules for at most half a minute.
   public static SimulationSettings of(long seed, int nodes, Scenario scenario) {
-    return new SimulationSettings(seed, nodes, scenario, DURATION, Rule.ALL);
+    return new SimulationSettings(seed, nodes, scenario, DURATION, Rule.ALL, false);
   }
 
   /// The same with other rules.
   public SimulationSettings with(Set<Rule> others) {
-    return new SimulationSettings(seed, nodes, scenario, duration, others);
+    return new SimulationSettings(seed, nodes, scenario, duration, others, production);
   }
 
   /// The same without the rules of these names.
@@ -70,7 +77,12 @@ public record SimulationSettings(
 
   /// The same with another longest time with faults.
   public SimulationSettings with(Duration other) {
-    return new SimulationSettings(seed, nodes, scenario, other, rules);
+    return new SimulationSettings(seed, nodes, scenario, other, rules, production);
+  }
+
+  /// The same with or without the settings of production.
+  public SimulationSettings withProduction(boolean other) {
+    return new SimulationSettings(seed, nodes, scenario, duration, rules, other);
   }
 
   /// The command that repeats this run.
@@ -81,6 +93,6 @@ public record SimulationSettings(
     return Rule.ALL.stream()
         .filter(rule -> !rules.contains(rule))
         .map(rule -> " --without " + rule)
-        .collect(Collectors.joining("", run, ""));
+        .collect(Collectors.joining("", run, production ? " --production" : ""));
   }
 }

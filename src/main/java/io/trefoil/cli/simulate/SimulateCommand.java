@@ -44,6 +44,8 @@ import picocli.CommandLine.TypeConversionException;
     })
 public final class SimulateCommand implements Callable<Integer> {
 
+  private static final String ALL = "all";
+
   @Mixin private OutputOptions output;
 
   @Option(
@@ -74,7 +76,8 @@ public final class SimulateCommand implements Callable<Integer> {
       defaultValue = "mayhem",
       completionCandidates = ScenarioNames.class,
       description =
-          "What happens to the nodes: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+          "What happens to the nodes: ${COMPLETION-CANDIDATES}. With 'all', each seed runs every"
+              + " scenario but the heritage ones. Default: ${DEFAULT-VALUE}.")
   private String scenario;
 
   @Option(
@@ -98,6 +101,13 @@ public final class SimulateCommand implements Callable<Integer> {
       description =
           "A protocol rule to switch off, to see what breaks without it: ${COMPLETION-CANDIDATES}.")
   private List<String> without = List.of();
+
+  @Option(
+      names = "--production",
+      description =
+          "Give the nodes the delays and the memory of real ones. Without it, both are small, so"
+              + " that rare events are frequent.")
+  private boolean production;
 
   @Spec private CommandSpec spec;
 
@@ -123,8 +133,10 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     try {
       SeedRange range = seeds == null ? SeedRange.of(seed == null ? 1 : seed) : seeds;
-      SimulationRuns runs = runs(range, Scenario.named(scenario));
-      print(range, runs);
+      List<Scenario> scenarios =
+          scenario.equals(ALL) ? List.of(Scenario.values()) : List.of(Scenario.named(scenario));
+      SimulationRuns runs = runs(range, scenarios);
+      print(runs, range.count() == 1 && scenarios.size() == 1);
       return (runs.isClean() ? ExitCode.OK : ExitCode.REFUSED).code();
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
@@ -132,7 +144,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private ExitCode heritage(HeritageScenario scenario) {
-    for (String option : List.of("--nodes", "--duration", "--seeds", "--without")) {
+    for (String option : List.of("--nodes", "--duration", "--seeds", "--without", "--production")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new CommandFailedException(
             ExitCode.USAGE,
@@ -148,7 +160,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return new HeritageLogFile(console, output).write(scenario, seed == null ? 1 : seed, log);
   }
 
-  private SimulationRuns runs(SeedRange range, Scenario scenario) {
+  private SimulationRuns runs(SeedRange range, List<Scenario> scenarios) {
     SimulationRuns runs = new SimulationRuns();
     try (Progress progress = Progress.of(console, "Simulating", range.count())) {
       range
@@ -157,7 +169,9 @@ public final class SimulateCommand implements Callable<Integer> {
           .filter(_ -> keepGoing || runs.isClean())
           .forEach(
               seed -> {
-                runs.add(Simulation.run(settings(seed, scenario)));
+                scenarios.parallelStream()
+                    .filter(_ -> keepGoing || runs.isClean())
+                    .forEach(each -> runs.add(Simulation.run(settings(seed, each))));
                 progress.step(1);
                 progress.note(() -> runs.violated() + " violated");
               });
@@ -166,13 +180,16 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private SimulationSettings settings(long seed, Scenario scenario) {
-    return SimulationSettings.of(seed, nodes, scenario).with(duration).without(without);
+    return SimulationSettings.of(seed, nodes, scenario)
+        .with(duration)
+        .without(without)
+        .withProduction(production);
   }
 
-  private void print(SeedRange range, SimulationRuns runs) {
+  private void print(SimulationRuns runs, boolean isSingle) {
     if (output.json()) {
       console.json(runs.json());
-    } else if (range.count() == 1) {
+    } else if (isSingle) {
       console.print(runs.last().summary());
     } else {
       runs.lines().forEach(console::print);

@@ -107,7 +107,10 @@ final class SimulationRuns {
   }
 
   private List<String> seeds() {
-    return violated.stream().map(report -> Long.toString(report.settings().seed())).toList();
+    return violated.stream()
+        .map(report -> Long.toString(report.settings().seed()))
+        .distinct()
+        .toList();
   }
 
   private double seconds() {

@@ -9,7 +9,6 @@ import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
-import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -23,9 +22,6 @@ public final class Clients {
 
   private static final String RULE = "every operation is answered in its time";
   private static final Duration RETRY = Duration.ofMillis(50);
-
-  /// A repeated operation must be answered while its outcome is remembered.
-  private static final long REMEMBERED = WorldSettings.IDEMPOTENCY.toNanos();
 
   /// A client that knows the outcome repeats every third operation all the same, up to twice.
   private static final int ONE_IN = 3;
@@ -302,9 +298,10 @@ public final class Clients {
       }
     }
 
-    /// Whether an answer to a request that is sent now can come in time.
+    /// Whether an answer to a request that is sent now can come while its outcome is remembered.
     private boolean isRemembered() {
-      return world.nanos() - begun + 2 * timeoutMillis * 1_000_000 < REMEMBERED;
+      return world.nanos() - begun + 2 * timeoutMillis * 1_000_000
+          < world.settings().idempotency().toNanos();
     }
 
     private void repeat() {
@@ -322,7 +319,7 @@ public final class Clients {
         return;
       }
       after(
-          Duration.ofNanos(random.nextLong(REMEMBERED)),
+          Duration.ofNanos(random.nextLong(world.settings().idempotency().toNanos())),
           () -> {
             Host host = anyHost();
             if (isRemembered() && host.status() != Status.DOWN) {

@@ -25,6 +25,7 @@ import java.util.List;
 /// @param membership the settings of the membership protocol
 /// @param policy the rules for changes of the map
 /// @param copies the rules for copying
+/// @param production whether nodes remember as much, and for as long, as real ones
 public record WorldSettings(
     long seed,
     int hosts,
@@ -36,7 +37,8 @@ public record WorldSettings(
     int tokens,
     MembershipSettings membership,
     MapPolicy policy,
-    CopyPolicy copies) {
+    CopyPolicy copies,
+    boolean production) {
 
   /// With a seed that is a multiple of this, a node records only a few pending keys.
   public static final int FEW_PENDING_EVERY = 5;
@@ -44,9 +46,8 @@ public record WorldSettings(
   /// The name of every simulated cluster.
   public static final String CLUSTER = "simulated";
 
-  /// How long the nodes remember the outcome of an operation with an Idempotency-Key. It is shorter
-  /// than some faults, so that runs see what happens after it.
-  public static final Duration IDEMPOTENCY = Duration.ofSeconds(6);
+  /// Shorter than some faults, so that runs see what happens after it.
+  private static final Duration IDEMPOTENCY = Duration.ofSeconds(6);
 
   private static final int PARTITIONS = 64;
   private static final int REPLICATION = 3;
@@ -61,6 +62,34 @@ public record WorldSettings(
       throw new IllegalArgumentException(
           "a world of " + hosts + " nodes has 1 to " + hosts + " seeds, not " + seeds);
     }
+  }
+
+  /// A world whose nodes remember less than real ones.
+  public WorldSettings(
+      long seed,
+      int hosts,
+      int seeds,
+      LinkQuality links,
+      Duration sync,
+      Partitions partitions,
+      int replication,
+      int tokens,
+      MembershipSettings membership,
+      MapPolicy policy,
+      CopyPolicy copies) {
+    this(
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        partitions,
+        replication,
+        tokens,
+        membership,
+        policy,
+        copies,
+        false);
   }
 
   /// A world without faults in which every node is a seed, on a ring small enough to be built fast.
@@ -92,7 +121,8 @@ public record WorldSettings(
         tokens,
         membership,
         policy,
-        copies);
+        copies,
+        production);
   }
 
   /// The same with disks of another speed.
@@ -108,13 +138,25 @@ public record WorldSettings(
         tokens,
         membership,
         policy,
-        copies);
+        copies,
+        production);
   }
 
   /// The same with other partitions.
   public WorldSettings with(Partitions other) {
     return new WorldSettings(
-        seed, hosts, seeds, links, sync, other, replication, tokens, membership, policy, copies);
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        other,
+        replication,
+        tokens,
+        membership,
+        policy,
+        copies,
+        production);
   }
 
   /// The same with other rules for changes of the map.
@@ -130,7 +172,8 @@ public record WorldSettings(
         tokens,
         membership,
         other,
-        copies);
+        copies,
+        production);
   }
 
   /// The same with other rules for copying.
@@ -146,7 +189,8 @@ public record WorldSettings(
         tokens,
         membership,
         policy,
-        other);
+        other,
+        production);
   }
 
   /// The same with another number of seeds.
@@ -162,7 +206,31 @@ public record WorldSettings(
         tokens,
         membership,
         policy,
-        copies);
+        copies,
+        production);
+  }
+
+  /// The same with the delays and the memory of a real node. The ring stays small, because a run
+  /// would take minutes. The scrub stays frequent, because a run waits for it.
+  public WorldSettings inProduction() {
+    return new WorldSettings(
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        partitions,
+        replication,
+        tokens,
+        MembershipSettings.DEFAULT,
+        MapPolicy.DEFAULT,
+        copies,
+        true);
+  }
+
+  /// How long the nodes remember the outcome of an operation with an Idempotency-Key.
+  public Duration idempotency() {
+    return production ? RegisterSettings.DEFAULT_IDEMPOTENCY : IDEMPOTENCY;
   }
 
   /// A real node has many more keys than it keeps in memory, and a scenario has few. So with every
@@ -186,8 +254,8 @@ public record WorldSettings(
         replication,
         tokens,
         RegisterSettings.DEFAULT_MAX_OPEN,
-        IDEMPOTENCY,
-        memory(),
+        idempotency(),
+        production ? RegisterMemory.DEFAULT : memory(),
         membership,
         policy,
         copies);
