@@ -57,6 +57,12 @@
     <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</trefoil.test-flags>
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
+    <!-- @QuarkusTest brings this tag. -->
+    <trefoil.quarkus-tag>io.quarkus.test.junit.QuarkusTest</trefoil.quarkus-tag>
+    <trefoil.not-plain>simulation | ${trefoil.quarkus-tag}</trefoil.not-plain>
+    <trefoil.only-plain>${skipTests}</trefoil.only-plain>
+    <!-- The serial collector would stop a node for seconds, and after such a pause it refuses requests (decision 0027). -->
+    <trefoil.real-time-flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</trefoil.real-time-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
     <trefoil.processes-at-once>4</trefoil.processes-at-once>
@@ -227,11 +233,6 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-suite</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- One of the ways in which programs talk to the store. -->
@@ -522,8 +523,9 @@
   </build>
 
   <profiles>
-    <!-- Without -Dtest the tests run in two groups, because each can use two cores in another way: tests in real time
-         in three processes, and those of the protocols and the simulator on several threads. -->
+    <!-- Without -Dtest the tests run in three groups, by their tags, because each uses the cores in another way. The
+         first has all tests that are in no other. Quarkus builds the application for every test class that JUnit
+         looks at, even if its tag is excluded; prod.mode.tests switches that off. -->
     <profile>
       <id>all-tests</id>
       <activation>
@@ -539,10 +541,8 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <!-- The node shares a large heap with the builds of Quarkus. The serial collector would stop it for
-                       seconds, and after such a pause a node refuses requests (decision 0027). -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</argLine>
-                  <runOrder>alphabetical</runOrder>
+                  <excludedGroups>${trefoil.not-plain}</excludedGroups>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags} -Dprod.mode.tests</argLine>
                   <forkCount>3</forkCount>
                   <properties>
                     <!-- For classes that ask for it, because they wait for most of the time. -->
@@ -552,34 +552,30 @@
                       junit.jupiter.execution.parallel.config.fixed.parallelism=4
                     </configurationParameters>
                   </properties>
-                  <excludes>
-                    <!-- In ApiTests and AdditionalQuarkusTests. -->
-                    <exclude>io/trefoil/MetricsTest.java</exclude>
-                    <exclude>io/trefoil/api/**</exclude>
-                    <exclude>io/trefoil/cli/ManyKeysTest.java</exclude>
-                    <exclude>io/trefoil/cli/backup/BackupCommandTest.java</exclude>
-                    <exclude>io/trefoil/cli/lock/LockCommandTest.java</exclude>
-                    <exclude>io/trefoil/helm/MonitoringTest.java</exclude>
-                    <!-- In the second group. -->
-                    <exclude>io/trefoil/cli/simulate/SimulateCommandTest.java</exclude>
-                    <exclude>io/trefoil/core/**</exclude>
-                    <exclude>io/trefoil/simulation/**</exclude>
-                  </excludes>
                 </configuration>
               </execution>
               <execution>
-                <id>test-protocols</id>
+                <id>test-quarkus</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <skipTests>${trefoil.only-plain}</skipTests>
+                  <groups>${trefoil.quarkus-tag}</groups>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags}</argLine>
+                </configuration>
+              </execution>
+              <execution>
+                <id>test-simulation</id>
                 <goals>
                   <goal>test</goal>
                 </goals>
                 <configuration>
                   <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500</argLine>
-                  <includes>
-                    <include>io/trefoil/cli/simulate/SimulateCommandTest.java</include>
-                    <include>io/trefoil/core/**/*Test.java</include>
-                    <include>io/trefoil/simulation/**/*Test.java</include>
-                  </includes>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
+                  <skipTests>${trefoil.only-plain}</skipTests>
+                  <groups>simulation</groups>
+                  <excludedGroups>${trefoil.quarkus-tag}</excludedGroups>
                   <properties>
                     <configurationParameters>
                       junit.jupiter.execution.parallel.enabled=true
@@ -593,6 +589,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- ./mvnw test -Pquick: the tests without a tag. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <trefoil.not-plain>slow | simulation | ${trefoil.quarkus-tag}</trefoil.not-plain>
+        <trefoil.only-plain>true</trefoil.only-plain>
+      </properties>
     </profile>
     <!-- ./mvnw -Pmutations test-compile pitest:mutationCoverage -Dmutate='io.trefoil.core.register.replica.*' -->
     <profile>
@@ -616,7 +620,7 @@
             <configuration>
               <targetClasses>${mutate}</targetClasses>
               <targetTests>io.trefoil.core.*</targetTests>
-              <excludedTestClasses>io.trefoil.core.**RunsTest,io.trefoil.core.**TurmoilTest</excludedTestClasses>
+              <excludedGroups>simulation</excludedGroups>
               <threads>2</threads>
               <timestampedReports>false</timestampedReports>
             </configuration>

@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What runs beside the nodes: the test of a release, and taking pods out before there are fewer.
+@Tag("slow")
 class ChartHooksTest {
 
   private static final String POD = "http://birch-trefoil-%d.birch-trefoil-peers.wood.svc.%s:8080";

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// helm/e2e.sh without a cluster. Stand-ins for kubectl and helm note how they were called.
+@Tag("slow")
 class EndToEndScriptTest {
 
   private static final String IMAGE = "--image trefoil:1 ";

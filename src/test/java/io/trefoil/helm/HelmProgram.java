@@ -1,8 +1,8 @@
 package io.trefoil.helm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trefoil.Programs;
 import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +21,14 @@ record HelmProgram(Path folder, Path cluster) {
   /// What it said and ended with.
   record Said(int exit, String text) {}
 
-  /// Skips a test where it is not on the path.
+  /// A test needs it on the path.
   static void require() {
     require("helm");
   }
 
-  /// Skips a test where another program is not on the path.
+  /// A test needs another program on the path.
   static void require(String program) {
-    assumeTrue(find(program) != null, "no " + program + " on the path");
+    Programs.require(program, find(program) != null);
   }
 
   /// Where a program is; null if it is not on the path.

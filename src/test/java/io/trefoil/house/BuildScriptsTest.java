@@ -32,7 +32,7 @@ class BuildScriptsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mvnw", "trefoil", ".ci/run"})
+  @ValueSource(strings = {"mvnw", "trefoil", ".ci/run", ".ci/search", ".ci/same-traces"})
   void aScriptIsExecutable(String script) {
     assertTrue(Files.isExecutable(Path.of(script)), script);
   }

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Operators' commands to a real cluster in this process.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class OperatorCallsTest {
 
   private static final Duration SOON = WaitLimit.LONGEST;

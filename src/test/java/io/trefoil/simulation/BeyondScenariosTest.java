@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The scenarios beyond the heritage that need no change of the map: 13, 16, 17, 20, 21, 22, 28 and
 /// 32.
+@Tag("simulation")
 class BeyondScenariosTest {
 
   private static final Key KEY = new Key("key");

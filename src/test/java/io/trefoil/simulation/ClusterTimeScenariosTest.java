@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The time of three nodes after an hour on a bad network, and after their clocks were set. Also
 /// what happens while clocks have different speeds.
+@Tag("simulation")
 class ClusterTimeScenariosTest {
 
   private static final Condition ALWAYS = new Condition.Always();

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// were changed, and random ones. They may do harm, but no node fails.
 ///
 /// `-Dtrefoil.packets=10000000` sends more of them to each cluster.
+@Tag("simulation")
 final class HostilePacketsTest {
 
   private static final int NODES = 4;

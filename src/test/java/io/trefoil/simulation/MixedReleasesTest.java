@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster is upgraded node by node, and back. It works all the time, and no data moves.
+@Tag("simulation")
 class MixedReleasesTest {
 
   private static final int NODES = 4;

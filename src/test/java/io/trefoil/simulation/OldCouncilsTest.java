@@ -26,11 +26,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A node's disk goes back to a time when the council was another one. `-Dtrefoil.seeds=200` runs
 /// more seeds than the build does.
+@Tag("simulation")
 class OldCouncilsTest {
 
   private static final Key KEY = new Key("key");

@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A node's folder is replaced by an earlier copy, or a copy of it runs beside the node.
 /// `-Dtrefoil.seeds=200` runs more seeds than the build does.
+@Tag("simulation")
 class OldDisksTest {
 
   private static final Key KEY = new Key("key");

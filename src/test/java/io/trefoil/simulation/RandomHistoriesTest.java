@@ -4,56 +4,52 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random runs of the product's nodes with every mix of faults: twenty histories each of concurrent
-/// unconditional writes, changes and reads. `-Dtrefoil.seeds=1200` checks more than 20,000
-/// histories; `-Dtrefoil.seed=N` starts with another seed.
+/// A few random runs of every scenario, which must be clean with any seed. `.ci/search` makes many.
+@Tag("simulation")
 class RandomHistoriesTest {
 
-  private static final int SEEDS = 200;
-  private static final List<Scenario> SCENARIOS =
-      List.of(
-          Scenario.LOSSY,
-          Scenario.CRASHES,
-          Scenario.SPLITS,
-          Scenario.PAUSES,
-          Scenario.CLOCKS,
-          Scenario.WIPES,
-          Scenario.DISKS,
-          Scenario.EVERYTHING);
-
-  @Test
-  void everyHistoryOfEveryRunIsLinearizable() {
-    var histories = new AtomicLong();
-    var operations = new AtomicLong();
-    var runs = new AtomicLong();
-    Seeds.some(SEEDS)
-        .parallel()
-        .forEach(
-            seed -> {
-              Scenario scenario = SCENARIOS.get((int) (seed % SCENARIOS.size()));
-              // Every third seed has a small cache. The division gives it every number of nodes.
-              int nodes = 3 + (int) (seed / 3 % 3);
-              Report report = Simulation.run(SimulationSettings.of(seed, nodes, scenario));
-              assertTrue(report.isClean(), report::summary);
-              runs.incrementAndGet();
-              histories.addAndGet(report.histories());
-              operations.addAndGet(report.operations().done());
-            });
-    assertTrue(histories.get() > 12 * runs.get(), "histories: " + histories);
-    assertTrue(operations.get() > 20 * histories.get(), "operations that were done: " + operations);
+  /// Runs in which the map changes take much longer.
+  private static Stream<SimulationSettings> runs() {
+    return Stream.of(Scenario.values())
+        .flatMap(
+            scenario ->
+                Seeds.some(scenario.mix().changesMaps() ? 1 : 3)
+                    .mapToObj(seed -> settings(seed + scenario.ordinal(), scenario)));
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 5})
-  void theSameSeedGivesTheSameRun(long seed) {
-    SimulationSettings settings = SimulationSettings.of(seed, 5, Scenario.EVERYTHING);
-    Report first = Simulation.run(settings);
-    assertEquals(first, Simulation.run(settings));
-    assertTrue(first.events() > 1_000, first::summary);
+  /// Every third seed has a small cache. The division gives it every number of nodes.
+  private static SimulationSettings settings(long seed, Scenario scenario) {
+    return SimulationSettings.of(seed, 3 + (int) (seed / 3 % 3), scenario);
+  }
+
+  @Test
+  void everyRunOfEveryScenarioIsClean() {
+    List<Report> reports = runs().toList().parallelStream().map(Simulation::run).toList();
+    reports.forEach(report -> assertTrue(report.isClean(), report::summary));
+
+    long histories = reports.stream().mapToLong(Report::histories).sum();
+    long done = reports.stream().mapToLong(report -> report.operations().done()).sum();
+    double epochs =
+        reports.stream()
+            .filter(report -> report.settings().scenario().mix().changesMaps())
+            .collect(Collectors.averagingLong(Report::epochs));
+    assertTrue(histories > 20L * reports.size(), "histories: " + histories);
+    assertTrue(done > 240L * reports.size(), "operations that were done: " + done);
+    assertTrue(epochs > 5, "epochs of a run in which the map changes: " + epochs);
+  }
+
+  @Test
+  void theSameSeedGivesTheSameRun() {
+    for (long seed : Seeds.some(3).toArray()) {
+      SimulationSettings settings = SimulationSettings.of(seed, 5, Scenario.EVERYTHING);
+      Report first = Simulation.run(settings);
+      assertEquals(first, Simulation.run(settings));
+      assertTrue(first.events() > 1_000, first::summary);
+    }
   }
 }

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Client operations between a node's death and the completion of the third copy, and their results
 /// when the node returns. `-Dtrefoil.seeds=200` runs more seeds than the build does.
+@Tag("simulation")
 class RepairWindowTest {
 
   private static final int KEYS = 100;

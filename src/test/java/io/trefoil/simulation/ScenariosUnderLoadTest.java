@@ -28,11 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Clients work while the cluster is split, paused, extended, cut off from power or restarted node
 /// by node. `-Dtrefoil.seeds=200` runs more seeds than the build does.
+@Tag("simulation")
 class ScenariosUnderLoadTest {
 
   private static final Duration SOON = Duration.ofSeconds(90);

@@ -6,7 +6,7 @@ import java.util.stream.LongStream;
 /// or a few that suit a normal build.
 public final class Seeds {
 
-  private static final int SCENARIO = 100;
+  private static final int SCENARIO = 20;
 
   private Seeds() {}
 

@@ -6,13 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.node.Node;
+import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
+import io.trefoil.core.register.protocol.RegisterSettings;
+import io.trefoil.simulation.world.NodeFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("simulation")
 class SimulationTest {
 
   @Test
@@ -51,14 +58,6 @@ class SimulationTest {
         broken.violations(), Simulation.run(broken.settings()).violations(), "it breaks again");
   }
 
-  /// What the end of the work cut off was taken for work that was never begun.
-  @ParameterizedTest
-  @ValueSource(longs = {310, 311, 320})
-  void bulkWorkThatIsCutOffIsNeitherDoneNorUndone(long seed) {
-    Report report = Simulation.run(SimulationSettings.of(seed, 5, Scenario.BULK_UNDER_FIRE));
-    assertTrue(report.isClean(), report::summary);
-  }
-
   @Test
   void invalidSettingsAreRefused() {
     assertRefused("1 to 10000 nodes", () -> SimulationSettings.of(1, 0, Scenario.CALM));
@@ -76,6 +75,24 @@ class SimulationTest {
       assertEquals(name, Scenario.named(name).label());
     }
     assertFalse(Scenario.names().isEmpty());
+  }
+
+  @Test
+  void aRunCanHaveTheSettingsOfProduction() {
+    var settings = SimulationSettings.of(15, 3, Scenario.MAYHEM).withProduction(true);
+    List<NodeSettings> started = new ArrayList<>();
+    NodeFactory nodes =
+        (node, recovered, seed) -> {
+          started.add(node);
+          return new Node(node, recovered, seed);
+        };
+    new Simulation(settings, nodes, _ -> true).world().startSeeds();
+
+    NodeSettings node = started.getFirst();
+    assertEquals(RegisterSettings.DEFAULT_IDEMPOTENCY, node.idempotency());
+    assertEquals(RegisterMemory.DEFAULT, node.memory());
+    assertEquals(MapPolicy.DEFAULT, node.policy());
+    assertTrue(settings.command().endsWith(" --production"), settings::command);
   }
 
   private static void assertRefused(

@@ -14,11 +14,13 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `stable` says what is true: for a script that asks only once, and within a bound.
+@Tag("simulation")
 class StableTest {
 
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -41,14 +43,14 @@ class StableTest {
 
   /// Some of its copies are not deleted yet, and its last report comes after the map without it.
   @ParameterizedTest
-  @ValueSource(longs = {3, 4})
-  void theLastReportOfAMemberThatLeftSaysNothing(long seed) {
-    var cluster = Cluster.ready(WorldSettings.of(seed, 4).withSeeds(3));
+  @ValueSource(longs = {750, 1_000})
+  void theLastReportOfAMemberThatLeftSaysNothing(long stopMillis) {
+    var cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 4).withSeeds(3));
     awaitStable(cluster);
     cluster.world.apply(new Fault.Order(3, Standing.LEAVING));
     cluster.await(SOON, "it votes for nothing", () -> !votes(cluster, 3));
     cluster.world.tell(cluster.world.host(3), new Notice.Leaving());
-    cluster.run(Duration.ofMillis(250 * seed));
+    cluster.run(Duration.ofMillis(stopMillis));
     cluster.crash(3);
     cluster.run(Duration.ofSeconds(2));
     assertTrue(DataLossGuard.isStable(cluster.world), () -> "" + cluster.node(0).maps().summary());

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The heritage scenarios of the store. They count what replicas announce and one line for the
 /// coordinator, as the original graders do. Where the scenarios wait for repair, nodes are
 /// restarted here.
+@Tag("simulation")
 class StoreScenariosTest {
 
   private static final Key INVALID = new Key("invalidKey");

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.rocksdb.RocksDB;
 /// Truncates and changes the files of a real store in every region. Then either all synced data is
 /// there, or the start is refused, or the register is reported as damaged. Wrong data is never
 /// returned.
+@Tag("slow")
 class DamagedFilesTest {
 
   private static final int COMMITS = 120;

@@ -63,8 +63,10 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TransportTest {
 
   private static final Ballot BALLOT = new Ballot(1, new HybridTimestamp(5), new NodeId(1), 1);

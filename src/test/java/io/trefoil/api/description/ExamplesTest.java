@@ -6,12 +6,12 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quarkus.rest.client.reactive.QuarkusRestClientBuilder;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
+import io.trefoil.Programs;
 import io.trefoil.api.RealNode;
 import jakarta.ws.rs.WebApplicationException;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class ExamplesTest {
 
   @Test
   void everyCurlCommandHasTheStatusThatIsWrittenBesideIt() throws Exception {
-    assumeTrue(isThere("curl"), "there is no curl");
+    Programs.require("curl", isThere("curl"));
     String document = Files.readString(Path.of("docs/reference/http.md"));
     String section =
         document.substring(
@@ -81,7 +81,7 @@ class ExamplesTest {
 
   @Test
   void thePythonProgramNeedsOnlyItsStandardLibrary() throws Exception {
-    assumeTrue(isThere("python3"), "there is no Python");
+    Programs.require("python3", isThere("python3"));
     assertEquals("2\n", run("python3", "-c", program("```python", "import os")));
   }
 

@@ -1,11 +1,11 @@
 package io.trefoil.api.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
+import io.trefoil.Programs;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.vertx.core.Vertx;
@@ -49,7 +49,7 @@ class BrowserCacheTest extends ApiTest {
 
   @Test
   void aBrowserReadsTheNewValue() throws Exception {
-    assumeTrue(Files.isExecutable(CHROMIUM));
+    Programs.require(CHROMIUM.toString(), Files.isExecutable(CHROMIUM));
     put("k", "old");
     HttpServer site = startSite();
     Process browser = open("http://127.0.0.1:" + site.actualPort() + "/");

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import io.trefoil.Programs;
 import io.trefoil.api.RealNode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class ProxyConfigurationsTest {
   @ParameterizedTest
   @EnumSource
   void aStoreBehindAProxyIsTheSame(RunningProxy.Kind kind) throws IOException {
-    assumeTrue(kind.program().isPresent(), "it is not installed");
+    Programs.require(kind.program, kind.program().isPresent());
     try (var proxy = new RunningProxy(kind, RestAssured.port, folder)) {
       keysReachTheNodeUnchanged(proxy);
       compareAndSetWorksWithTheETagsThatTheProxySends(proxy);

@@ -72,7 +72,7 @@ final class RunningProxy implements AutoCloseable {
         "-f",
         "CONFIGURATION");
 
-    private final String program;
+    final String program;
     private final String fence;
     private final String around;
     private final List<String> arguments;

@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A client that does not need the lock any more frees it. Otherwise others wait for the whole
 /// `--ttl`.
+@Tag("slow")
 class LockReleaseTest {
 
   private static final String POSITION = "{\"position\":\"1\"}";

@@ -7,15 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.simulation.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("simulation")
 class SimulateCommandTest {
 
   private final TestConsole captured = new TestConsole();
@@ -102,6 +105,21 @@ class SimulateCommandTest {
     assertEquals(3, SeedRange.parse("3..5").count());
     assertEquals(1, SeedRange.of(9).count());
     assertThrows(IllegalArgumentException.class, () -> SeedRange.parse("5..3"));
+  }
+
+  @Test
+  void oneSeedCanRunAllScenarios() throws IOException {
+    assertEquals(
+        0,
+        captured.run("simulate --scenario all --nodes 3 --duration 1s --json".split(" ")),
+        captured::out);
+    assertEquals(Scenario.values().length, json().path("runs").asInt());
+  }
+
+  @Test
+  void aRunWithTheSettingsOfProductionOutlastsItsOutcomes() throws IOException {
+    assertEquals(0, run("--production", "--json"), captured::out);
+    assertTrue(json().path("virtualSeconds").asInt() > 150, captured::out);
   }
 
   private String trace(String seed) throws IOException {

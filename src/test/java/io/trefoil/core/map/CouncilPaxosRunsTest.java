@@ -25,6 +25,7 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
+import io.trefoil.simulation.Seeds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,12 +37,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The council alone, with nothing but quarrel: every member wants another map all the time,
 /// packets are lost, doubled and late, members crash between a vote and its durability. One map is
 /// decided. Scripted cases show that without any of its rules two are.
+@Tag("simulation")
 final class CouncilPaxosRunsTest {
 
   private static final int STEPS = 1_000;
@@ -54,7 +57,7 @@ final class CouncilPaxosRunsTest {
   @ValueSource(ints = {1, 3, 5})
   void oneMapIsDecided(int seats) {
     int decided = 0;
-    for (long seed = 0; seed < RUNS; seed++) {
+    for (long seed = Seeds.any(); seed < Seeds.any() + RUNS; seed++) {
       var run = new Run(seed, seats, Rule.ALL);
       run.quarrel();
       run.settle();

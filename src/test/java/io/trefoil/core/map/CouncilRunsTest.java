@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.simulation.Seeds;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Random runs of a council: nodes join, crash between a write and its durability, come back or
 /// stay away, while packets are lost, doubled and late. Whatever happens, one map per epoch, and
 /// epochs grow at each node; once the faults stop, everybody goes by one map that names all.
+@Tag("simulation")
 final class CouncilRunsTest {
 
   private static final int STEPS_PER_SITE = 400;
@@ -26,7 +29,8 @@ final class CouncilRunsTest {
   })
   void oneMapIsDecidedPerEpoch(long from, int runs, int seeds, int others) {
     long epochs = 0;
-    for (long seed = from; seed < from + runs; seed++) {
+    long first = Seeds.any() + from;
+    for (long seed = first; seed < first + runs; seed++) {
       var network = network(seed, seeds, others);
       disturb(network);
       heal(network);

@@ -4,13 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.simulation.Seeds;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Random runs: packets lost, doubled and late, seeds that crash between a write and its
 /// durability, disks that are lost. Whatever happens, no two first maps; once the faults stop, one.
+@Tag("simulation")
 final class GenesisRunsTest {
 
   private static final int STEPS_PER_SITE = 300;
@@ -30,7 +33,8 @@ final class GenesisRunsTest {
   })
   void atMostOneFirstMapIsEverDecided(long from, int runs, int seeds, int others, int lostDisks) {
     int foundedUnderFaults = 0;
-    for (long seed = from; seed < from + runs; seed++) {
+    long first = Seeds.any() + from;
+    for (long seed = first; seed < first + runs; seed++) {
       var network = new MapNetwork(seed, seeds, others);
       disturb(network, lostDisks);
       foundedUnderFaults += network.clusters.size();
@@ -48,7 +52,7 @@ final class GenesisRunsTest {
   @Test
   void noSeedIsInTwoClustersWhenTheListsDiffer() {
     int founded = 0;
-    for (long seed = 50_000; seed < 51_500; seed++) {
+    for (long seed = Seeds.any() + 50_000; seed < Seeds.any() + 51_500; seed++) {
       var network = new MapNetwork(seed, 4, 0);
       for (var site : network.sites) {
         site.seedAddresses =

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Crashes, restarts, pauses, cuts of single links and splits, at random and under loss; then
 /// quiet.
+@Tag("simulation")
 class ChaosTest {
 
   private static final Duration STEP = Duration.ofMillis(2_500);

@@ -121,6 +121,16 @@ class ReunionTest {
     assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
   }
 
+  /// Node 0 repairs the key before node 1 has compared its copy.
+  @Test
+  void aRecordThatIsOnlyRepairedDoesNotReplaceANewerOne() {
+    network.site(0).ask(machine -> machine.rewrite(KEY));
+    among(Set.of(0, 1, 3), 500);
+    network.site(1).copy(KEY, network.site(0));
+    network.run(3_000);
+    assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
+  }
+
   private boolean isBack() {
     return List.of(0, 3).stream()
         .allMatch(

@@ -19,8 +19,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 
 /// One of three nodes returns after it has missed many writes. Both others have them as pending.
+@Tag("simulation")
 class SharedRepairsTest {
 
   private static final int KEYS = 4_000;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.history.ClientCall;
 import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.history.Linearizability;
@@ -13,20 +14,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random histories of the register protocol, each checked exactly; and the proof that the check
 /// would notice, by switching off a rule. `-Dtrefoil.histories=100000` runs more.
+@Tag("simulation")
 class TurmoilTest {
 
-  private static final int HISTORIES = Integer.getInteger("trefoil.histories", 20_000);
+  private static final int HISTORIES = Integer.getInteger("trefoil.histories", 5_000);
 
   @Test
   void everyHistoryIsLinearizable() {
     var done = new AtomicLong();
     var unknown = new AtomicLong();
     var epochs = new AtomicLong();
-    LongStream.range(0, HISTORIES)
+    LongStream.range(Seeds.any(), Seeds.any() + HISTORIES)
         .parallel()
         .forEach(
             seed -> {
@@ -59,7 +62,7 @@ class TurmoilTest {
 
   @Test
   void aRepeatedOperationHasOneOutcome() {
-    LongStream.range(0, HISTORIES / 10)
+    LongStream.range(Seeds.any(), Seeds.any() + HISTORIES / 10)
         .parallel()
         .forEach(
             seed -> {

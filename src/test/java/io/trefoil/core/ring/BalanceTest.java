@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// How evenly keys lie, and how many move: the figures of docs/internals/protocols/map.md.
+@Tag("simulation")
 final class BalanceTest {
 
   private static final int KEYS = 500_000;

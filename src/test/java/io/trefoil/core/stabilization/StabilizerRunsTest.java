@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.simulation.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random contents, losses, restarts and moves; afterwards every partition must be fully
 /// replicated.
+@Tag("simulation")
 class StabilizerRunsTest {
 
   private static final int NODES = 5;
@@ -22,7 +25,7 @@ class StabilizerRunsTest {
 
   @Test
   void afterTheFaultsAllCopiesAreEqual() {
-    for (long seed = 1; seed <= 300; seed++) {
+    for (long seed : Seeds.some(300).toArray()) {
       run(seed);
     }
   }

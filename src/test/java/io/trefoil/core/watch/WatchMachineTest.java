@@ -59,6 +59,22 @@ class WatchMachineTest {
     assertFalse(lastBeginning().isResumed());
   }
 
+  /// No log of the new voters reaches back to the time when the watcher came.
+  @Test
+  void aWatcherBeginsAlthoughAllVotersChangedWhileItWaited() {
+    watch(1, Optional.empty());
+    voters = voters.moving(2, List.of(new NodeId(4), new NodeId(5), new NodeId(6))).moved(3);
+    handle(new Input.Told<>(new Notice.MapAdopted(3)));
+    for (int second = 0; second < 4; second++) {
+      for (int node = 4; node <= 6; node++) {
+        answer(node, 1, 1, List.of());
+      }
+      passSeconds(1);
+    }
+    assertEquals(1, news.size());
+    assertFalse(lastBeginning().isResumed());
+  }
+
   @RuleTest(Rule.TELL_WHAT_IS_CHOSEN)
   void aChangeIsToldWhenAQuorumHasReportedIt(Set<Rule> rules) {
     machine = machine(rules);

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponse.Status;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What the health checks answer. A node is unready only for a problem of its own, which it names.
 /// The tests mostly wait, so they do it at the same time.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ReadinessTest {
 
   /// Longer than the lease, and longer than it takes to declare a silent node dead.

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Nodes whose disks are full. `-Dtrefoil.seeds=200` runs more seeds.
+@Tag("simulation")
 class FullDiskTest {
 
   private static final Duration SOON = Duration.ofSeconds(2);

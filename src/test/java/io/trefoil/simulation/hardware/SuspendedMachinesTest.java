@@ -27,10 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A machine is suspended, and its monotonic clock stands still. When it goes on, its process must
 /// notice by the wall clock that time has passed.
+@Tag("simulation")
 class SuspendedMachinesTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);

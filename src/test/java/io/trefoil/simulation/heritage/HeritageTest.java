@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The seven scenarios of the original assignment get full marks from its graders, with two seeds
 /// each, or as many as `-Dtrefoil.heritage.seeds` says.
+@Tag("simulation")
 class HeritageTest {
 
   static Stream<Arguments> runs() {

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the search and its shortcuts with one that tries every order.
+@Tag("simulation")
 class LinearizabilityDifferentialTest {
 
   private static final int HISTORIES = 20_000;

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.simulation.Seeds;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The measurements of the laboratory, on clusters small enough for a build.
+@Tag("simulation")
 class MembershipTrialTest {
 
   private static final MembershipPlan PLAN =
@@ -53,7 +57,7 @@ class MembershipTrialTest {
 
   /// What the ten had to accuse the others of was told to the end before any refutation.
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @MethodSource("seeds")
   void noNodeIsDeclaredDeadWhenTenOfAHundredWereCutOff(long seed) {
     MembershipPlan plan = new MembershipPlan(seed, 100, 0, 1, Duration.ofMinutes(1), true);
     assertEquals(0, MembershipTrial.run(plan).split().falseDeaths());
@@ -84,5 +88,9 @@ class MembershipTrialTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> new MembershipPlan(1, 3, 0, 1, Duration.ofSeconds(59), false));
+  }
+
+  static LongStream seeds() {
+    return Seeds.some(2);
   }
 }

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One of many nodes dies, in a cluster of a size that suits a build. The full size takes a minute
 /// or two: `-Dtrefoil.nodes=100 -Dtrefoil.keys=10000 -Dtrefoil.partitions=8192`. `-Dtrefoil.seed`
 /// selects another run.
+@Tag("simulation")
 class StoreTrialTest {
 
   private static final long SEED = Long.getLong("trefoil.seed", 1);

@@ -17,11 +17,13 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Nodes that return with their disks at other addresses, as pods do. No data moves, nothing is
 /// lost, and the map has the new addresses.
+@Tag("simulation")
 class AddressesTest {
 
   private static final Key KEY = new Key("key");

@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Two of three nodes are lost for good, and the operator lets the last one continue alone.
 /// `-Dtrefoil.seeds=200` runs more seeds than the build does.
+@Tag("simulation")
 class LastNodeTest {
 
   private static final Key KEY = new Key("key");

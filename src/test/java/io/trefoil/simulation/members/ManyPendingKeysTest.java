@@ -24,11 +24,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A voter is away and misses more keys than the others record, or than they examine at once.
+@Tag("simulation")
 class ManyPendingKeysTest {
 
   private static final Duration SOON = Duration.ofSeconds(20);

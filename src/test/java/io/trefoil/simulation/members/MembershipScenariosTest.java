@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The heritage scenarios of membership, and a paused node: ten nodes, checked by their
 /// announcements.
+@Tag("simulation")
 class MembershipScenariosTest {
 
   private static final Duration DETECTION = Duration.ofSeconds(30);

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// One voter of a key is away, and the others have noticed it. Clients put that key at all other
 /// nodes at the same time. The first puts collide, and may end as unknown. Then the key is hot, and
 /// every put is done.
+@Tag("simulation")
 class MissingVoterTest {
 
   private static final Key KEY = new Key("key");

@@ -14,10 +14,12 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Some links between nodes are cut. Others reach the steward, so everybody holds it alive.
+@Tag("simulation")
 class PartialSplitsTest {
 
   private static final int NODES = 5;

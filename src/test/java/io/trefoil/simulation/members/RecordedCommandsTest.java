@@ -11,11 +11,13 @@ import io.trefoil.core.node.Message;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Somebody records the packets of an operator's command, which a key does not prevent, and sends
 /// them once more.
+@Tag("simulation")
 class RecordedCommandsTest {
 
   private static final Duration A_WHILE = Duration.ofSeconds(20);

@@ -30,10 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Somebody records the packets of a cluster, which a key does not prevent, and sends them again.
+@Tag("simulation")
 class RecordedTrafficTest {
 
   private static final int NODES = 4;

@@ -10,11 +10,13 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Two members are evicted, and all others are replaced by nodes with other disks. Then the two
 /// come back together. Each knows only the other one from its old map.
+@Tag("simulation")
 class ReturningMembersTest {
 
   private static final Duration LONG = Duration.ofMinutes(3);

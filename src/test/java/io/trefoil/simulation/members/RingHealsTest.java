@@ -26,11 +26,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The ring when nodes die for good, return and join. `-Dtrefoil.seeds=200` runs more seeds than
 /// the build does.
+@Tag("simulation")
 class RingHealsTest {
 
   private static final int KEYS = 40;

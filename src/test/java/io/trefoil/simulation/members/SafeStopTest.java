@@ -18,11 +18,13 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Nodes that announce a stop for a while: no data moves, and no client notices.
 /// `-Dtrefoil.seeds=200` runs more seeds.
+@Tag("simulation")
 class SafeStopTest {
 
   private static final Duration AWAY = Duration.ofSeconds(60);

@@ -30,10 +30,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster has one seed, and that seed loses its disk.
+@Tag("simulation")
 class SecondClusterTest {
 
   private static final Duration SOON = Duration.ofSeconds(60);

@@ -23,11 +23,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A stranger sends every node of an unsealed cluster false claims about one of them, and false
 /// maps.
+@Tag("simulation")
 class StrangersTest {
 
   private static final int NODES = 4;

@@ -6,6 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.simulation.Cluster;
+import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
@@ -17,9 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("simulation")
 class MirrorTest {
 
   private static final int NODES = 3;
@@ -31,7 +35,7 @@ class MirrorTest {
   /// as each partition has one complete copy. It lists the keys, and does not find all of these
   /// writes. The other nodes copy them before their own copies are complete, so no log shows them.
   @ParameterizedTest
-  @ValueSource(longs = {10, 11})
+  @MethodSource("seeds")
   void aWatcherLearnsWhatOneNodeAloneHadWhenAllLostPower(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, NODES).with(PARTITIONS));
     cluster.world.apply(new Fault.OneWay(0, 1));
@@ -55,6 +59,10 @@ class MirrorTest {
     var store = Invariants.records(cluster.world);
     long now = VirtualClock.trueMillis(cluster.world.nanos());
     assertEquals(Optional.empty(), mirror.difference(store, now, 0));
+  }
+
+  static LongStream seeds() {
+    return Seeds.some(2);
   }
 
   private static boolean isEachOnceComplete(Cluster cluster) {

@@ -9,12 +9,14 @@ import io.trefoil.core.model.Key;
 import io.trefoil.storage.DataDirectory;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
+@Tag("slow")
 class RocksDatabaseTest {
 
   private static final int KEYS = 800_000;

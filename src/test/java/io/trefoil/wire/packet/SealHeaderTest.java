@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass
 @EnumSource(SealCipher.class)
+@Tag("slow")
 class SealHeaderTest {
 
   private static final long CLUSTER = 0x5eedL;

@@ -83,6 +83,14 @@ final class ReplicationAuditTest {
     assertEquals(new ReplicationHealth(1, PARTITIONS, 0, PARTITIONS, 0, 0, 0, 0), summary());
   }
 
+  /// It left before it had deleted its copies, and its last report came after the map without it.
+  @Test
+  void theSurplusCopiesOfANodeThatIsGoneDoNotCount() {
+    var last = new CopyReport(1, List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
+    reports.take(new NodeId(4), new Report(1, last), 0);
+    assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS, 0, 0, 0, 0, 0), summary());
+  }
+
   private ReplicationHealth summary() {
     var now = new Now(0, 0);
     var snapshot = new LivenessTracker().observe(map, seen.liveness(now), now);

@@ -1,0 +1,27 @@
+package io.trefoil;
+
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+
+/// Programs that some tests need, and that the build does not bring.
+public final class Programs {
+
+  private Programs() {}
+
+  /// Skips a test whose program is missing. With `CI=true`, the test fails instead.
+  public static void require(String program, boolean isInstalled) {
+    if (!isInstalled) {
+      missing(program, Boolean.parseBoolean(System.getenv("CI")));
+    }
+  }
+
+  static void missing(String program, boolean isBuildServer) {
+    if (isBuildServer) {
+      Assertions.fail(program + " is not installed. With CI=true, its tests must run.");
+    }
+    String sentence = program + " is not installed, so a test that needs it is skipped.";
+    // Maven prints only how many tests were skipped.
+    System.err.println(sentence);
+    Assumptions.abort(sentence);
+  }
+}
