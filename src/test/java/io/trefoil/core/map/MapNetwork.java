@@ -153,11 +153,10 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
         case CouncilVote vote ->
             persistedVotes =
                 new PersistedVotes(persistedVotes.genesis(), vote, persistedVotes.stores());
-        case MapWrite.Confirmed _ -> {
-          // These nodes do not tell how far their stores have come.
+        case MapWrite.Confirmed _, MapWrite.Remembered _, MapWrite.Forgotten _ -> {
+          // They serve to find disks that went back in time, and none does here.
         }
-        case MapWrite.Remembered _, MapWrite.Forgotten _, MapWrite.Voided _ ->
-            throw new AssertionError("these nodes do not tell how far their stores have come");
+        case MapWrite.Voided _ -> throw new AssertionError("no disk goes back in time here");
         case Adopted(var adopted) -> map = Optional.of(adopted);
       }
     }
@@ -233,7 +232,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
 
     @Override
     public StoreProgress store() {
-      return StoreProgress.UNKNOWN;
+      return new StoreProgress(runs, runs, 0, 0);
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class Neighbourhood implements NodeView {
 
   @Override
   public StoreProgress store() {
-    return StoreProgress.UNKNOWN;
+    return new StoreProgress(1, 1, 0, 0);
   }
 
   @Override

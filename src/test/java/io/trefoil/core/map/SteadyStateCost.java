@@ -150,7 +150,7 @@ final class SteadyStateCost implements NodeView {
 
   private void report(MapMember from) {
     var nothing = CopyReport.nothing(map.epoch());
-    var report = new Report(++reports, nothing, StoreProgress.UNKNOWN, tickets);
+    var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), tickets);
     take(new Input.Heard<>(new Peer(from.id(), from.address()), report));
   }
 
@@ -187,7 +187,7 @@ final class SteadyStateCost implements NodeView {
 
   @Override
   public StoreProgress store() {
-    return StoreProgress.UNKNOWN;
+    return new StoreProgress(1, 1, 0, 0);
   }
 
   @Override

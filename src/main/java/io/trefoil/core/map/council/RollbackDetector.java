@@ -112,7 +112,7 @@ public final class RollbackDetector {
       Peer from, Report report, boolean hasLeaseEnded, boolean isConfirmed, MapTurn turn) {
     var told = report.store();
     boolean isAnswered = ticket.isIn(report.tickets(), turn.nanos());
-    if (told.start() == 0 || from.id().equals(self)) {
+    if (from.id().equals(self)) {
       return Verdict.CURRENT;
     }
     var store = new Remembered(from.id(), from.address(), told);

@@ -133,13 +133,10 @@ public final class CopyReports {
     return Optional.ofNullable(heard.get(node)).map(known -> known.report);
   }
 
-  /// Whether a node has restarted since a report. Its process has another start then. Releases that
-  /// do not tell it count their reports from 1 again.
+  /// Whether a node has restarted since a report. Its process has another start then.
   boolean hasRestarted(NodeId node, Optional<Report> since) {
-    long start = since.map(report -> report.store().start()).orElse(0L);
-    long number = since.map(Report::number).orElse(0L);
     return lastOf(node)
-        .filter(last -> last.store().start() != start || last.number() < number)
+        .filter(last -> since.isEmpty() || !isSameProcess(last, since.get()))
         .isPresent();
   }
 
@@ -225,7 +222,7 @@ public final class CopyReports {
   }
 
   private static boolean isSameProcess(Report one, Report other) {
-    return one.store().start() != 0 && one.store().start() == other.store().start();
+    return one.store().start() == other.store().start();
   }
 
   private static BitSet bits(List<Integer> partitions) {

@@ -113,24 +113,15 @@ public sealed interface MapMessage {
   /// @param store how far the sender's store has come
   /// @param tickets the tickets that the council members gave to the sender
   record Report(long number, CopyReport copyReport, StoreProgress store, List<Long> tickets)
-      implements MapMessage {
-
-    /// The report of a release that does not tell how far its store has come.
-    public Report(long number, CopyReport copyReport) {
-      this(number, copyReport, StoreProgress.UNKNOWN, List.of());
-    }
-  }
+      implements MapMessage {}
 
   /// How far a node's store has come.
   ///
-  /// @param start a random number drawn at the start of the process; 0 if nothing is told
+  /// @param start a random number drawn at the start of the process
   /// @param run the number of this start
   /// @param begun how many writes the store held then
   /// @param writes how many durable writes it holds now
   record StoreProgress(long start, long run, long begun, long writes) {
-
-    /// Nothing is told.
-    public static final StoreProgress UNKNOWN = new StoreProgress(0, 0, 0, 0);
 
     /// Whether a start can have come after another one on the same disk.
     public boolean follows(StoreProgress earlier) {

@@ -144,13 +144,6 @@ class RollbackDetectorTest {
     assertEquals(Verdict.CURRENT, report(OAK, new StoreProgress(72, 2, 41, 41)));
   }
 
-  @Test
-  void aNodeOfAnEarlierReleaseTellsNothingAndIsCurrent() {
-    report(OAK, new StoreProgress(71, 9, 0, 40));
-
-    assertEquals(Verdict.CURRENT, report(OAK, StoreProgress.UNKNOWN));
-  }
-
   /// Nodes come and go for years, each with an identity of its own. Only [#OAK] is in the map.
   @Test
   void onlySoManyNodesAreRememberedAndThoseInTheMapAlways() {

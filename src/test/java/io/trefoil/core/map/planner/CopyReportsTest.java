@@ -50,12 +50,12 @@ final class CopyReportsTest {
     report(MEMBER, List.of());
     long changes = reports.changes();
     var grown = new CopyReport(1, List.of(), List.of(), List.of(), List.of(), 5, 500);
-    reports.take(MEMBER, new Report(2, grown), 0);
+    reports.take(MEMBER, SampleReports.of(2, grown), 0);
     assertEquals(changes, reports.changes());
     assertEquals(List.of(new NodeUsage(MEMBER, 5, 500)), reports.nodeUsages());
 
     var unequal = new CopyReport(1, List.of(), List.of(2), List.of(), List.of(), 5, 500);
-    reports.take(MEMBER, new Report(3, unequal), 0);
+    reports.take(MEMBER, SampleReports.of(3, unequal), 0);
     assertEquals(changes + 1, reports.changes());
   }
 
@@ -84,7 +84,7 @@ final class CopyReportsTest {
   void aNodeWithANewerMapDeletesNothing() {
     report(MEMBER, List.of());
     var newer = new CopyReport(2, List.of(), List.of(), List.of(3), List.of(), 0, 0);
-    reports.take(OTHER, new Report(1, newer), 0);
+    reports.take(OTHER, SampleReports.of(1, newer), 0);
     assertEquals(List.of(), reports.droppable(OTHER, MAP));
   }
 
@@ -106,6 +106,6 @@ final class CopyReportsTest {
 
   private void report(NodeId from, List<Integer> surplus) {
     var copyReport = new CopyReport(1, List.of(), List.of(), surplus, List.of(), 0, 0);
-    reports.take(from, new Report(1, copyReport), 0);
+    reports.take(from, SampleReports.of(1, copyReport), 0);
   }
 }

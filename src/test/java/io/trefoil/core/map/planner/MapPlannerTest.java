@@ -15,7 +15,6 @@ import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
-import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Address;
@@ -422,7 +421,7 @@ final class MapPlannerTest {
 
   private void surplus(int node) {
     var copyReport = new CopyReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
-    reports.take(id(node), new Report(++number, copyReport), 0);
+    reports.take(id(node), SampleReports.of(++number, copyReport), 0);
   }
 
   /// Its disk is lost: otherwise the node would have come back under its own identity.
@@ -620,7 +619,7 @@ final class MapPlannerTest {
     for (int returned : List.of(2, 3)) {
       var copyReport =
           new CopyReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
-      reports.take(id(returned), new Report(++number, copyReport), 0);
+      reports.take(id(returned), SampleReports.of(++number, copyReport), 0);
     }
     step();
     var next = map.replicaSet(0);
@@ -859,7 +858,7 @@ final class MapPlannerTest {
 
   private void behind(int node, long epoch) {
     var copyReport = new CopyReport(epoch, List.of(0), List.of(), List.of(), List.of(), 0, 0);
-    reports.take(id(node), new Report(++number, copyReport), 0);
+    reports.take(id(node), SampleReports.of(++number, copyReport), 0);
   }
 
   private void damaged(int node, long epoch) {
@@ -869,7 +868,7 @@ final class MapPlannerTest {
   private void damaged(NodeId node, long epoch) {
     var zero = List.of(0);
     var copyReport = new CopyReport(epoch, zero, List.of(), List.of(), zero, 0, 0);
-    reports.take(node, new Report(++number, copyReport), 0);
+    reports.take(node, SampleReports.of(++number, copyReport), 0);
   }
 
   private void found(int members) {
@@ -938,7 +937,7 @@ final class MapPlannerTest {
   }
 
   private void complete(NodeId node, long epoch) {
-    reports.take(node, new Report(++number, CopyReport.nothing(epoch)), 0);
+    reports.take(node, SampleReports.of(++number, CopyReport.nothing(epoch)), 0);
   }
 
   /// A node that is alive, and has reported.

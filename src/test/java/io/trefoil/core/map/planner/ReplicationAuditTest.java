@@ -71,7 +71,8 @@ final class ReplicationAuditTest {
   void copiesThatAreNotComparedYetAreUnverified() {
     reports.take(
         new NodeId(2),
-        new Report(9, new CopyReport(1, List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
+        SampleReports.of(
+            9, new CopyReport(1, List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
         0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS - 2, 2, 0, 0, 0, 0), summary());
   }
@@ -101,7 +102,7 @@ final class ReplicationAuditTest {
   private void report(int node, List<Integer> damaged) {
     long number = reports.lastOf(new NodeId(node)).map(Report::number).orElse(0L) + 1;
     var copyReport = new CopyReport(1, damaged, List.of(), List.of(), damaged, 0, 0);
-    reports.take(new NodeId(node), new Report(number, copyReport), 0);
+    reports.take(new NodeId(node), SampleReports.of(number, copyReport), 0);
   }
 
   private static MapMember member(int node) {
