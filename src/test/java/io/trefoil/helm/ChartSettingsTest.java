@@ -10,11 +10,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import io.smallrye.config.WithParentName;
+import io.trefoil.runtime.settings.DeclaredSetting;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Locale;
@@ -26,40 +24,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// The chart sets what a node reads, and offers all that a node can be told.
+/// The chart sets what a node reads.
 class ChartSettingsTest {
-
-  /// What the chart decides by itself, or what cannot differ in a pod.
-  private static final Set<String> OWN =
-      Set.of(
-          "node.name",
-          "node.zone",
-          "node.data-dir",
-          "cluster.name",
-          "cluster.seeds",
-          "health-port",
-          "peer.host",
-          "peer.port",
-          "peer.advertise",
-          "peer.keys",
-          "peer.keys-file",
-          "security",
-          "security.client-certificates",
-          "security.tokens",
-          "shutdown-delay");
-
-  @Test
-  void everySettingOfANodeCanBeGivenAndNoOther() throws IOException {
-    Set<String> all = new TreeSet<>();
-    collect("", TrefoilSettings.class, all);
-    all.removeAll(OWN);
-    assertEquals(all, offered());
-  }
 
   @Test
   void everyVariableOfANodeIsASetting() throws IOException {
     Set<String> known = offered();
-    known.addAll(OWN);
+    known.addAll(DeclaredSetting.SET_BY_CHART);
     Set<String> names = known.stream().map(ChartSettingsTest::variable).collect(Collectors.toSet());
     Set<String> strangers = new TreeSet<>(environment(Chart.EVERYTHING).keySet());
     strangers.addAll(environment("").keySet());
@@ -124,23 +95,5 @@ class ChartSettingsTest {
 
   private static String variable(String key) {
     return "TREFOIL_" + key.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
-  }
-
-  /// The names of a mapping's settings, as its methods tell them.
-  private static void collect(String prefix, Class<?> group, Set<String> names) {
-    for (Method method : group.getDeclaredMethods()) {
-      if (Modifier.isAbstract(method.getModifiers())) {
-        String name =
-            method.isAnnotationPresent(WithParentName.class)
-                ? prefix.substring(0, prefix.length() - 1)
-                : prefix + method.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
-        Class<?> type = method.getReturnType();
-        if (type.isInterface() && type.getPackage() == TrefoilSettings.class.getPackage()) {
-          collect(name + ".", type, names);
-        } else {
-          names.add(name);
-        }
-      }
-    }
   }
 }

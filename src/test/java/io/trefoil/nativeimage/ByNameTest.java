@@ -24,6 +24,10 @@ class ByNameTest {
       Set.of(
           // In a static initializer, so the builder reads it.
           "api.description.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
+          "runtime.settings.Setting.declaredIn -> Class.getMethods",
+          "runtime.settings.Setting.declaredIn -> Method.getAnnotation",
+          "runtime.settings.Setting.declaredIn -> Method.getName",
+          "runtime.settings.Setting.declaredIn -> Method.getReturnType",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).

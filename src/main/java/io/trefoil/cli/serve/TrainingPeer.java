@@ -43,13 +43,12 @@ final class TrainingPeer {
             "trefoil.cluster.seeds", String.join(",", seeds),
             "trefoil.peer.host", HOST,
             "trefoil.peer.port", address.substring(address.lastIndexOf(':') + 1));
-    TrefoilSettings read =
+    var read =
         new SmallRyeConfigBuilder()
             .withConverter(Duration.class, 300, new DurationConverter())
             .withDefaultValues(settings)
             .withMapping(TrefoilSettings.class)
-            .build()
-            .getConfigMapping(TrefoilSettings.class);
+            .build();
     this.configuration =
         new SettingsReader(read, new LocalHost()).read(new HttpPort(HOST, 0, false, false));
   }

@@ -8,6 +8,7 @@ import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.NodeStatus;
@@ -87,7 +88,8 @@ public class NodeLauncher {
     warnOfFewDescriptors(FileDescriptors.ofThisProcess());
     try {
       EnvironmentCheck.check(System.getenv());
-      configuration = new SettingsReader(settings, new LocalHost()).read(http());
+      SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+      configuration = new SettingsReader(config, new LocalHost()).read(http());
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }

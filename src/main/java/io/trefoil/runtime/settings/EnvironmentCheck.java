@@ -6,66 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// Refuses environment variables that begin with `TREFOIL_` and name no setting. Quarkus refuses
 /// misspelt settings everywhere else, but ignores them in the environment.
 public final class EnvironmentCheck {
 
   private static final String PREFIX = "TREFOIL_";
-
-  /// The settings without their prefix `trefoil.`. A test compares this with [TrefoilSettings].
-  static final Set<String> SETTINGS =
-      Set.of(
-          "cluster.name",
-          "cluster.partitions",
-          "cluster.seeds",
-          "copy.bytes-per-second",
-          "copy.client-patience",
-          "copy.scrub-every",
-          "eviction-delay",
-          "health-port",
-          "idempotency-time",
-          "lease",
-          "limits.batch-bytes",
-          "limits.batch-requests",
-          "limits.list-keys",
-          "limits.open-operations",
-          "limits.operations-at-once",
-          "limits.operations-per-second",
-          "limits.slow-watcher",
-          "limits.ttl",
-          "limits.value-bytes",
-          "limits.watchers",
-          "log.json",
-          "loops",
-          "membership.period",
-          "membership.suspicion-min",
-          "node.data-dir",
-          "node.name",
-          "node.zone",
-          "operations-log",
-          "peer.advertise",
-          "peer.cipher",
-          "peer.host",
-          "peer.keys",
-          "peer.keys-file",
-          "peer.port",
-          "recovery.accept-old-disks",
-          "recovery.on-majority-loss",
-          "recovery.survivor-after",
-          "ring.tokens",
-          "ring.weight",
-          "security",
-          "security.client-certificates",
-          "security.tokens",
-          "shutdown-delay",
-          "storage.engine",
-          "storage.reserve-bytes",
-          "storage.sync",
-          "storage.sync-interval",
-          "tracing.endpoint",
-          "tracing.share");
 
   /// Variables of the command line and its launcher.
   private static final Set<String> OTHERS =
@@ -90,9 +36,6 @@ public final class EnvironmentCheck {
   /// The index that makes a variable one element of a list.
   private static final Pattern INDEX = Pattern.compile("_\\d+_$");
 
-  private static final Set<String> KNOWN =
-      SETTINGS.stream().map(EnvironmentCheck::variable).collect(Collectors.toSet());
-
   private EnvironmentCheck() {}
 
   /// Checks environment variables.
@@ -113,7 +56,10 @@ public final class EnvironmentCheck {
   }
 
   private static boolean isKnown(String name) {
-    return KNOWN.contains(INDEX.matcher(name).replaceFirst("")) || OTHERS.contains(name);
+    return OTHERS.contains(name)
+        || Setting.ALL.stream()
+            .map(Setting::variable)
+            .anyMatch(INDEX.matcher(name).replaceFirst("")::equals);
   }
 
   private static boolean isServiceLink(String name, String value) {
@@ -121,13 +67,10 @@ public final class EnvironmentCheck {
         || name.endsWith("_PORT") && SERVICE_ADDRESS.matcher(value).matches();
   }
 
-  private static String variable(String setting) {
-    return PREFIX + setting.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
-  }
-
   /// The setting with the most similar name, if one is similar.
   private static String suggestion(String name) {
-    return KNOWN.stream()
+    return Setting.ALL.stream()
+        .map(Setting::variable)
         .filter(known -> distance(known, name) <= 2)
         .min((a, b) -> Integer.compare(distance(a, name), distance(b, name)))
         .map(known -> "; the nearest one is " + known)

@@ -13,15 +13,4 @@ public final class InvalidSettingException extends IllegalArgumentException {
   InvalidSettingException(String key, String predicate) {
     super(key + " " + predicate + ".");
   }
-
-  /// Checks that a value is within its bounds.
-  ///
-  /// @return the value
-  static int between(String key, int value, int low, int high) {
-    if (value < low || value > high) {
-      throw new InvalidSettingException(
-          key, "is " + value + "; it must be between " + low + " and " + high);
-    }
-    return value;
-  }
 }

@@ -7,55 +7,55 @@ import java.util.OptionalInt;
 /// The part of [TrefoilSettings] that limits clients: `trefoil.limits`.
 public interface LimitSettings {
 
-  /// `trefoil.limits.value-bytes`: the largest value that a client can store; bytes from 1 to
-  /// 1048576 (1 MiB), default 1048576.
+  /// Largest value that a client can store.
+  @Bounds(min = "1", max = "1048576")
   @WithDefault("1048576")
   int valueBytes();
 
-  /// `trefoil.limits.open-operations`: how many operations a node coordinates at the same time; 1
-  /// to 1048576, default 10000. Further operations are refused as overloaded. So are writes whose
-  /// values do not fit into an eighth of the heap together.
+  /// Number of operations that may be open on the node at once. Others are refused as overloaded.
+  /// So are writes whose values do not fit into an eighth of the heap together.
+  @Bounds(min = "1", max = "1048576")
   @WithDefault("10000")
   int openOperations();
 
-  /// `trefoil.limits.operations-at-once`: how many operations a node works on at the same time; 1
-  /// to 1048576, default 16 for each processor. While clients ask for more, they take turns.
-  ///
-  /// Higher: more operations per second where disks or other nodes are slow. Lower: clients that
-  /// ask for little wait less beside those that ask for much.
+  /// Number of operations that the node works on at once; each 64 KiB of a value count as one more.
+  /// While clients ask for more, they take turns. Raise it if disks or the network are slow and
+  /// processors are idle. If not set: 16 per processor.
+  @Bounds(min = "1", max = "1048576")
   OptionalInt operationsAtOnce();
 
-  /// `trefoil.limits.operations-per-second`: how many operations one client may begin at this node
-  /// per second; 1 to 1048576, by default any number. Higher: one client can keep all processors
-  /// busy, and others wait longer.
+  /// Number of reads and writes that one client may begin at the node per second. Faster requests
+  /// wait, or get 429. If not set, one client can keep all processors busy.
+  @Bounds(min = "1", max = "1048576")
   OptionalInt operationsPerSecond();
 
-  /// `trefoil.limits.list-keys`: the most keys of one page of a listing; 1 to 100000, default
-  /// 10000. A page takes up to 700 bytes for each key in the memory of the node that answers.
+  /// Most keys on one page of a listing. Each takes up to 700 bytes of the node's memory.
+  @Bounds(min = "1", max = "100000")
   @WithDefault("10000")
   int listKeys();
 
-  /// `trefoil.limits.batch-requests`: the most operations in one batch; 1 to 10000, default 1000.
+  /// Most operations in one batch.
+  @Bounds(min = "1", max = "10000")
   @WithDefault("1000")
   int batchRequests();
 
-  /// `trefoil.limits.batch-bytes`: the most bytes that a batch may have, and about the most of the
-  /// values in one answer; 1024 to 67108864 (64 MiB), default 8388608 (8 MiB).
+  /// Largest batch, and about the most that the values in one answer may have.
+  @Bounds(min = "1024", max = "67108864")
   @WithDefault("8388608")
   int batchBytes();
 
-  /// `trefoil.limits.watchers`: how many watches of keys this node serves at the same time; 1 to
-  /// 1000000, default 10000. One client may have half of them.
+  /// Number of watches that the node serves at once. One client may have half of them.
+  @Bounds(min = "1", max = "1000000")
   @WithDefault("10000")
   int watchers();
 
-  /// `trefoil.limits.slow-watcher`: how long a watching client may leave events unread before its
-  /// watch ends; a duration from 1 s to 1 h, default 30 s.
+  /// How long a watching client may leave events unread before its watch ends.
+  @Bounds(min = "1s", max = "1h")
   @WithDefault("30s")
   Duration slowWatcher();
 
-  /// `trefoil.limits.ttl`: the longest time after which a value may expire; a duration from 1 s to
-  /// 36500 days, default 365 days.
+  /// Longest time after which a value may expire.
+  @Bounds(min = "1s", max = "36500d")
   @WithDefault("365d")
   Duration ttl();
 }

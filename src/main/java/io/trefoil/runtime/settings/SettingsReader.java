@@ -1,8 +1,7 @@
 package io.trefoil.runtime.settings;
 
-import static io.trefoil.runtime.settings.InvalidSettingException.between;
-
 import io.quarkus.runtime.ImageMode;
+import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -25,7 +24,6 @@ import java.util.regex.Pattern;
 /// with a message that names its key.
 public final class SettingsReader {
 
-  private static final int MAX_PORT = 65_535;
   private static final int DEFAULT_PARTITIONS = 4_096;
 
   /// The registers in memory, and what is remembered of them, take a quarter of the heap.
@@ -36,31 +34,11 @@ public final class SettingsReader {
   private static final int CACHED_NATIVELY = 4_096;
 
   private static final int PROCESSORS_FOR_TWO_LOOPS = 8;
-  private static final int MAX_TOKENS = 65_536;
-  private static final int MAX_WEIGHT = 100;
-  private static final int MAX_VALUE_BYTES = 1 << 20;
-  private static final int MAX_OPEN = 1 << 20;
-  private static final int MAX_LISTED = 100_000;
-  private static final int MAX_BATCH = 10_000;
-  private static final int MAX_WATCHERS = 1_000_000;
-  private static final int MIN_BATCH_BYTES = 1 << 10;
-  private static final int MAX_BATCH_BYTES = 64 << 20;
-  private static final Duration MAX_TTL = Duration.ofDays(36_500);
-  private static final Duration MIN_PERIOD = Duration.ofMillis(400);
-  private static final Duration MIN_SUSPICION = Duration.ofMillis(100);
-  private static final Duration MIN_LEASE = Duration.ofSeconds(1);
-  private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration MIN_SYNC = Duration.ofMillis(1);
-  private static final Duration MAX_DELAY = Duration.ofDays(1);
-  private static final Duration MIN_SCRUB = Duration.ofSeconds(10);
-  private static final Duration MAX_SCRUB = Duration.ofDays(90);
-  private static final long MIN_COPY_RATE = 1 << 10;
-  private static final Duration MAX_TIME = Duration.ofSeconds(60);
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
   private static final Pattern NAME = Pattern.compile("[^\\s\\p{Cntrl}]{1,128}");
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+|[0-9A-Fa-f:.%]+");
 
+  private final SmallRyeConfig config;
   private final TrefoilSettings settings;
   private final LocalHost machine;
   private Exposure exposure;
@@ -68,8 +46,9 @@ public final class SettingsReader {
   /// A reader for one set of settings.
   ///
   /// @param machine gives the defaults
-  public SettingsReader(TrefoilSettings settings, LocalHost machine) {
-    this.settings = settings;
+  public SettingsReader(SmallRyeConfig config, LocalHost machine) {
+    this.config = config;
+    this.settings = config.getConfigMapping(TrefoilSettings.class);
     this.machine = machine;
   }
 
@@ -80,30 +59,10 @@ public final class SettingsReader {
   public NodeConfiguration read(HttpPort http) {
     LiveSetting<ClusterKeys> keys = keys();
     exposure = new Exposure(settings, machine, keys.get(), http.hasProvider());
-    between("quarkus.http.port", http.port(), 0, MAX_PORT);
-    time("trefoil.shutdown-delay", settings.shutdownDelay(), Duration.ZERO);
-    between("trefoil.health-port", settings.healthPort().orElse(1), 1, MAX_PORT);
-    between("trefoil.limits.value-bytes", settings.limits().valueBytes(), 1, MAX_VALUE_BYTES);
-    between("trefoil.limits.list-keys", settings.limits().listKeys(), 1, MAX_LISTED);
-    between(
-        "trefoil.limits.operations-at-once",
-        settings.limits().operationsAtOnce().orElse(1),
-        1,
-        MAX_OPEN);
-    between(
-        "trefoil.limits.operations-per-second",
-        settings.limits().operationsPerSecond().orElse(1),
-        1,
-        MAX_OPEN);
-    between("trefoil.limits.watchers", settings.limits().watchers(), 1, MAX_WATCHERS);
-    between("trefoil.limits.batch-requests", settings.limits().batchRequests(), 1, MAX_BATCH);
-    between(
-        "trefoil.limits.batch-bytes",
-        settings.limits().batchBytes(),
-        MIN_BATCH_BYTES,
-        MAX_BATCH_BYTES);
-    time("trefoil.limits.slow-watcher", settings.limits().slowWatcher(), SECOND, HOUR);
-    time("trefoil.limits.ttl", settings.limits().ttl(), SECOND, MAX_TTL);
+    for (String key : List.of("quarkus.http.port", "quarkus.http.ssl-port")) {
+      new Setting(key, false, "0", "65535").check(config);
+    }
+    Setting.ALL.forEach(setting -> setting.check(config));
     checkTracing();
     exposure.check(http.host(), seeds());
     exposure.log();
@@ -115,7 +74,7 @@ public final class SettingsReader {
         settings.peer().cipher(),
         settings.node().dataDir(),
         settings.storage().engine(),
-        reserve(),
+        settings.storage().reserveBytes(),
         sync(),
         settings.recovery().acceptOldDisks(),
         settings.operationsLog(),
@@ -126,7 +85,7 @@ public final class SettingsReader {
   /// them.
   private int loops() {
     int usual = machine.processors() >= PROCESSORS_FOR_TWO_LOOPS ? PeerNetwork.MOST_LOOPS : 1;
-    return between("trefoil.loops", settings.loops().orElse(usual), 1, PeerNetwork.MOST_LOOPS);
+    return settings.loops().orElse(usual);
   }
 
   private NodeSettings node(HttpPort http) {
@@ -135,19 +94,15 @@ public final class SettingsReader {
         named("trefoil.cluster.name", settings.cluster().name()),
         named("trefoil.node.name", settings.node().name().orElseGet(machine::name)),
         settings.node().zone().map(zone -> named("trefoil.node.zone", zone)).orElse(""),
-        between("trefoil.ring.weight", settings.ring().weight(), 1, MAX_WEIGHT),
+        settings.ring().weight(),
         advertised,
         clientAddress(http, advertised.host()),
         seeds(),
         partitions(),
         ClusterMap.DEFAULT_REPLICATION,
-        between(
-            FixedSettings.TOKENS,
-            settings.ring().tokens().orElse(ClusterMap.DEFAULT_TOKENS),
-            1,
-            MAX_TOKENS),
-        between("trefoil.limits.open-operations", settings.limits().openOperations(), 1, MAX_OPEN),
-        remembered(time("trefoil.idempotency-time", settings.idempotencyTime(), SECOND, HOUR)),
+        settings.ring().tokens().orElse(ClusterMap.DEFAULT_TOKENS),
+        settings.limits().openOperations(),
+        remembered(settings.idempotencyTime()),
         memory(),
         membership(),
         policy(),
@@ -177,7 +132,7 @@ public final class SettingsReader {
   }
 
   private Address listen() {
-    int port = between("trefoil.peer.port", settings.peer().port(), 0, MAX_PORT);
+    int port = settings.peer().port();
     String host = settings.peer().host().orElseGet(exposure::peerHost);
     return new Address(host("trefoil.peer.host", host), port);
   }
@@ -278,8 +233,7 @@ public final class SettingsReader {
 
   private Partitions partitions() {
     String key = FixedSettings.PARTITIONS;
-    int given = settings.cluster().partitions().orElse(DEFAULT_PARTITIONS);
-    int count = between(key, given, 1, Partitions.MAX_COUNT);
+    int count = settings.cluster().partitions().orElse(DEFAULT_PARTITIONS);
     if (Integer.bitCount(count) != 1) {
       throw new InvalidSettingException(
           key,
@@ -297,9 +251,8 @@ public final class SettingsReader {
   private MembershipSettings membership() {
     TrefoilSettings.Membership given = settings.membership();
     return MembershipSettings.DEFAULT
-        .withPeriod(time("trefoil.membership.period", given.period(), MIN_PERIOD))
-        .withSuspicionMin(
-            time("trefoil.membership.suspicion-min", given.suspicionMin(), MIN_SUSPICION));
+        .withPeriod(given.period())
+        .withSuspicionMin(given.suspicionMin());
   }
 
   private void checkTracing() {
@@ -313,25 +266,11 @@ public final class SettingsReader {
                   TracingSwitch.ENDPOINT,
                   "is '" + text + "'; it must be a URI such as http://collector:4317");
             });
-    double share = settings.tracing().share();
-    if (!(share >= 0 && share <= 1)) {
-      throw new InvalidSettingException(
-          "trefoil.tracing.share", "is " + share + "; it must be between 0 and 1");
-    }
-  }
-
-  private long reserve() {
-    long bytes = settings.storage().reserveBytes();
-    if (bytes < 0) {
-      throw new InvalidSettingException(
-          "trefoil.storage.reserve-bytes", "is " + bytes + "; it must be 0 or more");
-    }
-    return bytes;
   }
 
   private MapPolicy policy() {
-    Duration lease = time("trefoil.lease", settings.lease(), MIN_LEASE);
-    Duration delay = time("trefoil.eviction-delay", settings.evictionDelay(), MIN_LEASE, MAX_DELAY);
+    Duration lease = settings.lease();
+    Duration delay = settings.evictionDelay();
     if (delay.compareTo(lease) <= 0) {
       throw new InvalidSettingException(
           "trefoil.eviction-delay",
@@ -343,48 +282,19 @@ public final class SettingsReader {
         MapPolicy.DEFAULT.seatDelay(),
         lease,
         settings.recovery().onMajorityLoss(),
-        time(
-            "trefoil.recovery.survivor-after",
-            settings.recovery().survivorAfter(),
-            Duration.ZERO,
-            MAX_DELAY),
+        settings.recovery().survivorAfter(),
         MapPolicy.DEFAULT.movesAtOnce());
   }
 
   private CopyPolicy copies() {
-    long rate = settings.copy().bytesPerSecond();
-    if (rate < MIN_COPY_RATE) {
-      throw new InvalidSettingException(
-          "trefoil.copy.bytes-per-second",
-          "is " + rate + "; it must be " + MIN_COPY_RATE + " or more");
-    }
-    Duration patience =
-        time("trefoil.copy.client-patience", settings.copy().clientPatience(), Duration.ZERO);
-    Duration every =
-        time("trefoil.copy.scrub-every", settings.copy().scrubEvery(), MIN_SCRUB, MAX_SCRUB);
-    return new CopyPolicy(rate, patience, every);
+    TrefoilSettings.Copy copy = settings.copy();
+    return new CopyPolicy(copy.bytesPerSecond(), copy.clientPatience(), copy.scrubEvery());
   }
 
   private SyncPolicy sync() {
-    Duration interval =
-        time("trefoil.storage.sync-interval", settings.storage().syncInterval(), MIN_SYNC);
     return switch (settings.storage().sync()) {
       case ALWAYS -> SyncPolicy.ALWAYS;
-      case INTERVAL -> SyncPolicy.every(interval);
+      case INTERVAL -> SyncPolicy.every(settings.storage().syncInterval());
     };
-  }
-
-  private static Duration time(String key, Duration value, Duration low) {
-    return time(key, value, low, MAX_TIME);
-  }
-
-  private static Duration time(String key, Duration value, Duration low, Duration high) {
-    if (value.compareTo(low) < 0 || value.compareTo(high) > 0) {
-      throw new InvalidSettingException(
-          key,
-          "is %d ms; it must be between %d ms and %d ms"
-              .formatted(value.toMillis(), low.toMillis(), high.toMillis()));
-    }
-    return value;
   }
 }

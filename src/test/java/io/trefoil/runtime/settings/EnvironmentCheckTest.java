@@ -4,29 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.smallrye.config.ConfigMappings;
-import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvironmentCheckTest {
-
-  @Test
-  void itKnowsExactlyTheSettings() {
-    Set<String> settings =
-        ConfigMappings.getProperties(ConfigClass.configClass(TrefoilSettings.class)).keySet();
-
-    assertEquals(
-        settings.stream()
-            .map(name -> name.replaceFirst("^trefoil[.]", "").replace("[*]", ""))
-            .collect(Collectors.toSet()),
-        EnvironmentCheck.SETTINGS);
-  }
 
   @ParameterizedTest
   @CsvSource(

@@ -267,6 +267,7 @@ class SettingsReaderTest {
       textBlock =
           """
           trefoil.peer.port | 70000 | is 70000; it must be between 0 and 65535.
+          quarkus.http.port | 70000 | is 70000; it must be between 0 and 65535.
           trefoil.peer.port | -1 | is -1; it must be between 0 and 65535.
           trefoil.cluster.partitions | 1000 | is 1000; it must be a power of two, such as 512.
           trefoil.cluster.partitions | 0 | is 0; it must be between 1 and 1048576.
@@ -287,19 +288,17 @@ class SettingsReaderTest {
           trefoil.loops | 3 | is 3; it must be between 1 and 2.
           trefoil.limits.operations-at-once | 0 | is 0; it must be between 1 and 1048576.
           trefoil.limits.operations-per-second | 0 | is 0; it must be between 1 and 1048576.
-          trefoil.membership.period | 10ms | is 10 ms; it must be between 400 ms and 60000 ms.
-          trefoil.membership.suspicion-min | 1ms | is 1 ms; it must be between 100 ms and 60000 ms.
-          trefoil.lease | 10ms | is 10 ms; it must be between 1000 ms and 60000 ms.
+          trefoil.membership.period | 10ms | is 10ms; it must be between 400ms and 60s.
+          trefoil.membership.suspicion-min | 1ms | is 1ms; it must be between 100ms and 60s.
+          trefoil.lease | 10ms | is 10ms; it must be between 1s and 60s.
           trefoil.eviction-delay | 9s | is 9000 ms; it must be longer than trefoil.lease, which is \
           10000 ms.
-          trefoil.eviction-delay | 30h | is 108000000 ms; it must be between 1000 ms and \
-          86400000 ms.
+          trefoil.eviction-delay | 30h | is 30h; it must be between 1s and 24h.
           trefoil.storage.reserve-bytes | -1 | is -1; it must be 0 or more.
           trefoil.copy.bytes-per-second | 1023 | is 1023; it must be 1024 or more.
-          trefoil.copy.client-patience | 61s | is 61000 ms; it must be between 0 ms and 60000 ms.
-          trefoil.copy.scrub-every | 9s | is 9000 ms; it must be between 10000 ms and \
-          7776000000 ms.
-          trefoil.storage.sync-interval | 0ms | is 0 ms; it must be between 1 ms and 60000 ms.
+          trefoil.copy.client-patience | 61s | is 61s; it must be between 0s and 60s.
+          trefoil.copy.scrub-every | 9s | is 9s; it must be between 10s and 90d.
+          trefoil.storage.sync-interval | 0ms | is 0ms; it must be between 1ms and 60s.
           """)
   void wrongValueIsASentenceThatBeginsWithItsKey(String key, String value, String rest) {
     InvalidSettingException refusal =
@@ -357,13 +356,12 @@ class SettingsReaderTest {
 
   private static NodeConfiguration read(
       HttpPort http, Map<String, String> given, LocalHost machine) {
-    TrefoilSettings settings =
+    var settings =
         new SmallRyeConfigBuilder()
             .withConverter(Duration.class, 300, new DurationConverter())
             .withMapping(TrefoilSettings.class)
             .withDefaultValues(given)
-            .build()
-            .getConfigMapping(TrefoilSettings.class);
+            .build();
     return new SettingsReader(settings, machine).read(http);
   }
 }
