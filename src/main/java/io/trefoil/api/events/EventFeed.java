@@ -1,5 +1,7 @@
 package io.trefoil.api.events;
 
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.subscription.MultiEmitter;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.ClusterEvent;
 import io.vertx.core.Vertx;
@@ -10,112 +12,72 @@ import jakarta.ws.rs.sse.Sse;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.concurrent.Flow;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
-/// Sends events to one reader. The reader requests the next event when the last one was written to
-/// its socket. Meanwhile, events wait in an [EventBacklog]. A comment every ten seconds shows that
-/// the connection is alive.
-///
-/// Events and requests come on different threads, so all state is under one lock.
-final class EventFeed implements Flow.Subscription {
+/// The events for one reader. If too many wait for it, new ones are dropped, and the event `lost`
+/// tells their number. A comment at the start and every ten seconds shows that the connection is
+/// alive.
+final class EventFeed {
 
   /// How many events wait for a slow reader; about 200 bytes each.
   static final int CAPACITY = 256;
 
   private static final long HEARTBEAT_MILLIS = 10_000;
 
-  private final Vertx vertx;
   private final String node;
   private final Sse sse;
-  private final Flow.Subscriber<? super OutboundSseEvent> reader;
-  private final BooleanSupplier isAllowed;
-  private final EventBacklog<OutboundSseEvent> backlog;
-  private final MessageConsumer<ClusterEvent> clusterEvents;
-  private final long timer;
-  private long requested;
-  private boolean delivering;
-  private boolean lastEventReceived;
-  private boolean closed;
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicLong lost = new AtomicLong();
 
-  private EventFeed(
-      Vertx vertx,
-      String node,
-      Sse sse,
-      Flow.Subscriber<? super OutboundSseEvent> reader,
-      BooleanSupplier isAllowed) {
-    this.isAllowed = isAllowed;
-    this.vertx = vertx;
+  /// @param node the name of this node
+  EventFeed(String node, Sse sse) {
     this.node = node;
     this.sse = sse;
-    this.reader = reader;
-    this.backlog = new EventBacklog<>(CAPACITY, lost -> event("lost", Map.of("events", lost)));
-    this.clusterEvents = vertx.eventBus().localConsumer(NodeFacade.CLUSTER_EVENTS);
-    this.timer = vertx.setPeriodic(HEARTBEAT_MILLIS, _ -> sendHeartbeat());
   }
 
-  /// Starts to send all new events to a reader. The first thing sent is a comment, which shows the
-  /// reader that it is connected.
-  ///
-  /// @param node the name of this node
-  /// @param isAllowed whether the reader may have the next event; otherwise the feed ends
-  static void open(
-      Vertx vertx,
-      String node,
-      Sse sse,
-      Flow.Subscriber<? super OutboundSseEvent> reader,
-      BooleanSupplier isAllowed) {
-    EventFeed feed = new EventFeed(vertx, node, sse, reader, isAllowed);
-    reader.onSubscribe(feed);
-    feed.clusterEvents.handler(message -> feed.receive(message.body()));
-    feed.sendHeartbeat();
+  /// All new events, until the last one.
+  Multi<OutboundSseEvent> open(Vertx vertx) {
+    return Multi.createFrom()
+        .<OutboundSseEvent>emitter(
+            reader -> {
+              MessageConsumer<ClusterEvent> events =
+                  vertx.eventBus().localConsumer(NodeFacade.CLUSTER_EVENTS);
+              events.handler(message -> offer(message.body(), reader));
+              long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, _ -> sendHeartbeat(reader));
+              reader.onTermination(
+                  () -> {
+                    events.unregister();
+                    vertx.cancelTimer(timer);
+                  });
+              sendHeartbeat(reader);
+            })
+        .invoke(waiting::decrementAndGet);
   }
 
-  @Override
-  public synchronized void request(long more) {
-    requested = requested + more < 0 ? Long.MAX_VALUE : requested + more;
-    deliver();
-  }
-
-  @Override
-  public synchronized void cancel() {
-    closed = true;
-    clusterEvents.unregister();
-    vertx.cancelTimer(timer);
-  }
-
-  private synchronized void receive(ClusterEvent clusterEvent) {
-    backlog.offer(event(clusterEvent.kind(), clusterEvent.fields()));
-    lastEventReceived = lastEventReceived || clusterEvent.isLast();
-    deliver();
-  }
-
-  private synchronized void sendHeartbeat() {
-    if (backlog.isEmpty()) {
-      backlog.offer(sse.newEventBuilder().comment("alive").build());
-      deliver();
-    }
-  }
-
-  /// `onNext` may call [#request], which calls this method again; the inner call does nothing.
-  private void deliver() {
-    if (delivering) {
+  private void offer(ClusterEvent event, MultiEmitter<? super OutboundSseEvent> reader) {
+    if (waiting.get() >= CAPACITY && !event.isLast()) {
+      lost.incrementAndGet();
       return;
     }
-    delivering = true;
-    if (!closed && !backlog.isEmpty() && !isAllowed.getAsBoolean()) {
-      cancel();
-      reader.onComplete();
+    send(event(event.kind(), event.fields()), reader);
+    if (event.isLast()) {
+      reader.complete();
     }
-    while (!closed && requested > 0 && !backlog.isEmpty()) {
-      requested--;
-      reader.onNext(backlog.poll());
+  }
+
+  private void sendHeartbeat(MultiEmitter<? super OutboundSseEvent> reader) {
+    if (waiting.get() == 0) {
+      send(sse.newEventBuilder().comment("alive").build(), reader);
     }
-    delivering = false;
-    if (lastEventReceived && !closed && backlog.isEmpty()) {
-      cancel();
-      reader.onComplete();
+  }
+
+  private void send(OutboundSseEvent next, MultiEmitter<? super OutboundSseEvent> reader) {
+    if (lost.get() > 0) {
+      send(event("lost", Map.of("events", lost.getAndSet(0))), reader);
     }
+    waiting.incrementAndGet();
+    reader.emit(next);
   }
 
   private OutboundSseEvent event(String kind, Map<String, Object> fields) {

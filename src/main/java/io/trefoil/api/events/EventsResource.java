@@ -44,10 +44,9 @@ public class EventsResource {
   @Produces(MediaType.SERVER_SENT_EVENTS)
   public Multi<OutboundSseEvent> events(@Context Sse sse, @Context RoutingContext http) {
     limit.count(http);
-    return Multi.createFrom()
-        .publisher(
-            reader ->
-                EventFeed.open(
-                    vertx, node.name(), sse, reader, () -> tokens.revoked(http).isEmpty()));
+    return new EventFeed(node.name(), sse)
+        .open(vertx)
+        .select()
+        .first(_ -> tokens.revoked(http).isEmpty());
   }
 }
