@@ -21,8 +21,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- The time in all jars, so that it does not depend on when they are built. -->
-    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <netty.version>4.1.139.Final</netty.version>
     <netty-handler.version>${netty.version}</netty-handler.version>
@@ -154,12 +152,7 @@
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-swagger-ui</artifactId>
-    </dependency>
-    <!-- The API's description is written as YAML, and also served as JSON. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
+      <artifactId>quarkus-smallrye-openapi</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -390,24 +383,6 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-plugin.version}</version>
         <executions>
-          <!-- Before the cache is recorded: it is valid only for jars that have not changed since. -->
-          <execution>
-            <id>make-reproducible</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${trefoil.without-jars}</skip>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-Duser.timezone=UTC</argument>
-                <argument>src/build/ReproducibleJar.java</argument>
-                <argument>${project.build.directory}/quarkus-app/quarkus/generated-bytecode.jar</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <!-- target/quarkus-app/app.aot: the classes of a start, loaded and linked, for the next start. -->
           <execution>
             <id>record-aot-cache</id>
@@ -457,7 +432,6 @@
           <outputName>sbom</outputName>
           <outputFormat>json</outputFormat>
           <includeTestScope>false</includeTestScope>
-          <includeBomSerialNumber>false</includeBomSerialNumber>
         </configuration>
       </plugin>
       <!-- A file that the formatter would change stops the build before any test runs, unless tests are skipped;
@@ -470,7 +444,6 @@
           <skip>${skipTests}</skip>
           <java>
             <includes>
-              <include>src/build/*.java</include>
               <include>src/main/java/**/*.java</include>
               <include>src/test/java/**/*.java</include>
             </includes>

@@ -56,7 +56,7 @@ class PackageRulesTest {
       transport          : core.model core.node wire
       simulation         : core wire
       runtime            : files core wire storage transport
-      api                : files core.model core.operation runtime
+      api                : core.model core.operation runtime
       cli                : files core.model core.operation runtime simulation
       """
           .lines()

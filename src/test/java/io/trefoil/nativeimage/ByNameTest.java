@@ -23,7 +23,6 @@ class ByNameTest {
   private static final Set<String> KNOWN =
       Set.of(
           // In a static initializer, so the builder reads it.
-          "api.description.ApiDescription$Texts.<clinit> -> Class.getResourceAsStream",
           "runtime.settings.Setting.declaredIn -> Class.getMethods",
           "runtime.settings.Setting.declaredIn -> Method.getAnnotation",
           "runtime.settings.Setting.declaredIn -> Method.getName",
@@ -44,8 +43,11 @@ class ByNameTest {
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
           "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
           "cli.batch.BatchClient$Batch.call -> ObjectMapper.writeValueAsBytes",
-          // RocksDB's library (RocksMetadataTest), and the files of the Swagger page (PackagedIT).
-          "files.PackagedFile.find -> ClassLoader.getResource");
+          // Quarkus registers these files (PackagedIT).
+          "api.description.SwaggerPage.read -> Class.getResourceAsStream",
+          // The builder runs the feature, which registers the library (RocksMetadataTest).
+          "storage.rocks.RocksLibraryFeature.beforeAnalysis -> ClassLoader.getResourceAsStream",
+          "storage.rocks.RocksLibrary.packaged -> ClassLoader.getResource");
 
   private static final JavaClasses SINNER = new ClassFileImporter().importClasses(Sinner.class);
 

@@ -88,7 +88,7 @@ class PackagedIT {
   /// The packaged program finds these files in another way than tests do.
   @Test
   void theApiIsDescribed() throws IOException {
-    try (SingleNode node = new SingleNode(folder, "-Dtrefoil.storage.engine=memory")) {
+    try (SingleNode node = new SingleNode(folder, "-Djava.io.tmpdir=/sys/missing")) {
       node.awaitReady();
       String root = "http://" + node.endpoint();
       RestAssured.get(root + "/q/openapi").then().body(containsString("title: Trefoil"));

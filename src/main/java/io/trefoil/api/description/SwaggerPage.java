@@ -2,7 +2,6 @@ package io.trefoil.api.description;
 
 import io.netty.buffer.Unpooled;
 import io.quarkus.vertx.utils.NoBoundChecksBuffer;
-import io.trefoil.files.PackagedFile;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.impl.MimeMapping;
@@ -10,7 +9,6 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,8 +30,8 @@ public class SwaggerPage {
       Pattern.compile(ROOT + "([a-z0-9-]+\\.(?:html|js|css|png|ico))");
 
   /// Where the build of Quarkus puts them.
-  static final String FOLDER =
-      "META-INF/io.smallrye_smallrye-open-api-ui__jar/META-INF/resources/openapi-ui/";
+  private static final String FOLDER =
+      "/META-INF/io.smallrye_smallrye-open-api-ui__jar/META-INF/resources/openapi-ui/";
 
   /// The files that were asked for, 2 MB in all. Answers share these bytes.
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
@@ -56,11 +54,8 @@ public class SwaggerPage {
 
   /// Null if there is no such file.
   private static byte[] read(String name) {
-    PackagedFile file = new PackagedFile(SwaggerPage.class.getClassLoader(), FOLDER + name);
-    try (InputStream in = file.open()) {
-      return in.readAllBytes();
-    } catch (FileNotFoundException _) {
-      return null;
+    try (InputStream in = SwaggerPage.class.getResourceAsStream(FOLDER + name)) {
+      return in == null ? null : in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,2 +1,2 @@
-/// The description of the API: the OpenAPI document, and the page that shows it.
+/// The Swagger page. Quarkus serves the description that it shows, `META-INF/openapi.yaml`.
 package io.trefoil.api.description;

@@ -1,9 +1,10 @@
 package io.trefoil.storage.rocks;
 
-import io.trefoil.files.PackagedFile;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,7 +71,7 @@ public final class RocksLibrary {
     }
     Files.createDirectories(folder);
     Path draft = Files.createTempFile(folder, loaded(), ".new");
-    try (InputStream in = packaged().open()) {
+    try (InputStream in = packaged().openStream()) {
       Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
     }
     Files.move(draft, folder.resolve(loaded()), StandardCopyOption.ATOMIC_MOVE);
@@ -78,12 +79,17 @@ public final class RocksLibrary {
 
   private static boolean hasCopy(Path folder) throws IOException {
     Path copy = folder.resolve(loaded());
-    return Files.exists(copy) && Files.size(copy) == packaged().size();
+    return Files.exists(copy)
+        && Files.size(copy) == packaged().openConnection().getContentLengthLong();
   }
 
-  private static PackagedFile packaged() {
+  private static URL packaged() throws FileNotFoundException {
     String name = Environment.getJniLibraryFileName("rocksdb");
-    return new PackagedFile(RocksDB.class.getClassLoader(), name);
+    URL found = RocksDB.class.getClassLoader().getResource(name);
+    if (found == null) {
+      throw new FileNotFoundException(name + " is no part of this program");
+    }
+    return found;
   }
 
   /// The name that `RocksDB.loadLibrary(List)` looks for, which is another than the packaged one.

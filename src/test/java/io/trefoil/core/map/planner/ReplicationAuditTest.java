@@ -88,7 +88,7 @@ final class ReplicationAuditTest {
   @Test
   void theSurplusCopiesOfANodeThatIsGoneDoNotCount() {
     var last = new CopyReport(1, List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
-    reports.take(new NodeId(4), new Report(1, last), 0);
+    reports.take(new NodeId(4), SampleReports.of(1, last), 0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS, 0, 0, 0, 0, 0), summary());
   }
 
