@@ -44,7 +44,7 @@ final class CouncilRunsTest {
   }
 
   private static MapNetwork network(long seed, int seeds, int others) {
-    var network = new MapNetwork(seed, seeds, others);
+    var network = new MapNetwork(seed, seeds, others).withoutDiskCheck();
     network.policy =
         new MapPolicy(
             Duration.ofSeconds(4),

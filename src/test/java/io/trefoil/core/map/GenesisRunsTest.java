@@ -35,7 +35,7 @@ final class GenesisRunsTest {
     int foundedUnderFaults = 0;
     long first = Seeds.any() + from;
     for (long seed = first; seed < first + runs; seed++) {
-      var network = new MapNetwork(seed, seeds, others);
+      var network = new MapNetwork(seed, seeds, others).withoutDiskCheck();
       disturb(network, lostDisks);
       foundedUnderFaults += network.clusters.size();
       var title = "seed " + seed;
@@ -53,7 +53,7 @@ final class GenesisRunsTest {
   void noSeedIsInTwoClustersWhenTheListsDiffer() {
     int founded = 0;
     for (long seed = Seeds.any() + 50_000; seed < Seeds.any() + 51_500; seed++) {
-      var network = new MapNetwork(seed, 4, 0);
+      var network = new MapNetwork(seed, 4, 0).withoutDiskCheck();
       for (var site : network.sites) {
         site.seedAddresses =
             network.seedAddresses().stream()

@@ -26,6 +26,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
 
   /// Of all nodes started from now on.
   MapPolicy policy = MapPolicy.DEFAULT;
+
+  private Set<Rule> rules = Rule.ALL;
 
   /// The first map of each cluster.
   final Map<Long, ClusterMap> firstMaps = new LinkedHashMap<>();
@@ -80,6 +83,13 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
 
   public List<Address> seedAddresses() {
     return sites.stream().limit(seeds).map(site -> site.address).toList();
+  }
+
+  /// For runs in which packets of any age arrive. The check for copied disks would take a very old
+  /// report for a sign that its process still runs.
+  MapNetwork withoutDiskCheck() {
+    rules = EnumSet.complementOf(EnumSet.of(Rule.REFUSE_OLD_DISKS));
+    return this;
   }
 
   /// One node, and what it sees of the others.
@@ -121,7 +131,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     protected MapMachine boot() {
       var genesis = new GenesisSettings(seedAddresses.size(), new Partitions(8), 3, 4);
       return new MapMachine(
-          member(), genesis, policy, persistedVotes, map, this, Rule.ALL, random.split());
+          member(), genesis, policy, persistedVotes, map, this, rules, random.split());
     }
 
     @Override
