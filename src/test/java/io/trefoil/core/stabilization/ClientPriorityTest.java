@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The pace of stabilization while clients wait. A second earns 10,000 credits, and a request 8.
+@Tag("simulation")
 class ClientPriorityTest {
 
   private static final ReplicaSet JOINING = ReplicaSet.of(1, ids(1)).moving(2, ids(1, 2));
