@@ -5,6 +5,7 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import io.trefoil.cli.console.ArgumentCheck;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.ProcessExit;
 
 /// The entry point of the program. It runs one command and ends with its exit code ([ExitCode]).
 /// Only `serve` starts Quarkus.
@@ -29,10 +30,10 @@ public final class Main {
               ? NativeRuntime.start(arguments).toArray(String[]::new)
               : arguments;
       ArgumentCheck.problem().ifPresent(Main::refuse);
-      System.exit(CommandRunner.run(console, command));
+      ProcessExit.with(CommandRunner.run(console, command));
     } catch (IllegalArgumentException e) {
       console.message(e.getMessage());
-      System.exit(ExitCode.USAGE.code());
+      ProcessExit.with(ExitCode.USAGE.code());
     }
   }
 

@@ -5,6 +5,7 @@ import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ProcessExit;
 import io.trefoil.runtime.settings.ConnectionLimit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +137,6 @@ public final class ServeCommand implements Callable<Integer> {
     if (thrown != null) {
       StartFailure.print(console, thrown, output.json());
     }
-    System.exit(code);
+    ProcessExit.with(code);
   }
 }
