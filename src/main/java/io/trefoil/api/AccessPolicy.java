@@ -7,53 +7,38 @@ import io.quarkus.vertx.http.runtime.security.HttpSecurityPolicy;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.Access;
-import io.trefoil.api.access.AccessLog;
-import io.trefoil.api.access.BearerTokens;
-import io.trefoil.api.access.TokenFile;
-import io.trefoil.api.cluster.ClusterResource;
-import io.trefoil.api.cluster.PreviewResource;
-import io.trefoil.api.http.KeyEncoding;
-import io.trefoil.api.http.QueryParameters;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.kv.BatchResource;
-import io.trefoil.api.kv.KeyValueRoute;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemKind;
-import io.trefoil.api.watch.WatchRoute;
-import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
+import io.trefoil.service.AccessLog;
+import io.trefoil.service.Authenticator;
+import io.trefoil.service.Caller;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemKind;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.List;
+import java.util.Optional;
 
-/// Says which role each request needs. An unknown request needs the role of an operator, because
-/// the router may read its path differently. A node without tokens allows everything to clients on
-/// its own machine. Health, metrics and documents need no role.
+/// Finds the [Caller] of each request, and checks the right that its [Endpoint] needs.
 @Singleton
 public class AccessPolicy implements HttpSecurityPolicy {
 
-  private static final String OPEN = "/q/";
+  private static final String BEARER = "Bearer ";
 
-  /// What shows the cluster, but no key.
-  private static final List<String> VIEWS =
-      List.of(ClusterResource.ROOT, ClusterResource.ROOT + "/ring", PreviewResource.ROOT);
+  /// The loopback address of IPv6, as Java writes it.
+  private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
 
-  private static final String PREFIX = "prefix";
-
-  private final TokenFile tokens;
-  private final BearerTokens bearerTokens;
+  private final Authenticator tokens;
   private final AccessLog log;
 
-  /// A policy for the clients with these tokens.
   @Inject
-  AccessPolicy(TokenFile tokens, BearerTokens bearerTokens, AccessLog log) {
-    this.bearerTokens = bearerTokens;
+  AccessPolicy(Authenticator tokens, AccessLog log) {
     this.tokens = tokens;
     this.log = log;
   }
@@ -73,20 +58,43 @@ public class AccessPolicy implements HttpSecurityPolicy {
   @Override
   public Uni<CheckResult> checkPermission(
       RoutingContext http, Uni<SecurityIdentity> identity, AuthorizationRequestContext context) {
-    if (http.normalizedPath().startsWith(OPEN)) {
+    if (Endpoint.isOpen(http.normalizedPath())) {
       return CheckResult.permit();
     }
-    boolean needsProvider = !bearerTokens.authenticate(http) && tokens.hasProvider();
-    Uni<?> authenticated =
-        needsProvider ? askProvider(http, identity) : Uni.createFrom().voidItem();
-    return authenticated.map(_ -> check(http));
-  }
-
-  private Uni<SecurityIdentity> askProvider(RoutingContext http, Uni<SecurityIdentity> identity) {
+    HttpServerRequest request = http.request();
+    var origin =
+        new Caller.Origin(request.remoteAddress(), () -> request.method() + " " + request.path());
+    Optional<Caller> known =
+        Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
+            .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+            .flatMap(header -> tokens.withToken(header.substring(BEARER.length()).strip(), origin));
+    if (known.isPresent() || !tokens.hasProvider()) {
+      return Uni.createFrom()
+          .item(() -> check(http, known.orElseGet(() -> anonymous(request, origin))));
+    }
     return identity
         .onFailure()
-        .transform(failure -> log.refused(http.request(), problemOf(failure)))
-        .invoke(client -> Access.grantRolesOf(client, http));
+        .transform(failure -> log.unidentified(origin, problemOf(failure)))
+        .map(who -> who.isAnonymous() ? anonymous(request, origin) : tokens.identified(who, origin))
+        .map(caller -> check(http, caller));
+  }
+
+  private Caller anonymous(HttpServerRequest request, Caller.Origin origin) {
+    String missing =
+        "The request needs the header 'Authorization: Bearer TOKEN' with a valid token.";
+    return tokens
+        .withoutToken(isFromThisMachine(request), origin)
+        .filter(_ -> !tokens.isNeeded() || !request.headers().contains(HttpHeaders.AUTHORIZATION))
+        .orElseThrow(() -> log.unauthenticated(origin, missing));
+  }
+
+  /// A proxy adds one of the headers. A Unix domain socket has no host.
+  private static boolean isFromThisMachine(HttpServerRequest request) {
+    String host = request.connection().remoteAddress().hostAddress();
+    return (host == null || host.startsWith("127.") || host.equals(LOOPBACK_6))
+        && !request.headers().contains("Forwarded")
+        && !request.headers().contains("X-Forwarded-For")
+        && !request.headers().contains("Via");
   }
 
   /// Why an identity provider did not identify a client.
@@ -98,51 +106,20 @@ public class AccessPolicy implements HttpSecurityPolicy {
   }
 
   /// Throws the problem of a request that is not allowed.
-  private CheckResult check(RoutingContext http) {
+  private CheckResult check(RoutingContext http, Caller caller) {
     HttpServerRequest request = http.request();
-    ClientRights client = tokens.rightsOf(http);
-    Need need = needOf(request);
-    tokens.require(http, client, need);
+    RequestTarget target = RequestTarget.of(request.uri());
+    Need need = Endpoint.of(target).need;
+    caller.require(need);
+    Callers.set(http, caller);
     if (need.role() == Role.OPERATOR) {
+      String what = target.path() + (target.query().isEmpty() ? "" : "?" + target.query());
       if (RequestCheck.READ_METHODS.contains(request.method())) {
-        log.read(request, client);
+        log.read(caller, what);
       } else {
-        log.ordered(request, client);
+        log.ordered(caller, request.method() + " " + what);
       }
     }
     return CheckResult.PERMIT;
-  }
-
-  private static Need needOf(HttpServerRequest request) {
-    RequestTarget target = RequestTarget.of(request.uri());
-    boolean reads = RequestCheck.READ_METHODS.contains(request.method());
-    if (target.path().equals(BatchResource.ROOT)) {
-      // The batch checks each of its operations.
-      return Need.of(Role.READER);
-    }
-    if (target.isUnder(KeyValueRoute.ROOT)) {
-      return Need.of(reads ? Role.READER : Role.WRITER, keysOf(target, KeyValueRoute.ROOT));
-    }
-    if (target.path().equals(WatchRoute.PATH)) {
-      return Need.of(Role.READER, keysOf(target, WatchRoute.PATH));
-    }
-    if (reads && target.isUnder(ClusterResource.KEYS)) {
-      return Need.of(Role.READER, keysOf(target, ClusterResource.KEYS));
-    }
-    if (reads && target.path().equals(ClusterResource.EVENTS)) {
-      return Need.of(Role.READER, "");
-    }
-    return Need.of(VIEWS.contains(target.path()) ? Role.READER : Role.OPERATOR);
-  }
-
-  /// The key or the prefix that a request names; empty text if it is about all keys.
-  private static String keysOf(RequestTarget target, String root) {
-    QueryParameters parameters =
-        QueryParameters.some(target.query(), List.of(KeyEncoding.PARAMETER, PREFIX));
-    if (target.path().length() > root.length()
-        || parameters.values().containsKey(KeyEncoding.PARAMETER)) {
-      return KeyEncoding.parse(target, root, parameters).text();
-    }
-    return parameters.prefix(PREFIX);
   }
 }

@@ -2,8 +2,8 @@ package io.trefoil.api;
 
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -48,7 +48,7 @@ final class AnswerHeaders {
       return;
     }
     if (!isRoot && response.headers().contains(HttpHeaders.ALLOW)) {
-      response.putHeader(HttpHeaders.ALLOW, AllowedMethods.of(target));
+      response.putHeader(HttpHeaders.ALLOW, Endpoint.of(target).allow);
     }
     response.putHeader(COORDINATOR, node.name());
     response.putHeader(EPOCH, Long.toString(node.epoch()));

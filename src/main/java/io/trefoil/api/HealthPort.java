@@ -5,9 +5,9 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.ProblemAnswers;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerOptions;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public class HealthPort {
 
   /// Also excludes paths that only look like these until the router normalises them.
-  private static final Pattern SERVED = Pattern.compile("/q/(metrics|health(/[a-z]+)?)");
+  static final Pattern SERVED = Pattern.compile("/q/(metrics|health(/[a-z]+)?)");
 
   private final Router router;
 

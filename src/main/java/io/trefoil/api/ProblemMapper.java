@@ -3,8 +3,8 @@ package io.trefoil.api;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemKind;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -30,7 +30,7 @@ public class ProblemMapper {
   public Uni<Response> of(WebApplicationException exception, HttpServerRequest http) {
     int status = exception.getResponse().getStatus();
     if (status == 405) {
-      http.response().putHeader(HttpHeaders.ALLOW, AllowedMethods.of(RequestTarget.of(http.uri())));
+      http.response().putHeader(HttpHeaders.ALLOW, Endpoint.of(RequestTarget.of(http.uri())).allow);
     }
     return answers.of(problemOf(status, http));
   }

@@ -1,10 +1,9 @@
 package io.trefoil.api;
 
-import io.quarkus.vertx.http.runtime.ServerLimitsConfig;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.quarkus.vertx.http.runtime.cors.CORSFilter;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.trefoil.api.access.TokenFile;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.KeyEncoding;
@@ -12,15 +11,14 @@ import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.ValueBody;
-import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.memory.UnreadAnswers;
-import io.trefoil.api.memory.UnreadableRequests;
-import io.trefoil.api.memory.UnreadableRequests.Reason;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.Authenticator;
+import io.trefoil.service.Caller;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.VertxException;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
@@ -69,8 +67,7 @@ public class RequestFilter {
 
   private final RootPage rootPage;
   private final UnreadAnswers unreadAnswers;
-  private final TokenFile tokens;
-  private final ServerLimitsConfig limits;
+  private final Authenticator tokens;
 
   /// Connections on which a malformed request came.
   private final Set<HttpConnection> closing =
@@ -81,14 +78,13 @@ public class RequestFilter {
   /// @param config says whether Quarkus itself checks the origin of requests
   @Inject
   RequestFilter(
-      NodeFacade node, VertxHttpConfig config, UnreadAnswers unreadAnswers, TokenFile tokens) {
+      NodeFacade node, VertxHttpConfig config, UnreadAnswers unreadAnswers, Authenticator tokens) {
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
     this.headers = new AnswerHeaders(node);
     this.rootPage = new RootPage(node);
     this.isCorsEnabled = config.cors().enabled();
     this.isAllowedSite = isCorsEnabled ? allowedSites(config.cors().origins()) : _ -> false;
-    this.limits = config.limits();
   }
 
   private static Predicate<String> allowedSites(Optional<List<String>> origins) {
@@ -145,11 +141,8 @@ public class RequestFilter {
       return;
     }
     unreadAnswers.received(http.request());
-    Optional<Reason> unreadable = UnreadableRequests.reason(http.request().uri());
-    if (unreadable.isPresent()) {
-      answerAndClose(http, problemOf(unreadable.get()));
-      return;
-    }
+    http.addBodyEndHandler(
+        _ -> unreadAnswers.written(http.request(), Callers.find(http).map(Caller::client)));
     RequestTarget target = RequestTarget.of(http.request().uri());
     // It runs after all other handlers of headers, because it is registered first.
     http.addHeadersEndHandler(_ -> headers.add(http, target));
@@ -179,50 +172,21 @@ public class RequestFilter {
     if (target.path().equals(ROOT)) {
       rootPage.answer(http.request());
     } else {
-      http.addBodyEndHandler(_ -> unreadAnswers.written(http.request()));
-      unreadAnswers.await(http.request(), () -> route(http, target));
+
+      unreadAnswers.await(http.request(), () -> route(http));
     }
   }
 
-  private Problem problemOf(Reason reason) {
-    return switch (reason) {
-      case LINE_TOO_LONG ->
-          Problem.of(
-              ProblemKind.REQUEST_LINE_TOO_LONG,
-              "The request line has more than %d bytes.".formatted(limits.maxInitialLineLength()));
-      case HEADERS_TOO_LONG ->
-          Problem.of(
-              ProblemKind.HEADERS_TOO_LONG,
-              "The headers have more than %d bytes."
-                  .formatted(limits.maxHeaderSize().asLongValue()));
-      case TOO_MANY_HEADERS ->
-          Problem.of(
-              ProblemKind.HEADERS_TOO_LONG,
-              "The request has more than %d headers.".formatted(UnreadableRequests.MOST_HEADERS));
-      case TWO_LENGTHS ->
-          Problem.of(
-              ProblemKind.BAD_REQUEST,
-              "The request has both Content-Length and Transfer-Encoding; it must have one.");
-      case MALFORMED ->
-          Problem.of(ProblemKind.BAD_REQUEST, "The request is not valid HTTP/1.1 or HTTP/1.0.");
-    };
-  }
-
-  private void route(RoutingContext http, RequestTarget target) {
+  private void route(RoutingContext http) {
     try {
-      if (canHaveLargeAnswer(http.request().method(), target)) {
-        unreadAnswers.checkRoom();
+      if (Endpoint.isFile(http.normalizedPath())) {
+        unreadAnswers.admitFile(http);
       }
     } catch (ProblemException refusal) {
       ProblemAnswers.refuse(http.response(), refusal.problem());
       return;
     }
     http.next();
-  }
-
-  private static boolean canHaveLargeAnswer(HttpMethod method, RequestTarget target) {
-    return method == HttpMethod.GET && target.isUnder(API_ROOT)
-        || target.path().equals(BatchResource.ROOT);
   }
 
   /// Requests that the client has already sent after this one are ignored.

@@ -1,9 +1,9 @@
 package io.trefoil.api;
 
 import io.trefoil.api.http.ProblemAnswers;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quarkus.oidc.OIDCException;
 import io.quarkus.security.AuthenticationFailedException;
-import io.trefoil.api.problem.ProblemKind;
+import io.trefoil.service.problem.ProblemKind;
 import org.junit.jupiter.api.Test;
 
 /// What each role may do is in TokensTest.

@@ -56,7 +56,8 @@ class PackageRulesTest {
       transport          : core.model core.node wire
       simulation         : core wire
       runtime            : files core wire storage transport
-      api                : core.model core.operation runtime
+      service            : core.model core.operation runtime
+      api                : core.model core.operation runtime service
       cli                : files core.model core.operation runtime simulation
       """
           .lines()
@@ -104,6 +105,34 @@ class PackageRulesTest {
     String[] rows =
         TABLE.stream().map(row -> within(row.split(":")[0].strip())).toArray(String[]::new);
     classes().should().resideInAnyPackage(rows).check(MainClasses.ALL);
+  }
+
+  @Test
+  void theServiceKnowsNoHttp() {
+    noClasses()
+        .that()
+        .resideInAPackage(within("service"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "..http..", "io.vertx.ext.web..", "io.netty..", "jakarta.ws..", "..resteasy..")
+        .check(MainClasses.ALL);
+  }
+
+  /// Otherwise a protocol could go around rights and limits, by the facade or by the event bus.
+  @Test
+  void onlyTheServiceAsksTheNodeForKeys() {
+    String ways =
+        "io\\.trefoil\\.runtime\\.(NodeFacade\\.(execute|keys|explain|watch|unwatch)"
+            + "|NodeCall|OperationCall).*";
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(within("service"), "io.trefoil.runtime", within("runtime.host"))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "it reaches keys", access -> access.getTarget().getFullName().matches(ways)))
+        .check(MainClasses.ALL);
   }
 
   @Test

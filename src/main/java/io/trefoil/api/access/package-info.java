@@ -1,3 +1,2 @@
-/// Tells Quarkus which tokens this node accepts, and refuses what a client may not do. The tokens
-/// are in a file, or come from an identity provider.
+/// Who is at the other end of an HTTP request: its caller, and its certificate.
 package io.trefoil.api.access;

@@ -1,9 +1,9 @@
 package io.trefoil.api.cluster;
 
-import io.trefoil.api.problem.JsonFormat;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.service.problem.JsonFormat;
 import java.util.List;
 
 /// The cluster as JSON. Unknown values are null.

@@ -1,12 +1,13 @@
 package io.trefoil.api.cluster;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.ClientLimit;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.Key;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.KeyService;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -29,19 +30,13 @@ public class ClusterResource {
   /// The path of the stream of events.
   public static final String EVENTS = ROOT + "/events";
 
-  /// The methods that a view supports.
-  public static final String METHODS = "GET, HEAD, OPTIONS";
-
-  /// How many questions about the replicas of keys this node answers at the same time. Each goes to
-  /// several nodes.
-  static final int MOST_KEYS = 64;
-
   private final NodeFacade node;
-  private final ClientLimit limit = new ClientLimit(MOST_KEYS, "questions about keys");
+  private final KeyService service;
 
   /// The cluster, as this node sees it.
   @Inject
-  ClusterResource(NodeFacade node) {
+  ClusterResource(NodeFacade node, KeyService service) {
+    this.service = service;
     this.node = node;
   }
 
@@ -65,7 +60,6 @@ public class ClusterResource {
     RequestTarget target = RequestTarget.of(http.request().uri());
     var parameters = QueryParameters.parse(target.query(), List.of(KeyEncoding.PARAMETER));
     Key key = KeyEncoding.parse(target, KEYS, parameters);
-    limit.count(http);
-    return node.explain(key).map(KeyAnswer::of);
+    return service.explain(Callers.of(http), key).map(KeyAnswer::of);
   }
 }

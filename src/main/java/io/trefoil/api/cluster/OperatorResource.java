@@ -3,15 +3,16 @@ package io.trefoil.api.cluster;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.ClusterView;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.POST;
@@ -30,20 +31,17 @@ public class OperatorResource {
   /// The path before a member's name.
   public static final String MEMBERS = ClusterResource.ROOT + "/members";
 
-  /// The methods that an order supports.
-  public static final String METHODS = "POST, OPTIONS";
-
   private static final Logger LOG = Logger.getLogger(OperatorResource.class);
   private static final String GIVE_UP = "giveUp";
 
   private final NodeFacade node;
-  private final UploadMemory memory;
+  private final KeyService service;
 
   /// Orders that this node passes on to the steward or the council.
   @Inject
-  OperatorResource(NodeFacade node, UploadMemory memory) {
+  OperatorResource(NodeFacade node, KeyService service) {
     this.node = node;
-    this.memory = memory;
+    this.service = service;
   }
 
   /// Carries out an order about a member.
@@ -76,9 +74,9 @@ public class OperatorResource {
   /// Lets the remaining members of a council continue without the lost ones.
   @POST
   @Path("council:force")
-  public Uni<ClusterAnswer> force(@Context HttpServerRequest http) {
-    String asker = String.valueOf(http.remoteAddress());
-    return JsonBody.read(http, memory, List.of(GIVE_UP))
+  public Uni<ClusterAnswer> force(@Context RoutingContext http) {
+    String asker = String.valueOf(http.request().remoteAddress());
+    return JsonBody.read(http, service, List.of(GIVE_UP))
         .map(body -> body.texts(GIVE_UP))
         .chain(names -> node.cluster().map(view -> councilMembers(view, names)))
         .invoke(lost -> LOG.warnf("%s asks to force the council, giving up %s", asker, lost))

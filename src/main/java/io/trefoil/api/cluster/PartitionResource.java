@@ -1,17 +1,17 @@
 package io.trefoil.api.cluster;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.problem.OutcomeProblems;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.table.KeyScope;
-import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.KeysView;
-import io.vertx.core.http.HttpServerRequest;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
@@ -34,23 +34,24 @@ public class PartitionResource {
   private static final int PAGE = 1_000;
   private static final long TIMEOUT_MILLIS = 5_000;
 
-  private final NodeFacade node;
+  private final KeyService service;
 
   /// The partitions, as this node reads them.
   @Inject
-  PartitionResource(NodeFacade node) {
-    this.node = node;
+  PartitionResource(KeyService service) {
+    this.service = service;
   }
 
   /// Returns one page of keys, as a quorum of the partition's voters knows them.
   @GET
   @Path("{partition}/keys")
   public Uni<KeysAnswer> keys(
-      @PathParam("partition") String partition, @Context HttpServerRequest http) {
+      @PathParam("partition") String partition, @Context RoutingContext http) {
     int number = number(partition);
-    RequestTarget target = RequestTarget.of(http.uri());
+    RequestTarget target = RequestTarget.of(http.request().uri());
     Optional<Key> after = QueryParameters.parse(target.query(), List.of(AFTER)).key(AFTER);
-    return node.keys(new KeyScope.OfPartition(number), after, PAGE, TIMEOUT_MILLIS)
+    return service
+        .partition(Callers.of(http), number, after, PAGE, TIMEOUT_MILLIS)
         .invoke(view -> check(number, view))
         .map(view -> KeysAnswer.of(number, view));
   }

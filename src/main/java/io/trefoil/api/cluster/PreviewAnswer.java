@@ -1,7 +1,7 @@
 package io.trefoil.api.cluster;
 
-import io.trefoil.api.problem.JsonFormat;
 import io.trefoil.runtime.view.PreviewView;
+import io.trefoil.service.problem.JsonFormat;
 import java.util.List;
 
 /// How much data a change of members would move, as JSON.

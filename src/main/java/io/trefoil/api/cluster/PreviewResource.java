@@ -1,14 +1,15 @@
 package io.trefoil.api.cluster;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.ClientLimit;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.JsonBody;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.PreviewView.Change;
+import io.trefoil.service.Budget;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -34,21 +35,21 @@ public class PreviewResource {
   static final int MOST = 4;
 
   private final NodeFacade node;
-  private final UploadMemory memory;
-  private final ClientLimit limit = new ClientLimit(MOST, "previews");
+  private final KeyService service;
+  private final Budget previews = Budget.ofCount("previews", MOST);
 
   /// Previews from this node's map.
   @Inject
-  PreviewResource(NodeFacade node, UploadMemory memory) {
+  PreviewResource(NodeFacade node, KeyService service) {
     this.node = node;
-    this.memory = memory;
+    this.service = service;
   }
 
   /// Computes the result of a change. Nothing is changed.
   @POST
   public Uni<PreviewAnswer> preview(@Context RoutingContext http) {
-    limit.count(http);
-    return JsonBody.read(http.request(), memory, List.of(JOIN, LEAVE))
+    Callers.count(http, previews);
+    return JsonBody.read(http, service, List.of(JOIN, LEAVE))
         .map(PreviewResource::change)
         .chain(
             change -> node.preview(change).map(view -> view.orElseThrow(() -> impossible(change))))

@@ -1,7 +1,7 @@
 package io.trefoil.api.cluster;
 
-import io.trefoil.api.problem.JsonFormat;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.service.problem.JsonFormat;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package io.trefoil.api.events;
 
 import io.smallrye.mutiny.Multi;
-import io.trefoil.api.access.BearerTokens;
-import io.trefoil.api.access.ClientLimit;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.Budget;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -27,13 +27,13 @@ public class EventsResource {
 
   private final NodeFacade node;
   private final Vertx vertx;
-  private final BearerTokens tokens;
-  private final ClientLimit limit = new ClientLimit(MOST, "streams of events");
+
+  private final Budget streams = Budget.ofCount("event-streams", MOST);
 
   /// The events that this node publishes.
   @Inject
-  EventsResource(NodeFacade node, Vertx vertx, BearerTokens tokens) {
-    this.tokens = tokens;
+  EventsResource(NodeFacade node, Vertx vertx) {
+
     this.node = node;
     this.vertx = vertx;
   }
@@ -43,10 +43,10 @@ public class EventsResource {
   @Path("events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
   public Multi<OutboundSseEvent> events(@Context Sse sse, @Context RoutingContext http) {
-    limit.count(http);
+    Callers.count(http, streams);
     return new EventFeed(node.name(), sse)
         .open(vertx)
         .select()
-        .first(_ -> tokens.revoked(http).isEmpty());
+        .first(_ -> Callers.of(http).isCurrent());
   }
 }

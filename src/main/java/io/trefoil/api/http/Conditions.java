@@ -1,8 +1,8 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Version;
+import io.trefoil.service.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,14 +1,16 @@
 package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.ProblemException;
+import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
+import io.trefoil.service.Caller;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,16 +24,16 @@ public record JsonBody(JsonObject fields) {
 
   /// Reads the body of a request. Nothing may have been read from it before.
   ///
-  /// @param memory where the body is kept meanwhile
+  /// @param service has the memory for it
   /// @param known the supported fields
-  public static Uni<JsonBody> read(
-      HttpServerRequest request, UploadMemory memory, List<String> known) {
-    QueryParameters.parse(RequestTarget.of(request.uri()).query(), List.of());
-    UploadMemory.Upload upload = memory.begin();
-    return ValueBody.read(request, LIMIT, upload, ValueBody.MOST_TIME)
-        .map(value -> of(value, known))
-        .onTermination()
-        .invoke(upload::close);
+  public static Uni<JsonBody> read(RoutingContext http, KeyService service, List<String> known) {
+    QueryParameters.parse(RequestTarget.of(http.request().uri()).query(), List.of());
+    Caller caller = Callers.of(http);
+    return service
+        .upload(
+            caller, memory -> ValueBody.read(http.request(), LIMIT, memory, ValueBody.MOST_TIME))
+        .invoke(caller::requireCurrent)
+        .map(value -> of(value, known));
   }
 
   private static JsonBody of(Value value, List<String> known) {

@@ -1,9 +1,9 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Key;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,13 +1,12 @@
 package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.BearerTokens;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
-import io.trefoil.api.problem.ProblemKind.OperationEffect;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import io.trefoil.service.problem.ProblemKind.OperationEffect;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -137,7 +136,7 @@ public class ProblemAnswers {
     var headers = new LinkedHashMap<String, String>();
     problem.current().map(EntityTags::write).ifPresent(tag -> headers.put(HttpHeaders.ETAG, tag));
     if (problem.kind() == ProblemKind.UNAUTHENTICATED) {
-      headers.put(HttpHeaders.WWW_AUTHENTICATE, BearerTokens.SCHEME);
+      headers.put(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
     }
     if (problem.kind().isTemporary()) {
       headers.put(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);

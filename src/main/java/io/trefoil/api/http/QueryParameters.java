@@ -1,13 +1,11 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.model.Key;
-import java.util.Arrays;
+import io.trefoil.service.problem.ProblemException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The parameters of a query. Unknown and repeated ones are refused. So an unencoded `?` in a key
 /// is found, and does not silently shorten the key.
@@ -33,20 +31,6 @@ public record QueryParameters(Map<String, String> values) {
       }
     }
     return new QueryParameters(values);
-  }
-
-  /// Reads only some parameters of a query. The others are left to the code that knows them.
-  ///
-  /// @throws ProblemException for a wanted parameter that is given twice
-  public static QueryParameters some(String query, List<String> wanted) {
-    if (query.isEmpty()) {
-      return parse(query, wanted);
-    }
-    String found =
-        Arrays.stream(query.split("&"))
-            .filter(pair -> wanted.contains(pair.split("=", 2)[0]))
-            .collect(Collectors.joining("&"));
-    return parse(found, wanted);
   }
 
   /// The decoded value of a parameter. A plus sign means a space, as in HTML forms.

@@ -1,9 +1,9 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Request.Ack;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
 import java.nio.ByteBuffer;
 import java.time.Duration;

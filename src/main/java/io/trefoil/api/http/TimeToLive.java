@@ -1,6 +1,6 @@
 package io.trefoil.api.http;
 
-import io.trefoil.api.problem.ProblemException;
+import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

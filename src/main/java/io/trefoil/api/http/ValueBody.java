@@ -2,11 +2,11 @@ package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Value;
+import io.trefoil.service.Budget;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ public final class ValueBody {
   private final HttpServerRequest request;
   private final int limit;
   private final String contentType;
-  private final UploadMemory.Upload upload;
+  private final Budget.Hold upload;
   private final UniEmitter<? super Value> emitter;
   private final int mostBytes;
   private byte[] bytes = {};
@@ -48,7 +48,7 @@ public final class ValueBody {
       HttpServerRequest request,
       int limit,
       String contentType,
-      UploadMemory.Upload upload,
+      Budget.Hold upload,
       UniEmitter<? super Value> emitter) {
     this.request = request;
     this.limit = limit;
@@ -67,7 +67,7 @@ public final class ValueBody {
   /// @throws ProblemException if the headers are wrong; the Uni fails with one if the body is too
   ///   large, ends early or takes too long, or if there is no memory for it
   public static Uni<Value> read(
-      HttpServerRequest request, int limit, UploadMemory.Upload upload, Duration time) {
+      HttpServerRequest request, int limit, Budget.Hold upload, Duration time) {
     MultiMap headers = request.headers();
     String contentType = contentTypeOf(headers);
     if (contentLength(headers) > limit) {
@@ -96,12 +96,8 @@ public final class ValueBody {
       Context context = Vertx.currentContext();
       Vertx vertx = context.owner();
       long timer = vertx.setTimer(time.toMillis(), _ -> refuse(tooSlow(time)));
-      upload.arriving(() -> context.runOnContext(_ -> refuse(noMemory())));
-      atEnd =
-          () -> {
-            vertx.cancelTimer(timer);
-            upload.arrived();
-          };
+      upload.evictable(() -> context.runOnContext(_ -> refuse(noMemory())));
+      atEnd = () -> vertx.cancelTimer(timer);
     }
   }
 
@@ -117,11 +113,16 @@ public final class ValueBody {
     }
     if (newLength > limit) {
       refuse(tooLarge(limit));
-    } else if (newLength > bytes.length && !grow(newLength)) {
-      refuse(noMemory());
-    } else {
+      return;
+    }
+    try {
+      if (newLength > bytes.length) {
+        grow(newLength);
+      }
       chunk.getBytes(bytes, length);
       length = newLength;
+    } catch (ProblemException full) {
+      refuse(full);
     }
   }
 
@@ -133,18 +134,17 @@ public final class ValueBody {
     }
   }
 
-  private boolean grow(int needed) {
+  private void grow(int needed) {
     int doubled = Math.max(Math.max(FIRST_BYTES, needed), 2 * bytes.length);
     int size = Math.min(mostBytes, doubled);
-    boolean isAllowed = upload.take(Math.max(size, FIRST_BYTES) - bytes.length);
-    if (isAllowed) {
-      bytes = Arrays.copyOf(bytes, size);
-    }
-    return isAllowed;
+    upload.grow(Math.max(size, FIRST_BYTES) - bytes.length);
+    bytes = Arrays.copyOf(bytes, size);
   }
 
   private void finish() {
-    if (!over) {
+    if (!upload.pin()) {
+      refuse(noMemory());
+    } else if (!over) {
       end();
       byte[] exact = bytes.length == length ? bytes : Arrays.copyOf(bytes, length);
       emitter.complete(new Value(exact, contentType));
@@ -207,10 +207,8 @@ public final class ValueBody {
   }
 
   private static ProblemException noMemory() {
-    return new ProblemException(
-        Problem.of(
-            ProblemKind.OVERLOADED,
-            "This node has no memory for more values at the moment. Nothing was done."));
+    return ProblemException.overloaded(
+        "Other requests needed the memory of this body before it was complete. Nothing was done.");
   }
 
   private static ProblemException tooSlow(Duration time) {

@@ -6,7 +6,6 @@ import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.TimeToLive;
 import io.trefoil.api.http.ValueBody;
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
@@ -15,9 +14,8 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.access.Need;
-import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -102,16 +100,6 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
         new Request(operation, options.ack(), idempotency, ttlMillis, options.timeoutMillis());
     boolean isConditional = fields.optionalText(IF_MATCH).isPresent();
     return new BatchOperation(method, condition, isConditional, request);
-  }
-
-  /// Whether the operation reads a value.
-  boolean isRead() {
-    return method == Method.GET;
-  }
-
-  /// What a client must be allowed to do for it.
-  Need need() {
-    return Need.of(isRead() ? Role.READER : Role.WRITER, request.operation().key().text());
   }
 
   private static Method methodOf(JsonBody fields) {

@@ -1,7 +1,7 @@
 package io.trefoil.api.kv;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.TokenFile;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.http.ProblemAnswers;
@@ -10,16 +10,14 @@ import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.ValueBody;
 import io.trefoil.api.memory.ListDocument;
-import io.trefoil.api.memory.ReadMemory;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.Caller;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
@@ -37,11 +35,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Carries out many independent operations in one request, as docs/reference/http.md describes. A
@@ -59,30 +55,15 @@ public class BatchResource {
   /// More than the names and values of an operation.
   private static final int MOST_PARTS = 50;
 
-  private final FairQueue queue;
-  private final RateLimit rateLimit;
-  private final UploadMemory memory;
-  private final ReadMemory readMemory;
+  private final KeyService service;
   private final ProblemAnswers answers;
-  private final TokenFile tokens;
   private final LimitSettings limits;
   private final BoundedJson json;
 
   /// Batches for this node.
   @Inject
-  BatchResource(
-      FairQueue queue,
-      RateLimit rateLimit,
-      UploadMemory memory,
-      ReadMemory readMemory,
-      ProblemAnswers answers,
-      TokenFile tokens,
-      TrefoilSettings settings) {
-    this.tokens = tokens;
-    this.queue = queue;
-    this.rateLimit = rateLimit;
-    this.memory = memory;
-    this.readMemory = readMemory;
+  BatchResource(KeyService service, ProblemAnswers answers, TrefoilSettings settings) {
+    this.service = service;
     this.answers = answers;
     this.limits = settings.limits();
     this.json = new BoundedJson((limits.batchRequests() + 1L) * MOST_PARTS);
@@ -99,15 +80,16 @@ public class BatchResource {
               + " idempotencyKey, ifMatch and ifNoneMatch.");
     }
     QueryParameters.parse(RequestTarget.of(http.uri()).query(), List.of());
-    UploadMemory.Upload upload = memory.begin();
-    return ValueBody.read(http, limits.batchBytes(), upload, ValueBody.MOST_TIME)
-        .flatMap(
-            body ->
-                isLines(body)
-                    ? run(lines(body), options, context, BatchResource::linesOf)
-                    : run(operations(body), options, context, BatchResource::documentOf))
-        .onTermination()
-        .invoke(upload::close);
+    Caller caller = Callers.of(context);
+    return service.upload(
+        caller,
+        memory ->
+            ValueBody.read(http, limits.batchBytes(), memory, ValueBody.MOST_TIME)
+                .flatMap(
+                    body ->
+                        isLines(body)
+                            ? run(lines(body), options, caller, BatchResource::linesOf)
+                            : run(operations(body), options, caller, BatchResource::documentOf)));
   }
 
   private static boolean isLines(Value body) {
@@ -159,78 +141,22 @@ public class BatchResource {
   private Uni<Response> run(
       List<Object> texts,
       RequestOptions options,
-      RoutingContext context,
+      Caller caller,
       Function<List<JsonObject>, Response> form) {
-    rateLimit.countBatch(context, texts.size());
-    ClientRights rights = tokens.rightsOf(context);
     List<Uni<JsonObject>> results = new ArrayList<>(Collections.nCopies(texts.size(), null));
-    Map<Integer, BatchOperation> writes = new LinkedHashMap<>();
-    Map<Integer, BatchOperation> reads = new LinkedHashMap<>();
+    List<KeyService.Item> items = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {
+      int index = i;
+      Consumer<Problem> refused = problem -> results.set(index, answers.document(problem));
       try {
         BatchOperation operation = BatchOperation.parse(objectOf(texts.get(i)), options, limits);
-        tokens.require(context, rights, operation.need());
-        (operation.isRead() ? reads : writes).put(i, operation);
-      } catch (ProblemException refusal) {
-        results.set(i, answers.document(refusal.problem()));
+        Consumer<Outcome> executed = outcome -> results.set(index, answer(operation, outcome));
+        items.add(new KeyService.Item(operation.request(), executed, refused));
+      } catch (ProblemException malformed) {
+        refused.accept(malformed.problem());
       }
     }
-    if (reads.isEmpty()) {
-      return execute(context, writes, results).flatMap(_ -> answer(results, form));
-    }
-    return readMemory.use(
-        share ->
-            Uni.join()
-                .all(execute(context, writes, results), read(context, reads, share, results))
-                .andFailFast()
-                .flatMap(_ -> answer(results, form)));
-  }
-
-  private static Uni<Response> answer(
-      List<Uni<JsonObject>> results, Function<List<JsonObject>, Response> form) {
-    return Uni.join().all(results).andFailFast().map(form);
-  }
-
-  private Uni<List<Outcome>> execute(
-      RoutingContext http, Map<Integer, BatchOperation> operations, List<Uni<JsonObject>> results) {
-    return queue
-        .executeAll(http, operations.values().stream().map(BatchOperation::request).toList())
-        .invoke(
-            outcomes -> {
-              Iterator<Outcome> next = outcomes.iterator();
-              operations.forEach((i, each) -> results.set(i, answer(each, next.next())));
-            });
-  }
-
-  /// Reads keys, a few at a time, until the answer is full. The rest is left to another request.
-  private Uni<List<Outcome>> read(
-      RoutingContext http,
-      Map<Integer, BatchOperation> left,
-      ReadMemory.Share share,
-      List<Uni<JsonObject>> results) {
-    int size = share.bytes() < limits.batchBytes() ? share.reserve(left.size()) : 0;
-    if (size == 0) {
-      left.keySet().forEach(i -> results.set(i, answers.document(full())));
-      return Uni.createFrom().item(List.of());
-    }
-    Map<Integer, BatchOperation> next = new LinkedHashMap<>();
-    left.entrySet().stream().limit(size).forEach(each -> next.put(each.getKey(), each.getValue()));
-    left.keySet().removeAll(next.keySet());
-    return execute(http, next, results)
-        .invoke(share::add)
-        .flatMap(
-            outcomes ->
-                left.isEmpty()
-                    ? Uni.createFrom().item(outcomes)
-                    : read(http, left, share, results));
-  }
-
-  private Problem full() {
-    return Problem.of(
-        ProblemKind.OVERLOADED,
-        ("The values in the answer have %d bytes or more (trefoil.limits.batch-bytes), or this node"
-                + " has no memory for more. Read this key in another request.")
-            .formatted(limits.batchBytes()));
+    return service.batch(caller, items, () -> Uni.join().all(results).andFailFast().map(form));
   }
 
   /// @param operation an element of the list, or a line

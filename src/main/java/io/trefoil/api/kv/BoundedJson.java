@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.trefoil.api.problem.ProblemException;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Map;

@@ -1,81 +1,53 @@
 package io.trefoil.api.kv;
 
-import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
-import io.trefoil.api.access.BearerTokens;
-import io.trefoil.api.access.ClientLimit;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.memory.ListDocument;
-import io.trefoil.api.memory.ReadMemory;
 import io.trefoil.api.memory.UnreadAnswers;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.runtime.NodeFacade;
+import io.trefoil.core.model.Key;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.KeyCursor;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.util.List;
-import java.util.Optional;
 
 /// `GET /v1/kv` without a key lists keys, as docs/reference/http.md describes. It is not a resource
 /// of the framework, because that could not end a stream with an explanation.
 @Singleton
 public class KeyListRoute {
 
-  /// After the framework has authorized the request.
-  private static final int PRIORITY = SecurityHandlerPriorities.AUTHORIZATION - 2;
-
   private static final String JSON = "application/json";
 
-  private final NodeFacade node;
+  private final KeyService service;
   private final ProblemAnswers answers;
-  private final BearerTokens tokens;
-  private final ClientLimit limit = new ClientLimit(NodeFacade.MOST_LISTINGS, "listings");
-  private final ReadMemory memory;
   private final UnreadAnswers unreadAnswers;
   private final int mostKeys;
-  private final int mostBytes;
 
-  /// Lists the keys as this node reads them.
   @Inject
   KeyListRoute(
-      NodeFacade node,
+      KeyService service,
       ProblemAnswers answers,
-      BearerTokens tokens,
-      ReadMemory memory,
       UnreadAnswers unreadAnswers,
       TrefoilSettings settings) {
-    this.node = node;
+    this.service = service;
     this.answers = answers;
-    this.tokens = tokens;
-    this.memory = memory;
     this.unreadAnswers = unreadAnswers;
     this.mostKeys = settings.limits().listKeys();
-    this.mostBytes = settings.limits().batchBytes();
   }
 
-  void register(@Observes Filters filters) {
-    filters.register(this::handle, PRIORITY);
-  }
-
-  private void handle(RoutingContext http) {
-    if (isListing(http)) {
-      list(http);
-    } else {
-      http.next();
-    }
-  }
-
-  private static boolean isListing(RoutingContext http) {
+  /// Whether a request for keys asks for a list.
+  public static boolean isListing(RoutingContext http) {
     RequestTarget target = RequestTarget.of(http.request().uri());
     return (http.request().method() == HttpMethod.GET || isHead(http))
         && target.path().equals(KeyValueRoute.ROOT)
@@ -86,18 +58,18 @@ public class KeyListRoute {
     return http.request().method() == HttpMethod.HEAD;
   }
 
-  private void list(RoutingContext http) {
-    try {
-      ListQuery query = ListQuery.of(http.request(), mostKeys);
-      limit.count(http);
-      KeyPages pages = new KeyPages(node, query);
-      switch (query.form()) {
-        case PAGE -> answer(http, page(pages));
-        case COUNT -> answer(http, countOf(query, pages).map(JsonObject::toBuffer));
-        case LINES -> stream(http, pages);
+  /// Answers a request, or throws a [ProblemException].
+  public void handle(RoutingContext http) {
+    ListQuery query = ListQuery.of(http.request(), mostKeys);
+    KeyCursor keys = service.list(Callers.of(http), query.keys());
+    http.addEndHandler(_ -> keys.close());
+    switch (query.form()) {
+      case PAGE -> {
+        var page = new ListDocument("keys");
+        answer(http, keys.nextPage(entry -> page.add(json(entry))).map(_ -> page.end(end(keys))));
       }
-    } catch (ProblemException refusal) {
-      answers.send(http.response(), refusal.problem());
+      case COUNT -> answer(http, keys.count().map(n -> end(keys).put("count", n).toBuffer()));
+      case LINES -> stream(http, keys);
     }
   }
 
@@ -110,66 +82,31 @@ public class KeyListRoute {
             failure -> answers.send(response, ProblemAnswers.problemOf(failure, http.request())));
   }
 
-  /// A page ends early if it is many bytes, or takes longer than the client wants to wait.
-  private Uni<Buffer> page(KeyPages pages) {
-    return memory.use(share -> page(pages, share, new ListDocument("keys")));
+  private static JsonObject json(KeyCursor.Entry entry) {
+    JsonObject json = ValueJson.of(entry.key(), entry.version(), entry.expiresAtMillis());
+    return entry.value().map(value -> ValueJson.put(json, value)).orElse(json);
   }
 
-  private Uni<Buffer> page(KeyPages pages, ReadMemory.Share share, ListDocument keys) {
-    return pages
-        .next(share)
-        .flatMap(
-            part -> {
-              part.forEach(keys::add);
-              boolean hasRoom = share.bytes() < mostBytes && share.reserve(1) > 0;
-              return pages.isWanted() && hasRoom && !pages.isLate()
-                  ? page(pages, share, keys)
-                  : Uni.createFrom().item(keys.end(pages.end()));
-            });
-  }
-
-  private Uni<JsonObject> countOf(ListQuery query, KeyPages pages) {
-    return query.isOfAllKeys() ? new TotalCount(node, query).count() : count(pages, 0);
-  }
-
-  private Uni<JsonObject> count(KeyPages pages, long before) {
-    if (pages.isLate()) {
-      return Uni.createFrom().failure(TotalCount.late());
-    }
-    return pages
-        .count()
-        .flatMap(
-            keys ->
-                pages.isWanted()
-                    ? count(pages, before + keys)
-                    : Uni.createFrom().item(pages.end().put("count", before + keys)));
+  /// The last line or field of an answer: the list goes on behind this key; null if it has ended.
+  private static JsonObject end(KeyCursor keys) {
+    return new JsonObject().put("next", keys.position().map(Key::text).orElse(null));
   }
 
   /// Sends one key a line. The next part is read when the last one was written to the socket, so a
-  /// slow client costs little memory. Each part waits for its memory, and counts among the unread
-  /// answers when it is made. The last line says where the list ends, or why it broke off.
-  private void stream(RoutingContext http, KeyPages pages) {
-    Optional<Problem> revoked = tokens.revoked(http);
-    if (revoked.isPresent()) {
-      breakOff(http, new ProblemException(revoked.get()));
-      return;
-    }
-    memory
-        .use(pages::next)
+  /// slow client costs little memory. The last line says where the list ends, or why it broke off.
+  private void stream(RoutingContext http, KeyCursor keys) {
+    Buffer lines = Buffer.buffer();
+    keys.nextPart(
+            entry -> {
+              Buffer line = line(json(entry));
+              lines.appendBuffer(line);
+              return line.length();
+            })
         .subscribe()
-        .with(
-            part -> {
-              write(http, pages, part, () -> stream(http, pages));
-              unreadAnswers.written(http.request());
-            },
-            failure -> breakOff(http, failure));
+        .with(_ -> write(http, keys, lines), failure -> breakOff(http, failure));
   }
 
-  /// Writes a part.
-  ///
-  /// @param next runs when the client may get the next part
-  private static void write(
-      RoutingContext http, KeyPages pages, List<JsonObject> part, Runnable next) {
+  private void write(RoutingContext http, KeyCursor keys, Buffer lines) {
     HttpServerResponse response = http.response();
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_TYPE, ListQuery.LINES_TYPE).setChunked(true);
@@ -179,13 +116,11 @@ public class KeyListRoute {
       response.end();
       return;
     }
-    Buffer lines = Buffer.buffer();
-    part.forEach(key -> lines.appendBuffer(line(key)));
-    if (pages.isWanted()) {
-      response.write(lines).onSuccess(_ -> next.run());
-    } else {
-      response.end(lines.appendBuffer(line(pages.end())));
-    }
+    Future<Void> sent =
+        keys.isWanted()
+            ? response.write(lines).onSuccess(_ -> stream(http, keys))
+            : response.end(lines.appendBuffer(line(end(keys))));
+    unreadAnswers.sending(http.request(), Callers.of(http).client(), lines.length(), sent);
   }
 
   private void breakOff(RoutingContext http, Throwable failure) {

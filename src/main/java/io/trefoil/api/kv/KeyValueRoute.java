@@ -2,6 +2,7 @@ package io.trefoil.api.kv;
 
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.EntityTags;
 import io.trefoil.api.http.KeyEncoding;
@@ -10,10 +11,6 @@ import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.ValueBody;
-import io.trefoil.api.memory.UnreadAnswers;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.OutcomeProblems;
-import io.trefoil.api.problem.ProblemException;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
@@ -22,14 +19,15 @@ import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.Caller;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -47,51 +45,28 @@ public class KeyValueRoute {
   /// The path before every key.
   public static final String ROOT = "/v1/kv";
 
-  /// The methods that a key supports.
-  public static final String METHODS = "GET, HEAD, POST, PUT, DELETE, OPTIONS";
-
   private static final String CONSISTENCY = "consistency";
   private static final List<String> READ_PARAMETERS = List.of(KeyEncoding.PARAMETER, CONSISTENCY);
   private static final String ADD = "add";
   private static final List<String> POST_PARAMETERS = List.of(KeyEncoding.PARAMETER, ADD);
   private static final List<String> WRITE_PARAMETERS = List.of(KeyEncoding.PARAMETER);
 
-  private final FairQueue queue;
-  private final Adder adder;
+  private final KeyService service;
   private final ProblemAnswers problems;
-  private final UploadMemory memory;
-  private final UnreadAnswers unreadAnswers;
   private final int valueBytes;
   private final Duration mostTtl;
 
   /// The keys, as this node reads and writes them.
   @Inject
-  KeyValueRoute(
-      FairQueue queue,
-      Adder adder,
-      ProblemAnswers problems,
-      UploadMemory memory,
-      UnreadAnswers unreadAnswers,
-      TrefoilSettings settings) {
-    this.unreadAnswers = unreadAnswers;
-    this.adder = adder;
+  KeyValueRoute(KeyService service, ProblemAnswers problems, TrefoilSettings settings) {
+    this.service = service;
     this.problems = problems;
-    this.queue = queue;
-    this.memory = memory;
     this.valueBytes = settings.limits().valueBytes();
     this.mostTtl = settings.limits().ttl();
   }
 
-  void register(@Observes Router router) {
-    router.route(ROOT + "/*").handler(this::handle);
-  }
-
-  /// An operation that still waits for its turn is not begun when its client has left. Quarkus has
-  /// paused the request: a body that nobody reads is dropped once it is resumed.
-  private void handle(RoutingContext http) {
-    if (http.response().closed()) {
-      return;
-    }
+  /// Answers a request. An operation that still waits is not begun when its client has left.
+  public void handle(RoutingContext http) {
     HttpServerRequest request = http.request();
     Cancellable work =
         Uni.createFrom()
@@ -104,28 +79,16 @@ public class KeyValueRoute {
     if (!http.response().ended()) {
       http.addEndHandler(_ -> work.cancel());
     }
-    if (!request.isEnded()) {
-      request.resume();
-    }
   }
 
   /// The body of the answer. Its status and its headers are set by then.
   private Uni<Buffer> answer(RoutingContext http) {
     return switch (http.request().method().name()) {
-      case "GET", "HEAD" -> get(http);
       case "POST" -> create(http);
       case "PUT" -> write(http);
       case "DELETE" -> delete(http);
-      default -> listMethods(http.request());
+      default -> get(http);
     };
-  }
-
-  private static Uni<Buffer> listMethods(HttpServerRequest http) {
-    http.response().putHeader(HttpHeaders.ALLOW, METHODS);
-    if (http.method() != HttpMethod.OPTIONS) {
-      throw new ProblemException(ProblemAnswers.methodNotAllowed(http));
-    }
-    return Uni.createFrom().item(Buffer.buffer(0));
   }
 
   /// Reads a key.
@@ -137,9 +100,8 @@ public class KeyValueRoute {
     Consistency consistency = consistencyOf(parameters);
     Optional<EntityTags> held = Conditions.ofRead(http.headers());
     Request request = RequestOptions.of(http.headers()).request(new Get(key, consistency));
-    return queue
-        .execute(context, request)
-        .invoke(unreadAnswers::checkRoom)
+    return service
+        .execute(Callers.of(context), request)
         .map(new ReadAnswers(http, consistency, held)::of);
   }
 
@@ -171,16 +133,8 @@ public class KeyValueRoute {
       throw ProblemException.badRequest(
           "An addition has no Idempotency-Key, no Trefoil-Ack and no condition.");
     }
-    long number = Long.parseLong(amount);
-    return queue
-        .inTurn(
-            context,
-            options.timeoutMillis(),
-            left -> adder.add(key, number, left).map(Optional::of),
-            Optional.<Adder.Sum>empty())
-        .map(
-            done ->
-                done.orElseThrow(() -> OutcomeProblems.notDone(new Outcome.Reason.Overloaded())))
+    return service
+        .add(Callers.of(context), key, Long.parseLong(amount), options.timeoutMillis())
         .map(new WriteAnswers(http.response())::ofAddition);
   }
 
@@ -200,20 +154,23 @@ public class KeyValueRoute {
     Condition condition = Conditions.ofDelete(http.headers());
     boolean conditional = http.headers().contains(Conditions.IF_MATCH);
     Request request = RequestOptions.of(http.headers()).request(new Delete(key, condition));
-    return queue
-        .execute(context, request)
+    return service
+        .execute(Callers.of(context), request)
         .map(outcome -> new WriteAnswers(http.response()).ofDelete(conditional, outcome));
   }
 
   private Uni<Outcome> put(RoutingContext context, Key key, Condition condition) {
     HttpServerRequest http = context.request();
     RequestOptions preferences = RequestOptions.ofWrite(http.headers(), mostTtl);
-    UploadMemory.Upload upload = memory.begin();
-    return ValueBody.read(http, valueBytes, upload, ValueBody.MOST_TIME)
-        .flatMap(
-            value -> queue.execute(context, preferences.request(new Put(key, value, condition))))
-        .onTermination()
-        .invoke(upload::close);
+    Caller caller = Callers.of(context);
+    // The service checks this when the body has arrived. A client is spared sending it in vain.
+    caller.require(Need.of(Role.WRITER, key.text()));
+    return service.upload(
+        caller,
+        memory ->
+            ValueBody.read(http, valueBytes, memory, ValueBody.MOST_TIME)
+                .map(value -> preferences.request(new Put(key, value, condition)))
+                .flatMap(request -> service.execute(caller, request)));
   }
 
   private static Key keyToWrite(HttpServerRequest http) {

@@ -4,8 +4,8 @@ import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.core.model.Key;
+import io.trefoil.service.KeyCursor;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Arrays;
@@ -16,14 +16,8 @@ import java.util.regex.Pattern;
 
 /// What a client wants to have listed, from the parameters and headers of its request.
 ///
-/// @param prefix the keys begin with this text; empty for all keys
-/// @param after the list begins behind this key; empty to begin with the first
-/// @param limit how many keys
-/// @param values whether each key comes with its value
 /// @param form how the keys are answered
-/// @param timeoutMillis the time for each part of the list
-record ListQuery(
-    String prefix, Optional<Key> after, int limit, boolean values, Form form, long timeoutMillis) {
+record ListQuery(KeyCursor.Query keys, Form form) {
 
   /// The media type of [Form#LINES].
   static final String LINES_TYPE = "application/x-ndjson";
@@ -51,11 +45,6 @@ record ListQuery(
     COUNT
   }
 
-  /// Whether no key is left out.
-  boolean isOfAllKeys() {
-    return prefix.isEmpty() && after.isEmpty() && limit == Integer.MAX_VALUE;
-  }
-
   /// Reads a request.
   ///
   /// @param most the largest page
@@ -68,12 +57,13 @@ record ListQuery(
     }
     int limit = limitOf(parameters, form, most);
     return new ListQuery(
-        parameters.prefix(PREFIX),
-        parameters.key(AFTER),
-        limit,
-        parameters.flag(VALUES),
-        form,
-        RequestOptions.of(http.headers()).timeoutMillis());
+        new KeyCursor.Query(
+            parameters.prefix(PREFIX),
+            parameters.key(AFTER),
+            limit,
+            parameters.flag(VALUES),
+            RequestOptions.of(http.headers()).timeoutMillis()),
+        form);
   }
 
   private static Form formOf(HttpServerRequest http, QueryParameters parameters) {

@@ -1,7 +1,9 @@
 package io.trefoil.api.memory;
 
 import io.netty.channel.Channel;
-import io.trefoil.api.access.ClientNetwork;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.problem.ProblemException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,26 +13,18 @@ import java.util.concurrent.ConcurrentHashMap;
 /// limit of their own.
 final class AddressLimit {
 
-  /// The share of all connections.
-  private static final int SHARE = 2;
-
   private final int all;
-  private final int most;
+
   private final int peerPort;
 
   /// By port, because health and metrics can have one of their own, which clients must not use up.
-  private final Map<Integer, Integer> together = new ConcurrentHashMap<>();
-
-  private final Map<Client, Integer> open = new ConcurrentHashMap<>();
-
-  /// The clients of one network at one port.
-  private record Client(String network, int port) {}
+  private final Map<Integer, Budget> budgets = new ConcurrentHashMap<>();
 
   /// @param all how many connections the node serves at once
   /// @param peerPort the node's port for its peers
   AddressLimit(int all, int peerPort) {
     this.all = all;
-    this.most = Math.max(1, all / SHARE);
+
     this.peerPort = peerPort;
   }
 
@@ -42,19 +36,13 @@ final class AddressLimit {
         && local.getPort() != peerPort)) {
       return;
     }
-    int port = local.getPort();
-    Client client = new Client(ClientNetwork.of(remote.getAddress()), port);
-    boolean isTooMany = open.merge(client, 1, Integer::sum) > most;
-    if (together.merge(port, 1, Integer::sum) > all || isTooMany) {
+    Budget budget =
+        budgets.computeIfAbsent(local.getPort(), _ -> Budget.ofCount("connections", all));
+    try {
+      Budget.Hold hold = budget.take(ClientNetwork.of(remote.getAddress()), 1);
+      channel.closeFuture().addListener(_ -> hold.close());
+    } catch (ProblemException _) {
       channel.unsafe().closeForcibly();
-      closed(client);
-    } else {
-      channel.closeFuture().addListener(_ -> closed(client));
     }
-  }
-
-  private void closed(Client client) {
-    open.computeIfPresent(client, (_, n) -> n > 1 ? n - 1 : null);
-    together.computeIfPresent(client.port, (_, n) -> n > 1 ? n - 1 : null);
   }
 }

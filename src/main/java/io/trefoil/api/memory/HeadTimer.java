@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -23,9 +24,6 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   /// How long a head may take, from its first byte.
   static final Duration MOST_TIME = Duration.ofSeconds(30);
 
-  /// The handler of Vert.x that reads heads.
-  static final String DECODER = "httpDecoder";
-
   private final HttpServerOptions options;
   private final LongSupplier clock;
 
@@ -36,9 +34,6 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   private boolean isHead;
 
   private long sinceNanos;
-
-  /// Whether the connection is ready for requests.
-  private boolean isPrepared;
 
   private boolean hasRead;
 
@@ -74,8 +69,10 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    isPrepared = isPrepared || FirstBytes.prepare(context.pipeline(), options, !hasRead);
-    hasRead = true;
+    if (!hasRead) {
+      hasRead = true;
+      LimitedDecoder.install(context.pipeline(), options);
+    }
     if (!isBody && !isHead) {
       isHead = true;
       sinceNanos = clock.getAsLong();
@@ -103,7 +100,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
       lookAfter(left, context);
     } else if (isHead && RequestsAhead.isAnswering(context.channel())) {
       lookAfter(MOST_TIME.toNanos(), context);
-    } else if (isHead && pipeline.get(DECODER) != null) {
+    } else if (isHead && pipeline.get(HttpRequestDecoder.class) != null) {
       context.close();
     }
   }

@@ -1,6 +1,12 @@
 package io.trefoil.api.memory;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.impl.VertxHttpRequestDecoder;
@@ -10,15 +16,41 @@ import io.vertx.core.http.impl.VertxHttpRequestDecoder;
 /// never end their heads could stop a node.
 final class LimitedDecoder extends VertxHttpRequestDecoder {
 
+  /// As with Apache and Tomcat.
+  private static final int MOST_HEADERS = 100;
+
   private int headers;
 
-  /// A request has more headers than it may have.
-  static final class TooManyHeadersException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
+  private LimitedDecoder(HttpServerOptions options) {
+    super(options);
   }
 
-  LimitedDecoder(HttpServerOptions options) {
-    super(options);
+  /// Replaces the decoder of a connection whose first bytes are about to be read. With TLS, Vert.x
+  /// adds it after the handshake. Connections of peers and of HTTP/2 have none.
+  static void install(ChannelPipeline pipeline, HttpServerOptions options) {
+    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+    if (tls == null) {
+      replace(pipeline, options);
+      return;
+    }
+    pipeline.addAfter(
+        tls.name(),
+        null,
+        new ChannelInboundHandlerAdapter() {
+          @Override
+          public void channelRead(ChannelHandlerContext context, Object decrypted) {
+            replace(pipeline, options);
+            pipeline.remove(this);
+            context.fireChannelRead(decrypted);
+          }
+        });
+  }
+
+  private static void replace(ChannelPipeline pipeline, HttpServerOptions options) {
+    ChannelHandlerContext decoder = pipeline.context(HttpRequestDecoder.class);
+    if (decoder != null) {
+      pipeline.replace(decoder.name(), decoder.name(), new LimitedDecoder(options));
+    }
   }
 
   @Override
@@ -31,8 +63,11 @@ final class LimitedDecoder extends VertxHttpRequestDecoder {
   @Override
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     headers++;
-    if (headers > UnreadableRequests.MOST_HEADERS) {
-      throw new TooManyHeadersException();
+    if (headers > MOST_HEADERS) {
+      throw new TooLongHttpHeaderException("The request has too many headers.");
+    }
+    if (length == 0) {
+      throw new IllegalArgumentException("A header has no name.");
     }
     return super.splitHeaderName(line, start, length);
   }

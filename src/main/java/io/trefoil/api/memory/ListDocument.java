@@ -17,13 +17,15 @@ public final class ListDocument {
     text.appendString("{\"" + name + "\":[");
   }
 
-  /// Adds an element to the list.
-  public void add(JsonObject element) {
+  /// Adds an element to the list, and returns its size in bytes.
+  public int add(JsonObject element) {
+    int before = text.length();
     if (!isEmpty) {
       text.appendByte((byte) ',');
     }
     isEmpty = false;
     text.appendBuffer(element.toBuffer());
+    return text.length() - before;
   }
 
   /// Ends the document.

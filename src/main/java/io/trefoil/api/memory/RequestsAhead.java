@@ -9,13 +9,15 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
+import io.trefoil.service.Budget;
+import io.trefoil.service.problem.ProblemException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
 
 /// Counts the memory of requests that HTTP/1 clients have sent ahead of their answers. Each takes
-/// much more here than the client needs to send it. So there is a limit for all connections
-/// together: beyond it, a connection with more requests than the one being answered is closed.
+/// much more here than the client needs to send it. A connection for which the budget has no room
+/// is closed.
 final class RequestsAhead extends ChannelDuplexHandler {
 
   /// About the memory of a request without a body, with a few headers.
@@ -24,22 +26,16 @@ final class RequestsAhead extends ChannelDuplexHandler {
   /// About the memory of a header, without its text.
   private static final int HEADER_BYTES = 100;
 
-  private final AtomicLong all;
-  private final long most;
+  /// The handler of Vert.x that takes requests.
+  static final String SERVER = "handler";
 
-  /// The sizes of the requests that wait on this connection, the oldest first.
-  private final Deque<Integer> waiting = new ArrayDeque<>();
+  private final Budget.Hold memory;
 
-  /// The request that has just arrived counts already.
-  private RequestsAhead(AtomicLong all, long most) {
-    this.all = all;
-    this.most = most;
-    add(REQUEST_BYTES);
-  }
+  /// What each unanswered request holds, the oldest first. One that was not sent ahead holds 0.
+  private final Deque<Integer> waiting = new ArrayDeque<>(List.of(0));
 
-  private long add(int bytes) {
-    waiting.add(bytes);
-    return all.addAndGet(bytes);
+  private RequestsAhead(Budget.Hold memory) {
+    this.memory = memory;
   }
 
   private static int sizeOf(HttpRequest request) {
@@ -52,24 +48,30 @@ final class RequestsAhead extends ChannelDuplexHandler {
 
   /// Whether a connection has a request that is not answered completely.
   static boolean isAnswering(Channel channel) {
-    return waiting(channel) > 0;
-  }
-
-  /// How many requests of a connection are not answered completely.
-  static int waiting(Channel channel) {
     RequestsAhead requests = channel.pipeline().get(RequestsAhead.class);
-    return requests == null ? 0 : requests.waiting.size();
+    return requests != null && !requests.waiting.isEmpty();
   }
 
-  /// Counts the requests of a connection from now on.
-  ///
-  /// @param all counts the bytes of all connections
-  /// @param most how many bytes may wait on all connections together
-  static void count(Channel channel, AtomicLong all, long most) {
-    if (channel.pipeline().get(RequestsAhead.class) == null
-        && channel.pipeline().get(UnreadableRequests.SERVER) != null) {
-      HeadTimer.headRead(channel);
-      channel.pipeline().addBefore(UnreadableRequests.SERVER, null, new RequestsAhead(all, most));
+  /// Counts the requests of a connection whose first request has just arrived.
+  static void install(Channel channel, Budget budget, String client) {
+    Budget.Hold memory = budget.open(client);
+    memory.evictable(() -> channel.eventLoop().execute(() -> drop(channel)));
+    HeadTimer.headRead(channel);
+    channel.pipeline().addBefore(SERVER, null, new RequestsAhead(memory));
+  }
+
+  /// Closes a connection without sending what its client has not read.
+  static void drop(Channel channel) {
+    channel.unsafe().close(channel.newPromise());
+  }
+
+  private void hold(int bytes, Channel channel) {
+    try {
+      if (bytes != 0 && channel.isOpen()) {
+        memory.grow(bytes);
+      }
+    } catch (ProblemException _) {
+      drop(channel);
     }
   }
 
@@ -77,11 +79,8 @@ final class RequestsAhead extends ChannelDuplexHandler {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (message instanceof HttpRequest request) {
       HeadTimer.headRead(context.channel());
-      // Only what is sent ahead is measured: most clients wait for their answer.
-      int bytes = waiting.isEmpty() ? REQUEST_BYTES : sizeOf(request);
-      if (add(bytes) > most && waiting.size() > 1) {
-        context.close();
-      }
+      waiting.add(waiting.isEmpty() ? 0 : sizeOf(request));
+      hold(waiting.getLast(), context.channel());
     }
     if (message instanceof LastHttpContent) {
       HeadTimer.requestRead(context.channel());
@@ -99,14 +98,13 @@ final class RequestsAhead extends ChannelDuplexHandler {
         message instanceof HttpResponse response
             && response.status().equals(HttpResponseStatus.CONTINUE);
     if (message instanceof LastHttpContent && !isInterim && !waiting.isEmpty()) {
-      all.addAndGet(-waiting.remove());
+      hold(-waiting.remove(), context.channel());
     }
     context.write(message, promise);
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
-    waiting.forEach(bytes -> all.addAndGet(-bytes));
-    waiting.clear();
+    memory.close();
   }
 }

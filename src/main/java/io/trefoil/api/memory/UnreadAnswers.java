@@ -2,205 +2,178 @@ package io.trefoil.api.memory;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AttributeKey;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
+import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.problem.ProblemException;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.time.Duration;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/// Limits the memory of answers that clients do not read. Without this, some hundred clients that
-/// ask for large values and read nothing could stop a node.
+/// Counts answers in the [ClientMemory] until their clients have read them, and cuts off those that
+/// are evicted from it.
 @Singleton
 public final class UnreadAnswers {
 
-  /// All answers together may use this share of the heap.
-  private static final int HEAP_SHARE = 8;
+  /// What a static file counts while it is sent from a disk, part by part.
+  private static final int FILE_BYTES = 64 << 10;
 
-  /// Answers of which less is unread are not given up: that would free little.
-  private static final int WORTH_GIVING_UP = 64 << 10;
+  /// About the memory of an answer without its body.
+  private static final int HEAD_BYTES = 2 << 10;
 
-  /// For this long a client may read slowly, even if the memory is used up.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final AttributeKey<Streams> STREAMS = AttributeKey.valueOf("trefoil.streams");
 
-  /// After at most this many answers, those that clients have read are found and forgotten.
-  private static final int COUNTED_TOGETHER = 1_000;
+  private final ClientMemory memory;
 
-  private final long mostBytes;
-  private final LongSupplier nanos;
-  private final AtomicLong requestsAhead = new AtomicLong();
+  /// The unread answers of an HTTP/2 connection.
+  private static final class Streams extends Http2ConnectionAdapter {
+    private final Map<Integer, Budget.Hold> holds = new HashMap<>();
 
-  /// The answers that may be unread, the oldest first, by connection or stream.
-  private final Map<Object, UnreadAnswer> answers = new LinkedHashMap<>();
-
-  /// An upper bound for the size of all unread answers. When it reaches the limit, their real size
-  /// is counted.
-  private long bytes;
-
-  /// An answer on its way.
-  ///
-  /// @param unread tells how many bytes its client has not read
-  /// @param giveUp ends its connection or stream
-  private record UnreadAnswer(long sentNanos, LongSupplier unread, Runnable giveUp) {
-
-    boolean isSlow(long nowNanos) {
-      return nowNanos - sentNanos > PATIENCE.toNanos();
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+      Optional.ofNullable(holds.remove(stream.id())).ifPresent(Budget.Hold::close);
     }
   }
 
-  /// A limit that fits to this process.
   @Inject
-  UnreadAnswers() {
-    this(Runtime.getRuntime().maxMemory() / HEAP_SHARE, System::nanoTime);
-  }
-
-  /// @param mostBytes the size that all unread answers together may have
-  /// @param nanos monotonic time
-  UnreadAnswers(long mostBytes, LongSupplier nanos) {
-    this.nanos = nanos;
-    this.mostBytes = mostBytes;
+  UnreadAnswers(ClientMemory memory) {
+    this.memory = memory;
   }
 
   /// A request has arrived: its connection is watched from now on.
+  ///
+  /// @throws java.util.NoSuchElementException if Vert.x has other handlers than expected
   public void received(HttpServerRequest request) {
-    if (!isHttp2(request)) {
-      AnswerParts.use(channel(request));
-      RequestsAhead.count(channel(request), requestsAhead, mostBytes);
+    Channel channel = channel(request);
+    if (!isHttp2(request)
+        && channel.isActive()
+        && channel.pipeline().get(RequestsAhead.class) == null) {
+      AnswerParts.install(channel.pipeline());
+      RequestsAhead.install(channel, memory.pipelines(), networkOf(request));
     }
   }
 
   /// Goes on with a request as soon as the earlier answers on its connection are read: a client can
-  /// send many requests at once. HTTP/2 has limits of its own for that. Quarkus has paused the
-  /// request, until something reads its body.
+  /// send many requests at once. HTTP/2 has limits of its own for that.
   public void await(HttpServerRequest request, Runnable then) {
-    if (isHttp2(request)) {
-      then.run();
-      return;
-    }
-    AnswerParts.flush(channel(request));
-    if (!request.response().writeQueueFull()) {
-      then.run();
-      return;
-    }
-    request
-        .response()
-        .drainHandler(
-            _ -> {
-              request.response().drainHandler(null);
-              then.run();
-            });
-  }
-
-  /// Refuses to make another large answer if too many bytes are unread.
-  ///
-  /// @throws ProblemException if that is so, although all slow answers were given up
-  public void checkRoom() {
-    if (!makeRoom()) {
-      throw new ProblemException(
-          Problem.of(
-              ProblemKind.OVERLOADED,
-              "Clients have not read %d bytes of this node's answers.".formatted(mostBytes)));
-    }
-  }
-
-  /// Gives up slow answers if too many bytes are unread.
-  ///
-  /// @return whether there is room for another answer
-  private synchronized boolean makeRoom() {
-    if (bytes > mostBytes) {
-      answers.values().removeIf(answer -> answer.unread().getAsLong() == 0);
-      bytes = answers.values().stream().mapToLong(answer -> answer.unread().getAsLong()).sum();
-      giveUpSlow();
-    }
-    return bytes <= mostBytes;
-  }
-
-  /// An answer was written. If too many bytes are not read, the oldest answers are given up.
-  public void written(HttpServerRequest request) {
     HttpServerResponse response = request.response();
-    Channel channel = channel(request);
-    long now = nanos.getAsLong();
-    if (isHttp2(request)) {
-      int stream = response.streamId();
-      StreamAnswer unread = new StreamAnswer(response.bytesWritten());
-      channel.eventLoop().execute(() -> unread.find(channel, stream));
-      add(
-          response,
-          new UnreadAnswer(now, unread, () -> reset(channel, stream)),
-          response.bytesWritten());
+    if (isHttp2(request) || !response.writeQueueFull()) {
+      then.run();
     } else {
-      LongSupplier unread = () -> AnswerParts.unread(channel);
-      add(
-          channel,
-          new UnreadAnswer(now, unread, () -> AnswerParts.giveUp(channel)),
-          response.bytesWritten());
+      response.drainHandler(
+          _ -> {
+            response.drainHandler(null);
+            then.run();
+          });
     }
   }
 
-  /// A stream of events has stopped until its client reads.
+  /// Counts a request for a static file until it is answered.
   ///
-  /// @param size about the memory that it needs meanwhile, in bytes
-  /// @param waits whether the client still has to read; asked on any thread
-  public void waiting(HttpServerRequest request, long size, BooleanSupplier waits) {
+  /// @throws ProblemException if its client has left too many files unread
+  public void admitFile(RoutingContext http) {
+    if (!http.response().closed()) {
+      Budget.Hold hold = memory.files().take(networkOf(http.request()), FILE_BYTES);
+      hold.evictable(cutOff(http.request()));
+      http.addEndHandler(_ -> hold.close());
+    }
+  }
+
+  /// A part of a stream was written.
+  ///
+  /// @param sent ends when the client has read it
+  public void sending(HttpServerRequest request, String client, long bytes, Future<Void> sent) {
+    Budget.Hold hold = memory.answers().force(client, bytes, cutOff(request));
+    sent.onComplete(_ -> hold.close());
+  }
+
+  /// An answer was written. A small one in HTTP/1 counts only if others wait before it.
+  ///
+  /// @param client empty if the request was not authenticated
+  public void written(HttpServerRequest request, Optional<String> client) {
     HttpServerResponse response = request.response();
     Channel channel = channel(request);
-    int stream = response.streamId();
-    Runnable giveUp =
-        isHttp2(request) ? () -> reset(channel, stream) : () -> AnswerParts.giveUp(channel);
-    LongSupplier unread = () -> waits.getAsBoolean() ? size : 0;
-    add(response, new UnreadAnswer(nanos.getAsLong(), unread, giveUp), size);
-  }
-
-  private synchronized void add(Object key, UnreadAnswer answer, long size) {
-    answers.remove(key);
-    answers.put(key, answer);
-    bytes += Math.max(size, mostBytes / COUNTED_TOGETHER);
-    makeRoom();
-  }
-
-  private void giveUpSlow() {
-    long now = nanos.getAsLong();
-    Iterator<UnreadAnswer> oldest = answers.values().iterator();
-    while (bytes > mostBytes && oldest.hasNext()) {
-      UnreadAnswer answer = oldest.next();
-      if (!answer.isSlow(now)) {
-        return;
-      }
-      long unread = answer.unread().getAsLong();
-      if (unread >= WORTH_GIVING_UP) {
-        bytes -= unread;
-        oldest.remove();
-        answer.giveUp().run();
-      }
-    }
-  }
-
-  /// Ends a stream of HTTP/2. Vert.x does not do that when the whole answer is written.
-  private static void reset(Channel channel, int stream) {
-    ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
-    if (context != null) {
-      var connection = (Http2ConnectionHandler) context.handler();
-      long reason = Http2Error.ENHANCE_YOUR_CALM.code();
-      context
-          .executor()
+    long bytes = response.isChunked() ? 0 : response.bytesWritten();
+    Budget budget = client.isPresent() ? memory.answers() : memory.files();
+    Supplier<Budget.Hold> count =
+        () ->
+            budget.force(
+                client.orElseGet(() -> networkOf(request)), bytes + HEAD_BYTES, cutOff(request));
+    if (isHttp2(request)) {
+      // A large answer counts at once, so that the next one sees it.
+      Budget.Hold large = bytes > ClientMemory.SMALL_ANSWER ? count.get() : null;
+      channel
+          .eventLoop()
           .execute(
               () -> {
-                connection.resetStream(context, stream, reason, context.newPromise());
-                context.flush();
+                Optional<Streams> streams = streamsIfOpen(channel, response.streamId());
+                if (streams.isPresent()) {
+                  streams.get().holds.put(response.streamId(), large == null ? count.get() : large);
+                } else if (large != null) {
+                  large.close();
+                }
               });
+    } else if (Math.max(bytes, pendingBytes(channel)) > ClientMemory.SMALL_ANSWER) {
+      Budget.Hold hold = count.get();
+      ((ConnectionBase) request.connection())
+          .flush(channel.newPromise().addListener(_ -> hold.close()));
     }
+  }
+
+  private static long pendingBytes(Channel channel) {
+    ChannelOutboundBuffer sending = channel.unsafe().outboundBuffer();
+    return sending == null ? 0 : sending.totalPendingWriteBytes();
+  }
+
+  private static Optional<Streams> streamsIfOpen(Channel channel, int stream) {
+    Http2ConnectionHandler handler = channel.pipeline().get(Http2ConnectionHandler.class);
+    if (!channel.isActive() || handler.connection().stream(stream) == null) {
+      return Optional.empty();
+    }
+    if (!channel.hasAttr(STREAMS)) {
+      channel.attr(STREAMS).set(new Streams());
+      handler.connection().addListener(channel.attr(STREAMS).get());
+    }
+    return Optional.of(channel.attr(STREAMS).get());
+  }
+
+  /// Drops what a client has not read; Vert.x would send that first. An HTTP/2 connection keeps its
+  /// other streams, unless it is stuck as a whole.
+  private static Runnable cutOff(HttpServerRequest request) {
+    Channel channel = channel(request);
+    int stream = request.response().streamId();
+    Runnable drop =
+        () -> {
+          ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
+          if (http2 != null && channel.isWritable()) {
+            ((Http2ConnectionHandler) http2.handler())
+                .resetStream(
+                    http2, stream, Http2Error.ENHANCE_YOUR_CALM.code(), http2.newPromise());
+            http2.flush();
+          } else {
+            RequestsAhead.drop(channel);
+          }
+        };
+    return () -> channel.eventLoop().execute(drop);
+  }
+
+  private static String networkOf(HttpServerRequest request) {
+    return ClientNetwork.of(request.remoteAddress());
   }
 
   private static boolean isHttp2(HttpServerRequest request) {

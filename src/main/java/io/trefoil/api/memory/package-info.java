@@ -1,4 +1,2 @@
-/// Limits for what clients can make a node hold: values, answers, connections, and requests that
-/// cannot be read. The memory is a share of the heap, so that clients cannot fill it, however many
-/// there are.
+/// Measures what HTTP connections make a node hold, and counts it in the budgets of the service.
 package io.trefoil.api.memory;

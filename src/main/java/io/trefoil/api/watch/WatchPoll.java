@@ -3,21 +3,19 @@ package io.trefoil.api.watch;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.kv.ValueJson;
 import io.trefoil.api.memory.ListDocument;
-import io.trefoil.api.memory.ReadMemory;
-import io.trefoil.api.problem.OutcomeProblems;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Record;
-import io.trefoil.core.operation.Outcome;
-import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.service.KeyWatch;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// Answers a client that polls: as soon as something has changed, or when its time is over.
 ///
@@ -31,18 +29,16 @@ final class WatchPoll {
   private static final long BEGIN_MILLIS = 1_000;
 
   private final Vertx vertx;
-  private final NodeFacade node;
+  private final KeyWatch watch;
   private final ProblemAnswers answers;
   private final HttpServerResponse response;
   private final WatchQuery query;
   private final long timer;
   private final int mostBytes;
-  private final ReadMemory.Share memory;
-  private final Supplier<Optional<Problem>> refusal;
+
   private final ListDocument changes = new ListDocument("changes");
   private long bytes;
   private Optional<WatchNews.Began> begun = Optional.empty();
-  private Optional<Long> number = Optional.empty();
 
   /// Whether the client was told every change that was known when it began.
   private boolean isCaughtUp;
@@ -51,59 +47,36 @@ final class WatchPoll {
   private boolean isEnded;
 
   /// @param mostBytes the most bytes that the values of an answer may have
-  /// @param memory for these values, and for the keys
-  /// @param refusal why the client may not have the answer any more; empty if it may
   WatchPoll(
-      Vertx vertx,
-      NodeFacade node,
+      RoutingContext http,
+      KeyWatch watch,
       ProblemAnswers answers,
-      HttpServerResponse response,
       WatchQuery query,
-      int mostBytes,
-      ReadMemory.Share memory,
-      Supplier<Optional<Problem>> refusal) {
-    this.refusal = refusal;
-    this.memory = memory;
+      int mostBytes) {
     this.mostBytes = mostBytes;
-    this.vertx = vertx;
-    this.node = node;
+    this.vertx = http.vertx();
+    this.watch = watch;
     this.answers = answers;
-    this.response = response;
+    this.response = http.response();
     this.query = query;
     this.timer = vertx.setTimer(query.waitMillis().orElseThrow(), _ -> timeOver());
   }
 
   /// Begins to wait.
   void begin() {
-    node.watch(
-            query.keys(),
-            query.position(),
-            query.values(),
-            Math.max(BEGIN_MILLIS, query.waitMillis().orElseThrow()),
-            this::take)
-        .subscribe()
-        .with(
-            watch -> {
-              number = Optional.of(watch);
-              if (isEnded) {
-                node.unwatch(watch);
-              }
-            },
-            _ -> fail(OutcomeProblems.notDone(new Outcome.Reason.NotReady()).problem()));
+    long millis = Math.max(BEGIN_MILLIS, query.waitMillis().orElseThrow());
+    watch.start(query.position(), millis, this::take, this::fail);
   }
 
   /// The connection is closed, or the answer was sent.
   void close() {
     isEnded = true;
     vertx.cancelTimer(timer);
-    number.ifPresent(node::unwatch);
-    memory.close();
+    watch.close();
   }
 
   private void take(WatchNews news) {
-    if (isEnded) {
-      return;
-    }
+
     switch (news) {
       case WatchNews.Began began -> {
         begun = Optional.of(began);
@@ -117,12 +90,7 @@ final class WatchPoll {
       }
       case WatchNews.Changed changed -> {
         long size = changed.records().values().stream().mapToLong(Record::valueBytes).sum();
-        try {
-          memory.keep(keyBytes(changed) + JSON_SHARE * size);
-        } catch (ProblemException full) {
-          fail(full.problem());
-          return;
-        }
+        watch.keep(keyBytes(changed) + JSON_SHARE * size);
         changed
             .changes()
             .forEach(
@@ -167,10 +135,12 @@ final class WatchPoll {
   }
 
   private void answer(String position) {
-    Optional<Problem> refused = refusal.get();
-    if (refused.isPresent()) {
-      fail(refused.get());
-    } else if (!isEnded) {
+    try {
+      watch.caller().requireCurrent();
+    } catch (ProblemException revoked) {
+      fail(revoked.problem());
+    }
+    if (!isEnded) {
       close();
       JsonObject others =
           new JsonObject()

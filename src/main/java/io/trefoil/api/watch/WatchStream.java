@@ -2,20 +2,19 @@ package io.trefoil.api.watch;
 
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.memory.UnreadAnswers;
-import io.trefoil.api.problem.OutcomeProblems;
-import io.trefoil.api.problem.Problem;
-import io.trefoil.api.problem.ProblemException;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.core.operation.Outcome;
-import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.service.KeyWatch;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +31,11 @@ final class WatchStream {
   private static final long HEARTBEAT_MILLIS = 10_000;
   private static final long BEGIN_MILLIS = 5_000;
 
-  /// So many changes without values need little memory.
-  private static final int FEW_CHANGES = 100;
-
   /// About the memory for a change that the client was told.
   private static final int TOLD_BYTES = 100;
 
   private final Vertx vertx;
-  private final NodeFacade node;
+  private final KeyWatch watch;
   private final ProblemAnswers answers;
   private final HttpServerRequest request;
   private final HttpServerResponse response;
@@ -54,27 +50,23 @@ final class WatchStream {
   /// and the client may have to read one part before it gets the next.
   private final Map<Key, KeyChange> told = new HashMap<>();
 
-  /// Counts the watches of this connection. The news of an earlier one are dropped.
-  private int attempt;
-
-  private Optional<Long> number = Optional.empty();
-  private volatile boolean isPaused;
-  private volatile boolean isEnded;
+  private boolean hasBegun;
+  private boolean isPaused;
+  private boolean isEnded;
 
   /// @param patienceMillis how long the client may leave events unread
   WatchStream(
-      Vertx vertx,
-      NodeFacade node,
+      RoutingContext http,
+      KeyWatch watch,
       ProblemAnswers answers,
-      HttpServerRequest request,
       WatchQuery query,
       EventText texts,
       UnreadAnswers unreadAnswers,
       long patienceMillis) {
-    this.request = request;
+    this.request = http.request();
     this.unreadAnswers = unreadAnswers;
-    this.vertx = vertx;
-    this.node = node;
+    this.vertx = http.vertx();
+    this.watch = watch;
     this.answers = answers;
     this.response = request.response();
     this.query = query;
@@ -95,75 +87,43 @@ final class WatchStream {
   void close() {
     isEnded = true;
     vertx.cancelTimer(heartbeat);
-    unwatch();
+    watch.close();
   }
 
   private void watch() {
-    int own = ++attempt;
-    node.watch(
-            query.keys(),
-            position,
-            query.values(),
-            BEGIN_MILLIS,
-            news -> {
-              if (own == attempt && !isEnded) {
-                take(news, own);
-              }
-            })
-        .subscribe()
-        .with(
-            begun -> {
-              if (own == attempt && !isEnded) {
-                number = Optional.of(begun);
-              } else {
-                node.unwatch(begun);
-              }
-            },
-            _ -> fail(OutcomeProblems.notDone(new Outcome.Reason.NotReady()).problem()));
+    watch.start(position, BEGIN_MILLIS, this::take, this::fail);
   }
 
-  private void unwatch() {
-    attempt++;
-    number.ifPresent(node::unwatch);
-    number = Optional.empty();
-  }
-
-  private void take(WatchNews news, int own) {
+  private void take(WatchNews news) {
     switch (news) {
       case WatchNews.Began began -> {
         position = Optional.of(began.position());
         if (!began.isResumed()) {
           told.clear();
         }
-        if (own == 1 || !began.isResumed()) {
+        if (!hasBegun || !began.isResumed()) {
+          hasBegun = true;
           response.write(EventText.begin(began));
         }
       }
       case WatchNews.CaughtUp _ -> {
         // The stream goes on as before.
       }
-      case WatchNews.Changed changed -> {
-        try {
-          writeChanges(changed);
-        } catch (ProblemException full) {
-          fail(full.problem());
-        }
-      }
+      case WatchNews.Changed changed -> writeChanges(changed);
       case WatchNews.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
     }
   }
 
-  /// Writes what the client was not told before it had to read. If others leave too much unread,
-  /// the watch ends, and can go on from where it was.
+  /// Writes what the client was not told before it had to read. If it leaves too much unread, the
+  /// watch ends, and can go on from where it was.
   private void writeChanges(WatchNews.Changed changed) {
-    if (query.values() || changed.changes().size() > FEW_CHANGES) {
-      unreadAnswers.checkRoom();
-    }
+
     WatchNews.Changed rest = untold(changed);
     if (rest.changes().isEmpty()) {
       return;
     }
     EventText.Part part = texts.of(rest);
+    watch.admit(part.text().length());
     boolean isWhole = part.changes() == rest.changes().size();
     if (isWhole && !rest.position().isEmpty()) {
       position = Optional.of(rest.position());
@@ -199,8 +159,8 @@ final class WatchStream {
   /// @param bytes the size of the last text
   private void pause(Future<Void> sent, int bytes) {
     isPaused = true;
-    unwatch();
-    unreadAnswers.waiting(request, bytes + TOLD_BYTES * told.size(), () -> isPaused && !isEnded);
+    watch.pause();
+    unreadAnswers.sending(request, watch.caller().client(), bytes + TOLD_BYTES * told.size(), sent);
     long timer = vertx.setTimer(patienceMillis, _ -> cutOff());
     sent.onSuccess(
         _ -> {
@@ -239,8 +199,8 @@ final class WatchStream {
   }
 
   /// Tells the client why its watch ends.
-  void fail(Problem problem) {
-    unwatch();
+  private void fail(Problem problem) {
+    watch.pause();
     answers
         .document(problem)
         .subscribe()

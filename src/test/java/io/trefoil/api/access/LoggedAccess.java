@@ -1,5 +1,6 @@
 package io.trefoil.api.access;
 
+import io.trefoil.service.AccessLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;

@@ -16,7 +16,13 @@ import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
@@ -50,6 +56,7 @@ class TokensTest extends ApiTest {
       line("reader", "reader")
           + line("writer", "writer")
           + line("greedy", "reader")
+          + line("lister", "reader")
           + line("operator", "operator")
           + line("shop", "writer:orders/,reader:products/");
 
@@ -297,6 +304,57 @@ class TokensTest extends ApiTest {
               return as("greedy").get("/v1/kv/k").asString().contains("operations-per-second");
             });
     as("reader").get("/v1/kv/k").then().statusCode(404);
+  }
+
+  /// The node asks for the body when it has accepted the token.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    PUT /v1/kv/k                   | value
+    POST /v1/kv:batch              | {"operations":[{"method":"GET","key":"k"}]}
+    POST /v1/cluster/council:force | {"giveUp":["node-b"]}
+    """)
+  void aTokenThatIsRevokedDuringASlowBodyDoesNothing(String start, String body) throws IOException {
+    try (var http = new RawHttp()) {
+      http.send(start + " HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer operator\r\n");
+      http.send("Expect: 100-continue\r\nContent-Length: " + body.length() + "\r\n\r\n");
+      assertEquals(100, http.receive().status());
+      Files.writeString(FILE, line("guest", "reader"));
+      await("guest");
+      node.reset();
+
+      http.send(body);
+
+      assertEquals(401, http.receive().status());
+      assertTrue(node.requests().isEmpty() && node.commands().isEmpty());
+    }
+  }
+
+  /// At 100 a second, less two bursts of ten. A busy machine only makes it take longer.
+  @Test
+  void theValuesOfAListingCountAgainstTheRate() {
+    for (int i = 0; i < 220; i++) {
+      node.execute(
+              Request.of(
+                  new Operation.Put(
+                      new Key("k" + i), Value.of(new byte[1]), new Condition.Always())))
+          .await()
+          .indefinitely();
+    }
+    as("lister").get("/v1/kv?values=true").then().body("keys", hasSize(10));
+
+    long begun = System.nanoTime();
+    String lines =
+        given()
+            .header("Authorization", "Bearer lister")
+            .accept("application/x-ndjson")
+            .get("/v1/kv?values=true")
+            .asString();
+
+    assertEquals(221, lines.lines().count());
+    assertTrue(System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(1_900));
   }
 
   /// A fake node with the setting.

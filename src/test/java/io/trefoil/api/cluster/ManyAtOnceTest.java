@@ -10,6 +10,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.events.EventsResource;
+import io.trefoil.service.KeyService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ class ManyAtOnceTest extends ApiTest {
 
   @Test
   void questionsAboutKeysAreLimited() throws IOException {
-    assertLimited("GET", "/v1/cluster/keys/a", "", ClusterResource.MOST_KEYS / 2);
+    assertLimited("GET", "/v1/cluster/keys/a", "", KeyService.MOST_EXPLAINED / 2);
   }
 
   @Test

@@ -14,9 +14,9 @@ import io.trefoil.api.cluster.KeyAnswer;
 import io.trefoil.api.cluster.KeysAnswer;
 import io.trefoil.api.cluster.PreviewAnswer;
 import io.trefoil.api.cluster.RingAnswer;
-import io.trefoil.api.problem.ProblemKind;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.PreviewView;
+import io.trefoil.service.problem.ProblemKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -135,12 +135,8 @@ class OpenApiTest extends ApiTest {
 
   private static boolean ofTheFramework(ProblemKind kind) {
     return switch (kind) {
-      case NO_SUCH_PATH,
-          METHOD_NOT_ALLOWED,
-          REQUEST_LINE_TOO_LONG,
-          HEADERS_TOO_LONG,
-          INTERNAL_ERROR ->
-          true;
+      case NO_SUCH_PATH, METHOD_NOT_ALLOWED, INTERNAL_ERROR -> true;
+
       default -> false;
     };
   }

@@ -3,8 +3,8 @@ package io.trefoil.api.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.WaitLimit;
-import io.trefoil.api.memory.UploadMemory;
-import io.trefoil.api.problem.ProblemException;
+import io.trefoil.service.Budget;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,10 +26,13 @@ import org.junit.jupiter.api.Test;
 class ValueBodyTest {
 
   private static final int MIB = 1 << 20;
+
+  /// The share of one client.
   private static final int MEMORY = 4 * MIB;
 
   private final Vertx vertx = Vertx.vertx();
-  private UploadMemory memory = new UploadMemory(MEMORY, Duration.ofMinutes(5));
+  private final AtomicLong nanos = new AtomicLong();
+  private final Budget memory = Budget.ofBytes("uploads", MEMORY / 3 * 4 + 4, nanos::get);
   private final List<Socket> clients = new ArrayList<>();
   private HttpServer server;
   private Duration time = Duration.ofMinutes(5);
@@ -55,7 +59,7 @@ class ValueBodyTest {
 
   /// Answers 200, or the status of the problem. The value's memory is freed after the answer.
   private void store(HttpServerRequest request) {
-    UploadMemory.Upload upload = memory.begin();
+    Budget.Hold upload = memory.open("client");
     ValueBody.read(request, MIB, upload, time)
         .onTermination()
         .invoke(upload::close)
@@ -74,8 +78,8 @@ class ValueBodyTest {
     for (int client = 0; client < 150; client++) {
       send(MIB, 10);
     }
-    Awaitility.await().until(() -> memory.free() <= MEMORY - 150 * (16 << 10));
-    assertEquals(MEMORY - 150 * (16 << 10), memory.free());
+    Awaitility.await().until(() -> memory.used() >= 150 * (16 << 10));
+    assertEquals(150 * (16 << 10), memory.used());
     assertEquals("200", status(send(MIB, MIB)));
   }
 
@@ -84,20 +88,21 @@ class ValueBodyTest {
     for (int client = 0; client < 4; client++) {
       send(MIB, MIB - 1);
     }
-    Awaitility.await().until(() -> memory.free() == 0);
+    Awaitility.await().until(() -> memory.used() == MEMORY);
     assertEquals("429", status(send(MIB, MIB)));
     clients.getFirst().close();
-    Awaitility.await().until(() -> memory.free() == MIB);
+    Awaitility.await().until(() -> memory.used() == MEMORY - MIB);
     assertEquals("200", status(send(MIB, MIB)));
   }
 
   @Test
-  void slowUploadsMakeRoomForOthers() throws IOException {
-    memory = new UploadMemory(MEMORY, Duration.ZERO);
+  void slowUploadsMakeRoomForNewOnes() throws IOException {
+
     for (int client = 0; client < MEMORY / MIB; client++) {
       send(MIB, MIB - 1);
     }
-    Awaitility.await().until(() -> memory.free() == 0);
+    Awaitility.await().until(() -> memory.used() == MEMORY);
+    nanos.addAndGet(Duration.ofSeconds(2).toNanos());
     assertEquals("200", status(send(MIB, MIB)));
     assertEquals("429", status(clients.getFirst()));
   }
@@ -106,7 +111,7 @@ class ValueBodyTest {
   void anUploadThatTakesTooLongEnds() throws IOException {
     time = Duration.ofMillis(50);
     assertEquals("408", status(send(MIB, 10)));
-    Awaitility.await().until(() -> memory.free() == MEMORY);
+    Awaitility.await().until(() -> memory.used() == 0);
   }
 
   private Socket send(int announced, int sent) throws IOException {

@@ -6,16 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.trefoil.service.Budget;
 import io.vertx.core.http.HttpServerOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -64,15 +65,15 @@ class HeadTimerTest {
 
     @BeforeEach
     void addDecoder() {
-      channel.pipeline().addLast(HeadTimer.DECODER, new ChannelInboundHandlerAdapter());
+      channel.pipeline().addLast(new HttpRequestDecoder());
     }
 
     /// The timer learns of heads from the handlers that a node's connection has.
     @Test
     void eachHeadHasItsOwnTime() {
-      channel.pipeline().addLast(UnreadableRequests.SERVER, new ChannelInboundHandlerAdapter());
+      channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
       receive("GET / HTTP/1.1\r\nContent-Length: 1\r\n\r\n");
-      RequestsAhead.count(channel, new AtomicLong(), Long.MAX_VALUE);
+      RequestsAhead.install(channel, Budget.ofBytes("test", 1 << 20, () -> 0), "a");
       receive("x");
       for (int request = 0; request < 3; request++) {
         channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);

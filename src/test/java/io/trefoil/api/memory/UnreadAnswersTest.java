@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.util.internal.PlatformDependent;
 import io.trefoil.WaitLimit;
-import io.trefoil.api.problem.ProblemException;
+import io.trefoil.service.ClientMemory;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -25,10 +26,12 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +51,8 @@ class UnreadAnswersTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final AtomicLong nanos = new AtomicLong();
-  private final UnreadAnswers answers = new UnreadAnswers(MOST, nanos::get);
+  private final ClientMemory memory = ClientMemory.of(8L * MOST, nanos::get);
+  private final UnreadAnswers answers = new UnreadAnswers(memory);
   private final Buffer value = Buffer.buffer(new byte[ANSWER]);
 
   /// One for each answer; it ends when the client has everything, or cannot get it any more.
@@ -68,12 +72,12 @@ class UnreadAnswersTest {
 
   private void answer(HttpServerRequest request) {
     answers.received(request);
-    request.response().bodyEndHandler(_ -> answers.written(request));
+    request.response().bodyEndHandler(_ -> answers.written(request, Optional.of("a")));
     answers.await(
         request,
         () -> {
           try {
-            answers.checkRoom();
+            memory.admitAnswer("a", ANSWER);
             sent.add(request.response().end(value));
           } catch (ProblemException refusal) {
             request.response().setStatusCode(refusal.problem().kind().status()).end();
@@ -108,12 +112,15 @@ class UnreadAnswersTest {
     while (statusOf(client, unread) == 200) {
       assertTrue(unread.size() < 20, "no request was refused");
     }
-    assertTrue(unread.size() >= MOST / ANSWER, () -> unread.size() + " answers");
+    assertEquals(3, unread.size(), "its share");
 
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
 
     assertEquals(200, statusOf(client, unread));
     assertThrows(ExecutionException.class, () -> await(sent.getFirst()));
+
+    unread.forEach(HttpClientResponse::resume);
+    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> memory.answers().used() == 0);
   }
 
   /// What reads the body comes later, because the client's token is checked before.
@@ -152,7 +159,8 @@ class UnreadAnswersTest {
   /// A server that never answers, with memory for 100 waiting requests.
   @Test
   void aClientThatSendsTooManyRequestsAheadIsCutOff() throws Exception {
-    UnreadAnswers small = new UnreadAnswers(100 * RequestsAhead.REQUEST_BYTES, nanos::get);
+    UnreadAnswers small =
+        new UnreadAnswers(ClientMemory.of(800 * RequestsAhead.REQUEST_BYTES, nanos::get));
     HttpServer silent =
         await(
             vertx

@@ -1,0 +1,73 @@
+package io.trefoil.api;
+
+import io.trefoil.api.cluster.ClusterResource;
+import io.trefoil.api.cluster.OperatorResource;
+import io.trefoil.api.cluster.PreviewResource;
+import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.kv.BatchResource;
+import io.trefoil.api.kv.KeyValueRoute;
+import io.trefoil.api.watch.WatchRoute;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.vertx.core.http.HttpMethod;
+import java.util.List;
+
+/// The table of the API's paths, with their methods and the least right that they need. Rights for
+/// keys are checked by [io.trefoil.service.KeyService]. A path that ends in `/*` includes all
+/// below.
+enum Endpoint {
+  KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE", Need.of(Role.READER)),
+  BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
+  WATCH(WatchRoute.PATH, "GET, HEAD", Need.of(Role.READER)),
+  CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
+  RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),
+  REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD", Need.of(Role.READER)),
+  EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
+  PREVIEW(PreviewResource.ROOT, "POST", Need.of(Role.READER)),
+  MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
+  COUNCIL(ClusterResource.ROOT + "/council:force", "POST", Need.of(Role.OPERATOR)),
+  /// The keys of partitions, and every unknown path: the router may read it differently.
+  OTHER("/*", "GET, HEAD", Need.of(Role.OPERATOR));
+
+  private static final List<Endpoint> ALL = List.of(values());
+
+  final String route;
+
+  /// The value of the header Allow.
+  final String allow;
+
+  final Need need;
+  private final String path;
+  private final List<String> methods;
+
+  Endpoint(String route, String methods, Need need) {
+    this.route = route;
+    this.path = route.replace("/*", "");
+    this.methods = List.of(methods.split(", "));
+    this.allow = methods + ", OPTIONS";
+    this.need = need;
+  }
+
+  static Endpoint of(RequestTarget target) {
+    for (Endpoint each : ALL) {
+      if (each.route.endsWith("*") ? target.isUnder(each.path) : target.path().equals(each.path)) {
+        return each;
+      }
+    }
+    return OTHER;
+  }
+
+  /// Whether a normalised path needs no token: health, metrics and static files.
+  static boolean isOpen(String path) {
+    return path.startsWith("/q/");
+  }
+
+  /// Whether a normalised path is that of a static file, whoever serves it.
+  static boolean isFile(String path) {
+    return isOpen(path) && !HealthPort.SERVED.matcher(path).matches();
+  }
+
+  boolean supports(HttpMethod method) {
+    return methods.contains(method.name());
+  }
+}

@@ -1,3 +1,0 @@
-/// Errors as RFC 9457 problem documents: their names, their statuses, and what each says about the
-/// operation. Begin with [ProblemKind].
-package io.trefoil.api.problem;

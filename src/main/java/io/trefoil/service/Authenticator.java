@@ -1,0 +1,108 @@
+package io.trefoil.service;
+
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.security.identity.SecurityIdentity;
+import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.TokenTable;
+import io.trefoil.runtime.settings.InvalidSettingException;
+import io.trefoil.runtime.settings.LiveSetting;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.settings.TrefoilSettings.Mode;
+import io.vertx.core.Vertx;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/// Finds out who a [Caller] is: by the file `trefoil.security.tokens`, which is read again when it
+/// changes, or from the answer of an identity provider.
+@Singleton
+public final class Authenticator {
+
+  /// The name of a client whose token has none. Empty text stands for a client without a token.
+  private static final String UNNAMED = "unnamed";
+
+  /// How long a token counts that the provider has accepted without an expiry in the future.
+  private static final long TRUSTED_MILLIS = 30_000;
+
+  private final Optional<Path> file;
+  private final boolean hasProvider;
+  private final boolean isOpen;
+  private final AccessLog log;
+  private volatile LiveSetting<TokenTable> table = LiveSetting.of(TokenTable.EMPTY);
+
+  @Inject
+  Authenticator(TrefoilSettings settings, AccessLog log) {
+    this.log = log;
+    this.isOpen = settings.security().mode() == Mode.OPEN;
+    this.hasProvider =
+        ConfigProvider.getConfig().getValue("quarkus.oidc.tenant-enabled", Boolean.class);
+    this.file = settings.security().tokens().map(Path::of);
+  }
+
+  void start(@Observes StartupEvent event, Vertx vertx) {
+    try {
+      file.ifPresent(
+          path -> table = LiveSetting.ofFile("trefoil.security.tokens", path, TokenTable::parse));
+    } catch (InvalidSettingException wrong) {
+      throw new ConfigurationException(wrong.getMessage());
+    }
+    table.follow(vertx);
+  }
+
+  /// The caller with a token of the file; empty if the token is unknown.
+  public Optional<Caller> withToken(String token, Caller.Origin origin) {
+    return find(tokens -> tokens.find(token), origin);
+  }
+
+  /// A caller without a token; empty if it may do nothing.
+  ///
+  /// @param isFromThisMachine whether it runs on the node's machine, and is no proxy
+  public Optional<Caller> withoutToken(boolean isFromThisMachine, Caller.Origin origin) {
+    ClientRights rights = isFromThisMachine ? ClientRights.ALL : ClientRights.WITHOUT_TOKEN;
+    return isNeeded()
+        ? find(TokenTable::withoutToken, origin)
+        : Optional.of(new Caller(rights, origin, () -> true, log));
+  }
+
+  /// The caller that an identity provider has identified.
+  public Caller identified(SecurityIdentity identity, Caller.Origin origin) {
+    String name = Objects.requireNonNullElse(identity.getPrincipal().getName(), "");
+    var rights = ClientRights.ofRoles(name.isEmpty() ? UNNAMED : name, identity.getRoles());
+    Long expiry = identity.getAttribute("quarkus.identity.expire-time");
+    long now = System.currentTimeMillis();
+    long end = expiry != null && expiry * 1_000 > now ? expiry * 1_000 : now + TRUSTED_MILLIS;
+    return new Caller(rights, origin, () -> System.currentTimeMillis() < end, log);
+  }
+
+  /// The token is looked up again only after the file has changed.
+  private Optional<Caller> find(
+      Function<TokenTable, Optional<ClientRights>> lookUp, Caller.Origin origin) {
+    TokenTable seen = table.get();
+    Optional<ClientRights> rights = lookUp.apply(seen);
+    BooleanSupplier isCurrent =
+        () -> table.get() == seen || lookUp.apply(table.get()).equals(rights);
+    return rights.map(known -> new Caller(known, origin, isCurrent, log));
+  }
+
+  /// Whether the node has tokens, or an identity provider.
+  public boolean isNeeded() {
+    return file.isPresent() || hasProvider;
+  }
+
+  /// Whether the node has an identity provider.
+  public boolean hasProvider() {
+    return hasProvider;
+  }
+
+  /// Whether the node serves only its own machine: it cannot authenticate other clients.
+  public boolean isLocal() {
+    return !isNeeded() && !isOpen;
+  }
+}

@@ -1,0 +1,71 @@
+package io.trefoil.service;
+
+import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.Need;
+import io.vertx.core.net.SocketAddress;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Who asks, and with which rights. [Authenticator] makes one for a request or for a connection.
+public final class Caller {
+
+  private final ClientRights rights;
+  private final Origin origin;
+  private final BooleanSupplier isCurrent;
+  private final AccessLog log;
+  private final String client;
+
+  /// Where a request comes from.
+  ///
+  /// @param action describes the request for the log
+  public record Origin(SocketAddress address, Supplier<String> action) {}
+
+  Caller(ClientRights rights, Origin origin, BooleanSupplier isCurrent, AccessLog log) {
+    this.rights = rights;
+    this.origin = origin;
+    this.isCurrent = isCurrent;
+    this.log = log;
+    this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : name();
+  }
+
+  /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.
+  public String name() {
+    return rights.name();
+  }
+
+  /// What limits count as one client: callers with the same name, and those without a name in the
+  /// same [ClientNetwork].
+  public String client() {
+    return client;
+  }
+
+  Origin origin() {
+    return origin;
+  }
+
+  /// False if its token was revoked or has expired, or its rights have changed.
+  public boolean isCurrent() {
+    return isCurrent.getAsBoolean();
+  }
+
+  /// Refuses a caller that is not [current][#isCurrent], with a [ProblemException].
+  public void requireCurrent() {
+    if (!isCurrent()) {
+      throw log.unauthenticated(
+          origin, "The client no longer has the rights with which this request began.");
+    }
+  }
+
+  /// Refuses what the caller may not do now.
+  ///
+  /// @throws ProblemException if it lacks the right; a caller without a token is asked for one
+  public void require(Need need) {
+    requireCurrent();
+    if (!rights.allow(need)) {
+      throw name().isEmpty()
+          ? log.unauthenticated(
+              origin, "Without a token, a client does not have the role %s here.".formatted(need))
+          : log.forbidden(this, need);
+    }
+  }
+}

@@ -1,0 +1,243 @@
+package io.trefoil.service;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.service.problem.OutcomeProblems;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/// Reads the keys of a listing part by part. Each part counts as an operation against the caller's
+/// rate, and so does each further value in it. Results fail with a [ProblemException].
+public final class KeyCursor implements AutoCloseable {
+
+  /// How many keys are listed at a time, if their values are not wanted.
+  private static final int KEYS = 2_000;
+
+  /// The same, if they are. A page of large values uses only a few.
+  private static final int KEYS_WITH_VALUES = 250;
+
+  /// If a listing returns no keys, as when they have expired, the next one multiplies the number of
+  /// keys that it asks for by this factor.
+  private static final int GROWTH = 4;
+
+  private final KeyService service;
+  private final Caller caller;
+  private final Admission.Client client;
+  private final Query query;
+  private final Budget.Hold place;
+
+  /// Keys whose values are not read yet.
+  private final Queue<ListedKey> listed = new ArrayDeque<>();
+
+  private Optional<Key> behindListed;
+  private Optional<Key> after;
+  private int left;
+
+  /// The least number of keys to ask for.
+  private int least;
+
+  private final long endNanos;
+
+  /// How many values were read since the last wait for the rate.
+  private int valuesRead;
+
+  /// What is listed.
+  ///
+  /// @param prefix the keys begin with this text; empty for all keys
+  /// @param after the list begins behind this key; empty to begin with the first
+  /// @param limit how many keys
+  /// @param values whether each key comes with its value
+  /// @param timeoutMillis the time for each part of the list
+  public record Query(
+      String prefix, Optional<Key> after, int limit, boolean values, long timeoutMillis) {}
+
+  /// A key, with its value if that was asked for.
+  public record Entry(Key key, Version version, long expiresAtMillis, Optional<Value> value) {}
+
+  KeyCursor(KeyService service, Caller caller, Query query, Budget.Hold place) {
+    this.service = service;
+    this.caller = caller;
+    this.client = service.admission.client(caller.client());
+    this.place = place;
+    this.query = query;
+    this.after = query.after();
+    this.behindListed = after;
+    this.left = query.limit();
+    this.endNanos = System.nanoTime() + query.timeoutMillis() * 1_000_000;
+  }
+
+  /// Whether there are more keys, and the client wants them.
+  public boolean isWanted() {
+    return left > 0 && after.isPresent();
+  }
+
+  /// Whether the client has waited for long enough.
+  private boolean isLate() {
+    return System.nanoTime() - endNanos > 0;
+  }
+
+  /// The list goes on behind this key; empty if it has ended.
+  public Optional<Key> position() {
+    return after;
+  }
+
+  /// Reads the next part. It may have no keys although more follow.
+  ///
+  /// @param sink adds an entry to the answer, and returns the bytes that this took
+  public Uni<Void> nextPart(ToIntFunction<Entry> sink) {
+    return admitted(share -> next(share, sink));
+  }
+
+  /// Reads parts until the answer is full, the time is over, or the rate allows no more values.
+  public Uni<Void> nextPage(ToIntFunction<Entry> sink) {
+    return admitted(share -> fill(share, sink));
+  }
+
+  /// Counts the keys.
+  public Uni<Long> count() {
+    boolean isOfAll = query.prefix().isEmpty() && after.isEmpty() && left == Integer.MAX_VALUE;
+    return service.admission.atRate(
+        client,
+        1,
+        _ -> isOfAll ? new TotalCount(service.node, query.timeoutMillis()).count() : count(0));
+  }
+
+  @Override
+  public void close() {
+    place.close();
+  }
+
+  private Uni<Long> count(long before) {
+    if (isLate()) {
+      return Uni.createFrom().failure(TotalCount.late());
+    }
+    return part()
+        .map(keys -> before + keys.size())
+        .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
+  }
+
+  /// Waits for the rate first, so that a client that is too fast holds no memory meanwhile.
+  private Uni<Void> admitted(Function<ReadMemory.Share, Uni<Void>> work) {
+    valuesRead = 0;
+    return service.admission.atRate(client, 1, _ -> service.withMemory(caller, work));
+  }
+
+  private Uni<Void> fill(ReadMemory.Share share, ToIntFunction<Entry> sink) {
+    return next(share, sink)
+        .chain(
+            () -> {
+              boolean goesOn = isWanted() && !isLate() && valuesRead < service.admission.burst();
+              return goesOn && share.bytes() < service.answerBytes && share.reserve(1) > 0
+                  ? fill(share, sink)
+                  : Uni.createFrom().voidItem();
+            });
+  }
+
+  private Uni<Void> next(ReadMemory.Share share, ToIntFunction<Entry> sink) {
+    Consumer<Entry> counted = entry -> share.add(sink.applyAsInt(entry));
+    if (!query.values()) {
+      return part()
+          .invoke(keys -> keys.stream().map(KeyCursor::entry).forEach(counted))
+          .replaceWithVoid();
+    }
+    return listed.isEmpty()
+        ? page(KEYS_WITH_VALUES).invoke(listed::addAll).chain(() -> read(share, counted))
+        : read(share, counted);
+  }
+
+  private Uni<List<ListedKey>> part() {
+    return page(KEYS).invoke(keys -> advance(keys.size(), behindListed));
+  }
+
+  /// Lists keys behind the last listed one.
+  private Uni<List<ListedKey>> page(int most) {
+    int wanted = Math.min(left, most);
+    int asked = Math.min(most, Math.max(wanted, least));
+    return service
+        .node
+        .keys(new KeyScope.WithPrefix(query.prefix()), behindListed, asked, query.timeoutMillis())
+        .map(
+            view -> {
+              if (view.failure().isPresent()) {
+                throw OutcomeProblems.readFailed(view.failure().get());
+              }
+              List<ListedKey> keys = view.keys();
+              least = keys.isEmpty() ? GROWTH * asked : 0;
+              if (keys.size() <= wanted) {
+                behindListed = view.next();
+                return keys;
+              }
+              behindListed = Optional.of(keys.get(wanted - 1).key());
+              return keys.subList(0, wanted);
+            });
+  }
+
+  private void advance(int keys, Optional<Key> last) {
+    left -= keys;
+    after = last;
+  }
+
+  private static Entry entry(ListedKey key) {
+    return new Entry(
+        key.key(), key.version().orElseThrow(), key.expiresAtMillis(), Optional.empty());
+  }
+
+  /// Reads the values of as many listed keys as there is memory for. A key that was deleted
+  /// meanwhile is left out.
+  private Uni<Void> read(ReadMemory.Share share, Consumer<Entry> sink) {
+    int wanted = Math.min(listed.size(), service.admission.burst() - valuesRead);
+    int most = wanted == 0 ? 0 : share.reserve(wanted);
+    service.admission.count(
+        client, valuesRead == 0 && most > 0 ? most - 1 : most, System.nanoTime());
+    valuesRead += most;
+    List<Key> keys = new ArrayList<>(most);
+    while (keys.size() < most) {
+      keys.add(listed.remove().key());
+    }
+    List<Request> reads =
+        keys.stream()
+            .map(key -> new Operation.Get(key, Consistency.LINEARIZABLE))
+            .map(read -> Request.of(read).within(query.timeoutMillis()))
+            .toList();
+    return service
+        .executeAll(client, reads, 0)
+        .invoke(
+            outcomes -> {
+              advance(keys.size(), listed.isEmpty() ? behindListed : Optional.of(keys.getLast()));
+              for (int i = 0; i < outcomes.size(); i++) {
+                Key key = keys.get(i);
+                found(outcomes.get(i))
+                    .map(
+                        each ->
+                            new Entry(key, each.version(), each.expiresAtMillis(), each.value()))
+                    .ifPresent(sink);
+              }
+            })
+        .replaceWithVoid();
+  }
+
+  private static Optional<Record> found(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Found(var record) -> record;
+      case Outcome.NotDone(var reason) -> throw OutcomeProblems.readFailed(reason);
+      case Outcome.Unknown(var reason) -> throw OutcomeProblems.readFailed(reason);
+      case Outcome.Done _, Outcome.Refused _, Outcome.Inspected _ ->
+          throw new IllegalStateException("A read ended as another operation does: " + outcome);
+    };
+  }
+}

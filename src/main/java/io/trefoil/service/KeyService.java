@@ -1,0 +1,287 @@
+package io.trefoil.service;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.view.KeyView;
+import io.trefoil.runtime.view.KeysView;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/// The only way from a client's protocol to the keys. Each method checks the caller's rights on the
+/// parsed operation, applies the limits, and then asks the node.
+///
+/// Call it on the event loop of the client's connection, and subscribe at once. A refusal is a
+/// [ProblemException], thrown or as the failure of the result.
+@Singleton
+public class KeyService {
+
+  /// How many keys this node explains at the same time. Each question goes to several nodes.
+  public static final int MOST_EXPLAINED = 64;
+
+  private static final Outcome OVERLOADED = new Outcome.NotDone(new Outcome.Reason.Overloaded());
+  private static final Duration MEMORY_PATIENCE = Duration.ofSeconds(5);
+
+  final NodeFacade node;
+  final Vertx vertx;
+  final Admission admission;
+  final ClientMemory memory;
+  final ReadMemory readMemory;
+
+  /// An answer is full when its values have so many bytes.
+  final int answerBytes;
+
+  private final int valueBytes;
+  private final Adder adder;
+  private final Budget watches;
+  private final Budget listings = Budget.ofCount("listings", NodeFacade.MOST_LISTINGS);
+  private final Budget explanations = Budget.ofCount("explanations", MOST_EXPLAINED);
+
+  @Inject
+  KeyService(
+      NodeFacade node, Vertx vertx, Adder adder, ClientMemory memory, TrefoilSettings settings) {
+    LimitSettings limits = settings.limits();
+    this.node = node;
+    this.vertx = vertx;
+    this.adder = adder;
+    this.memory = memory;
+    this.answerBytes = limits.batchBytes();
+    this.valueBytes = limits.valueBytes();
+    this.admission = new Admission(vertx, limits.operationsAtOnce(), limits.operationsPerSecond());
+    this.readMemory = new ReadMemory(memory.reads(), valueBytes, MEMORY_PATIENCE);
+    this.watches = Budget.ofCount("watches", limits.watchers());
+    Gauge.builder("trefoil.watchers", watches, Budget::used)
+        .description("Clients that watch keys at this node")
+        .register(Metrics.globalRegistry);
+  }
+
+  @Produces
+  @Singleton
+  static ClientMemory memoryOfThisProcess() {
+    return ClientMemory.of(Runtime.getRuntime().maxMemory(), System::nanoTime);
+  }
+
+  /// Gives a request memory for its body, until its work has ended.
+  public <T> Uni<T> upload(Caller caller, Function<Budget.Hold, Uni<T>> work) {
+    Budget.Hold hold = memory.uploads().open(caller.client());
+    return work.apply(hold).onTermination().invoke(hold::close);
+  }
+
+  /// Executes one operation.
+  public Uni<Outcome> execute(Caller caller, Request request) {
+    caller.require(needOf(request));
+    Admission.Client client = admission.client(caller.client());
+    var demand = new Demand(1, valueBytes(client, request));
+    LongFunction<Uni<Outcome>> start =
+        left ->
+            node.execute(request.within(left))
+                .invoke(
+                    outcome -> {
+                      observe(client, outcome);
+                      if (isRead(request)) {
+                        memory.admitAnswer(caller.client(), outcome.foundBytes());
+                      }
+                    });
+    return admission.atRate(
+        client,
+        1,
+        waited ->
+            admission.inTurn(client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
+  }
+
+  /// Adds to the number that a key holds.
+  public Uni<Adder.Sum> add(Caller caller, Key key, long amount, long timeoutMillis) {
+    caller.require(Need.of(Role.WRITER, key.text()));
+    Admission.Client client = admission.client(caller.client());
+    LongFunction<Uni<Adder.Sum>> start = left -> adder.add(key, amount, left);
+    return admission
+        .atRate(
+            client,
+            1,
+            waited -> admission.inTurn(client, Demand.ONE, timeoutMillis - waited, start, null))
+        .onItem()
+        .ifNull()
+        .failWith(() -> OutcomeProblems.notDone(new Outcome.Reason.Overloaded()));
+  }
+
+  /// One operation of a batch. Exactly one of its consumers is called.
+  public record Item(Request request, Consumer<Outcome> executed, Consumer<Problem> refused) {}
+
+  /// Executes independent operations. One that is not allowed fails alone.
+  ///
+  /// @param answer makes the answer, while the values that were read still have their memory
+  public <T> Uni<T> batch(Caller caller, List<Item> items, Supplier<Uni<T>> answer) {
+    caller.requireCurrent();
+    List<Item> reads = new ArrayList<>();
+    List<Item> writes = new ArrayList<>();
+    for (Item item : items) {
+      try {
+        caller.require(needOf(item.request));
+        (isRead(item.request) ? reads : writes).add(item);
+      } catch (ProblemException refusal) {
+        item.refused.accept(refusal.problem());
+      }
+    }
+    Admission.Client client = admission.client(caller.client());
+    return admission.atRate(
+        client,
+        Math.max(1, items.size()),
+        waited -> {
+          if (reads.isEmpty()) {
+            return run(client, writes, waited).chain(answer::get);
+          }
+          return withMemory(
+              caller,
+              share ->
+                  Uni.join()
+                      .all(run(client, writes, waited), read(client, reads, waited, share))
+                      .andFailFast()
+                      .chain(answer::get));
+        });
+  }
+
+  /// Reads keys, a few at a time, until the answer is full. The rest is left to another request.
+  private Uni<List<Outcome>> read(
+      Admission.Client client, List<Item> left, long waited, ReadMemory.Share share) {
+    int size = !left.isEmpty() && share.bytes() < answerBytes ? share.reserve(left.size()) : 0;
+    if (size == 0) {
+      left.forEach(item -> item.refused.accept(answerIsFull()));
+      return Uni.createFrom().item(List.of());
+    }
+    return run(client, left.subList(0, size), waited)
+        .invoke(outcomes -> outcomes.forEach(each -> share.add(each.foundBytes())))
+        .chain(() -> read(client, left.subList(size, left.size()), waited, share));
+  }
+
+  private Problem answerIsFull() {
+    return Problem.of(
+        ProblemKind.OVERLOADED,
+        ("The values in the answer have %d bytes or more (trefoil.limits.batch-bytes), or this node"
+                + " has no memory for more. Read this key in another request.")
+            .formatted(answerBytes));
+  }
+
+  private Uni<List<Outcome>> run(Admission.Client client, List<Item> items, long waited) {
+    return executeAll(client, items.stream().map(Item::request).toList(), waited)
+        .invoke(
+            outcomes -> {
+              Iterator<Outcome> next = outcomes.iterator();
+              items.forEach(item -> item.executed.accept(next.next()));
+            });
+  }
+
+  /// Begins a listing. It must be closed.
+  public KeyCursor list(Caller caller, KeyCursor.Query query) {
+    caller.require(Need.of(Role.READER, query.prefix()));
+    return new KeyCursor(this, caller, query, listings.take(caller.client(), 1));
+  }
+
+  /// One page of a partition's keys, for a backup; as [NodeFacade#keys].
+  public Uni<KeysView> partition(
+      Caller caller, int number, Optional<Key> after, int most, long timeoutMillis) {
+    caller.require(Need.of(Role.OPERATOR));
+    Budget.Hold hold = listings.take(caller.client(), 1);
+    return node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis)
+        .onTermination()
+        .invoke(hold::close);
+  }
+
+  /// What each replica of a key holds.
+  public Uni<KeyView> explain(Caller caller, Key key) {
+    caller.require(Need.of(Role.READER, key.text()));
+    Budget.Hold hold = explanations.take(caller.client(), 1);
+    return node.explain(key).onTermination().invoke(hold::close);
+  }
+
+  /// A watch that is not started yet. It must be closed.
+  ///
+  /// @param values whether changes come with their new values
+  public KeyWatch watch(Caller caller, WatchedKeys keys, boolean values) {
+    String named =
+        switch (keys) {
+          case WatchedKeys.One(Key key) -> key.text();
+          case WatchedKeys.WithPrefix(String prefix) -> prefix;
+        };
+    caller.require(Need.of(Role.READER, named));
+    return new KeyWatch(this, caller, keys, values, watches.take(caller.client(), 1));
+  }
+
+  /// Makes an answer of unknown size, unless the client has left too much unread.
+  <T> Uni<T> withMemory(Caller caller, Function<ReadMemory.Share, Uni<T>> work) {
+    Context context = vertx.getOrCreateContext();
+    return readMemory.use(
+        caller.client(),
+        task -> context.runOnContext(_ -> task.run()),
+        share -> {
+          caller.requireCurrent();
+          memory.answers().take(caller.client(), valueBytes).close();
+          return work.apply(share);
+        });
+  }
+
+  /// Executes operations together, in one turn of the client.
+  Uni<List<Outcome>> executeAll(Admission.Client client, List<Request> requests, long waited) {
+    if (requests.isEmpty()) {
+      return Uni.createFrom().item(List.of());
+    }
+    long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
+    long bytes = requests.stream().mapToLong(each -> valueBytes(client, each)).sum();
+    return admission.inTurn(
+        client,
+        new Demand(requests.size(), bytes),
+        millis - waited,
+        left ->
+            node.executeAll(
+                    requests.stream()
+                        .map(each -> each.within(Math.min(left, each.timeoutMillis())))
+                        .toList())
+                .invoke(outcomes -> outcomes.forEach(each -> observe(client, each))),
+        Collections.nCopies(requests.size(), OVERLOADED));
+  }
+
+  private static Need needOf(Request request) {
+    return Need.of(isRead(request) ? Role.READER : Role.WRITER, request.operation().key().text());
+  }
+
+  private static boolean isRead(Request request) {
+    return request.operation() instanceof Operation.Get;
+  }
+
+  private static int valueBytes(Admission.Client client, Request request) {
+    return isRead(request) ? client.readBytes() : request.operation().valueBytes();
+  }
+
+  private static void observe(Admission.Client client, Outcome outcome) {
+    if (outcome instanceof Outcome.Found) {
+      client.hasRead(outcome.foundBytes());
+    }
+  }
+}

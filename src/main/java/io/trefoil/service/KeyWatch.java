@@ -1,0 +1,114 @@
+package io.trefoil.service;
+
+import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The watch of one caller. It can pause while its client reads, and fails when the caller loses
+/// its rights. Used on the event loop of the client's connection.
+public final class KeyWatch implements AutoCloseable {
+
+  /// How often a watch without news checks the rights.
+  private static final long CHECK_MILLIS = 2_000;
+
+  private final KeyService service;
+  private final Caller caller;
+  private final WatchedKeys keys;
+  private final boolean values;
+  private final Budget.Hold place;
+  private final ReadMemory.Share kept;
+
+  /// What ends the current run. Each run has its own list; the news of an earlier one are dropped.
+  private List<Runnable> run = List.of();
+
+  KeyWatch(KeyService service, Caller caller, WatchedKeys keys, boolean values, Budget.Hold place) {
+    this.service = service;
+    this.caller = caller;
+    this.keys = keys;
+    this.values = values;
+    this.place = place;
+    this.kept = service.readMemory.begin(caller.client());
+  }
+
+  /// Starts, or goes on after a pause; as [NodeFacade#watch].
+  ///
+  /// @param watcher may throw a [ProblemException], which ends the watch
+  /// @param failed is told why the watch has ended
+  public void start(
+      Optional<String> position,
+      long timeoutMillis,
+      Consumer<WatchNews> watcher,
+      Consumer<Problem> failed) {
+    List<Runnable> own = new ArrayList<>();
+    run = own;
+    Consumer<Runnable> guard =
+        step -> {
+          try {
+            if (run == own) {
+              caller.requireCurrent();
+              step.run();
+            }
+          } catch (ProblemException refusal) {
+            pause();
+            failed.accept(refusal.problem());
+          }
+        };
+    long timer = service.vertx.setPeriodic(CHECK_MILLIS, _ -> guard.accept(() -> {}));
+    own.add(() -> service.vertx.cancelTimer(timer));
+    Consumer<WatchNews> guarded = news -> guard.accept(() -> watcher.accept(news));
+    service
+        .node
+        .watch(keys, position, values, timeoutMillis, guarded)
+        .subscribe()
+        .with(
+            number -> {
+              if (run == own) {
+                own.add(() -> service.node.unwatch(number));
+              } else {
+                service.node.unwatch(number);
+              }
+            },
+            _ -> guarded.accept(new WatchNews.Failed(new Outcome.Reason.NotReady())));
+  }
+
+  /// Whose watch it is.
+  public Caller caller() {
+    return caller;
+  }
+
+  /// Makes room for changes that are sent now; as [ClientMemory#admitAnswer].
+  public void admit(long bytes) {
+    service.memory.admitAnswer(caller.client(), bytes);
+  }
+
+  /// Takes memory for changes that are sent later, until the watch is closed.
+  ///
+  /// @throws ProblemException if there is none
+  public void keep(long bytes) {
+    boolean wasSmall = kept.bytes() <= ClientMemory.SMALL_ANSWER;
+    kept.add(bytes);
+    if (kept.bytes() > ClientMemory.SMALL_ANSWER) {
+      admit(kept.bytes());
+      kept.keep(wasSmall ? kept.bytes() : bytes);
+    }
+  }
+
+  /// Stops the news.
+  public void pause() {
+    run.forEach(Runnable::run);
+    run = List.of();
+  }
+
+  @Override
+  public void close() {
+    pause();
+    place.close();
+    kept.close();
+  }
+}

@@ -1,0 +1,78 @@
+package io.trefoil.service;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.view.KeysView;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Counts all keys of the store, partition by partition. That takes a tenth of the time of a list,
+/// because each node reads its registers as they lie on disk.
+final class TotalCount {
+
+  private static final int AT_ONCE = 8;
+  private static final int PAGE = 2_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private final NodeFacade node;
+  private final long endNanos;
+
+  TotalCount(NodeFacade node, long timeoutMillis) {
+    this.node = node;
+    this.endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
+  }
+
+  /// The number. Fails with a [ProblemException].
+  Uni<Long> count() {
+    return page(0, Optional.empty())
+        .flatMap(
+            first ->
+                Multi.createFrom()
+                    .range(0, first.partitions())
+                    .onItem()
+                    .transformToUni(partition -> count(partition, Optional.empty(), 0))
+                    .merge(AT_ONCE)
+                    .collect()
+                    .with(Collectors.summingLong(Long::longValue)));
+  }
+
+  private Uni<Long> count(int partition, Optional<Key> after, long before) {
+    return page(partition, after)
+        .flatMap(
+            view -> {
+              long count = before + view.keys().size();
+              return view.next().isPresent()
+                  ? count(partition, view.next(), count)
+                  : Uni.createFrom().item(count);
+            });
+  }
+
+  /// The problem of a client that waits for less time than the counting takes.
+  static ProblemException late() {
+    return new ProblemException(
+        Problem.of(
+            ProblemKind.QUORUM_UNAVAILABLE,
+            "There was not enough time to count all keys (Trefoil-Timeout)."));
+  }
+
+  private Uni<KeysView> page(int partition, Optional<Key> after) {
+    long left = (endNanos - System.nanoTime()) / NANOS_PER_MILLI;
+    if (left < 1) {
+      return Uni.createFrom().failure(late());
+    }
+    return node.keys(new KeyScope.OfPartition(partition), after, PAGE, left)
+        .invoke(
+            view -> {
+              if (view.failure().isPresent()) {
+                throw OutcomeProblems.readFailed(view.failure().get());
+              }
+            });
+  }
+}
