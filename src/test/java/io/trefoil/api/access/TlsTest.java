@@ -137,7 +137,7 @@ class TlsTest extends ApiTest {
       return Set.of(FakeFacade.class);
     }
 
-    private static void makeCertificate() {
+    static void makeCertificate() {
       Path store = FOLDER.resolve("node.p12");
       try {
         Files.createDirectories(FOLDER);
