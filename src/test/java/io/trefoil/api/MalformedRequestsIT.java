@@ -9,7 +9,6 @@ import io.quarkus.test.junit.QuarkusIntegrationTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
-import io.restassured.path.json.JsonPath;
 import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.net.Socket;
@@ -73,8 +72,8 @@ class MalformedRequestsIT {
     "GET /v1/kv/k HTTP/1.1,    A: LONG,                     431",
     "GET /v1/kv/k HTTP/1.1,    A: MANY,                     431"
   })
-  void theyAreRefusedAndTheConnectionCloses(
-      String start, String header, int status) throws IOException {
+  void theyAreRefusedAndTheConnectionCloses(String start, String header, int status)
+      throws IOException {
     String head = start + "\r\nHost: test\r\n" + header + "\r\n\r\n";
     String whole = head.replace("LONG", "x".repeat(40_000)).replace("MANY", "b\r\na:b".repeat(150));
     assertRefused(whole, status);
@@ -87,28 +86,34 @@ class MalformedRequestsIT {
         "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked"
       })
   void twoLengthsAreRefused(String headers) throws IOException {
-    assertRefused(
-        "PUT /v1/kv/k HTTP/1.1\r\nHost: test\r\n" + headers + "\r\n\r\n0\r\n\r\n",
-        400);
+    assertRefused("PUT /v1/kv/k HTTP/1.1\r\nHost: test\r\n" + headers + "\r\n\r\n0\r\n\r\n", 400);
   }
 
   /// The first has more than 32 bits, the second two numbers.
   @ParameterizedTest
   @ValueSource(strings = {"100000005", "5 6", "+5", "0x5", "-5", "zz"})
   void aMalformedChunkClosesTheConnectionAndStoresNothing(String size) throws IOException {
-try (var http = new RawHttp()) {
-http.send("PUT /v1/kv/k HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n" + size + "\r\nhello\r\n0\r\n\r\n" + NEXT);
-assertTrue(http.isAtEndOrReset());
-}
-RestAssured.given().header(WaitLimit.HEADER, WaitLimit.DEADLINE).get("/v1/kv/k").then().statusCode(404);
-}
+    try (var http = new RawHttp()) {
+      http.send(
+          "PUT /v1/kv/k HTTP/1.1\r\nHost: test\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n"
+              + size
+              + "\r\nhello\r\n0\r\n\r\n"
+              + NEXT);
+      assertTrue(http.isAtEndOrReset());
+    }
+    RestAssured.given()
+        .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
+        .get("/v1/kv/k")
+        .then()
+        .statusCode(404);
+  }
 
-private static void assertRefused(String request, int status) throws IOException {
+  private static void assertRefused(String request, int status) throws IOException {
     try (var http = new RawHttp()) {
       http.send(request + NEXT);
       RawHttp.Answer answer = http.receive();
       assertEquals(status, answer.status());
-      
+
       assertTrue(http.isAtEndOrReset());
     }
   }

@@ -44,8 +44,10 @@ public final class RequestCheck {
     if (request.version() == HttpVersion.HTTP_2) {
       return;
     }
-    if (request.version() == null) { throw ProblemException.badRequest("The request is not valid HTTP/1.1 or HTTP/1.0."); }
-List<String> encodings = request.headers().getAll(HttpHeaders.TRANSFER_ENCODING);
+    if (request.version() == null) {
+      throw ProblemException.badRequest("The request is not valid HTTP/1.1 or HTTP/1.0.");
+    }
+    List<String> encodings = request.headers().getAll(HttpHeaders.TRANSFER_ENCODING);
     if (request.version() == HttpVersion.HTTP_1_0 && !encodings.isEmpty()) {
       throw ProblemException.badRequest("HTTP/1.0 has no Transfer-Encoding.");
     }

@@ -1,156 +1,193 @@
 package io.trefoil.api.access;
 
-import java.nio.charset.StandardCharsets;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import io.trefoil.Ports;
-import org.junit.jupiter.api.AfterAll;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
-import java.net.Socket;
-import java.net.http.HttpResponse.BodyHandlers;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.trefoil.runtime.access.TokenTable;
-import io.trefoil.WaitLimit;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeAll;
-import io.trefoil.processes.cluster.RunningCluster;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.AfterEach;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trefoil.Ports;
+import io.trefoil.WaitLimit;
+import io.trefoil.processes.cluster.RunningCluster;
+import io.trefoil.runtime.access.TokenTable;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Path;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// One client tries to use up the memory of a node with 256 MiB of heap. No request of another
 /// client fails, and the node tells its operator.
 @Timeout(900)
 class GreedyClientIT {
 
-private static final int MIB = 1 << 20;
+  private static final int MIB = 1 << 20;
 
-/// With a MiB for each, this is three times the largest budget.
-private static final int CONNECTIONS = 100;
+  /// With a MiB for each, this is three times the largest budget.
+  private static final int CONNECTIONS = 100;
 
-@TempDir private static Path folder;
-private static RunningCluster cluster;
-private static HttpClient http;
-private static int tlsPort;
+  @TempDir private static Path folder;
+  private static RunningCluster cluster;
+  private static HttpClient http;
+  private static int tlsPort;
 
-private final List<Socket> held = new ArrayList<>();
+  private final List<Socket> held = new ArrayList<>();
 
-@BeforeAll static void start() throws Exception {
-String lines = "admin operator %s\nshop writer:orders/ %s\n".formatted(TokenTable.hash("admin"), TokenTable.hash("shop"));
-TlsTest.WithTls.makeCertificate();
-tlsPort = Ports.free(1, 1);
-cluster = RunningCluster.start(1, folder,
-"trefoil.security.tokens=" + Files.writeString(folder.resolve("tokens"), lines),
-"trefoil.limits.operations-per-second=100",
-"quarkus.http.ssl-port=" + tlsPort,
-"quarkus.tls.key-store.pem.a.cert=" + TlsTest.CERTIFICATE.toAbsolutePath(),
-"quarkus.tls.key-store.pem.a.key=" + TlsTest.KEY.toAbsolutePath());
-http = HttpClient.newHttpClient();
-ask("PUT", "/v1/kv/orders/large", MIB);
-ask("PUT", "/v1/kv/small", 1);
-}
+  @BeforeAll
+  static void start() throws Exception {
+    String lines =
+        "admin operator %s\nshop writer:orders/ %s\n"
+            .formatted(TokenTable.hash("admin"), TokenTable.hash("shop"));
+    TlsTest.WithTls.makeCertificate();
+    tlsPort = Ports.free(1, 1);
+    cluster =
+        RunningCluster.start(
+            1,
+            folder,
+            "trefoil.security.tokens=" + Files.writeString(folder.resolve("tokens"), lines),
+            "trefoil.limits.operations-per-second=100",
+            "quarkus.http.ssl-port=" + tlsPort,
+            "quarkus.tls.key-store.pem.a.cert=" + TlsTest.CERTIFICATE.toAbsolutePath(),
+            "quarkus.tls.key-store.pem.a.key=" + TlsTest.KEY.toAbsolutePath());
+    http = HttpClient.newHttpClient();
+    ask("PUT", "/v1/kv/orders/large", MIB);
+    ask("PUT", "/v1/kv/small", 1);
+  }
 
-@AfterAll static void stop() throws Exception {
-http.close();
-cluster.close();
-}
+  @AfterAll
+  static void stop() throws Exception {
+    http.close();
+    cluster.close();
+  }
 
-@AfterEach void endAttack() throws IOException {
-for (Socket socket : held) { socket.close(); }
-}
+  @AfterEach
+  void endAttack() throws IOException {
+    for (Socket socket : held) {
+      socket.close();
+    }
+  }
 
-/// Each connection asks several times, because on loopback the kernel takes the first megabytes.
-@ParameterizedTest
-@CsvSource({
-"/q/swagger-ui/swagger-ui-bundle.js, '',   10,  false, static-files",
-"/q/swagger-ui/swagger-ui-bundle.js, '',   30,  false, static-files",
-"/q/swagger-ui/swagger-ui-bundle.js, '',   150, false, static-files",
-"/q/swagger-ui/swagger-ui-bundle.js, '',   33,  true,  static-files",
-"/v1/kv/orders/large,                shop, 60,  false, unread-answers"})
-void unreadAnswersHarmNobodyElse(String path, String token, int perSecond, boolean tls, String limit) throws Exception {
-attack((head("GET", path, token) + "\r\n").repeat(6), perSecond, tls, limit);
-}
+  /// Each connection asks several times, because on loopback the kernel takes the first megabytes.
+  @ParameterizedTest
+  @CsvSource({
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   10,  false, static-files",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   30,  false, static-files",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   150, false, static-files",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   33,  true,  static-files",
+    "/v1/kv/orders/large,                shop, 60,  false, unread-answers"
+  })
+  void unreadAnswersHarmNobodyElse(
+      String path, String token, int perSecond, boolean tls, String limit) throws Exception {
+    attack((head("GET", path, token) + "\r\n").repeat(6), perSecond, tls, limit);
+  }
 
-@ParameterizedTest
-@CsvSource({"POST, /v1/kv:batch", "PUT, /v1/kv/orders/stalled"})
-void stalledUploadsHarmNobodyElse(String method, String path) throws Exception {
-String head = head(method, path, "shop") + "Content-Length: " + MIB + "\r\n\r\n";
-attack(head + " ".repeat(MIB - 1), 60, false, "uploads");
-}
+  @ParameterizedTest
+  @CsvSource({"POST, /v1/kv:batch", "PUT, /v1/kv/orders/stalled"})
+  void stalledUploadsHarmNobodyElse(String method, String path) throws Exception {
+    String head = head(method, path, "shop") + "Content-Length: " + MIB + "\r\n\r\n";
+    attack(head + " ".repeat(MIB - 1), 60, false, "uploads");
+  }
 
-private static String head(String method, String path, String token) {
-return method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n");
-}
+  private static String head(String method, String path, String token) {
+    return method
+        + " "
+        + path
+        + " HTTP/1.1\r\nHost: localhost\r\n"
+        + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n");
+  }
 
-private void attack(String request, int perSecond, boolean tls, String limit) throws Exception {
-SocketFactory sockets = tls ? trustingTheNode() : SocketFactory.getDefault();
-int port = tls ? tlsPort : URI.create(cluster.endpoints(1)).getPort();
-double before = refusals(limit);
-try (var attacker = Executors.newSingleThreadScheduledExecutor()) {
-var sent = IntStream.range(0, CONNECTIONS).mapToObj(i -> attacker.schedule(() -> send(sockets, port, request), i * 1_000L / perSecond, TimeUnit.MILLISECONDS)).toList();
-Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> {
-ask("GET", "/v1/kv/small", 0);
-ask("GET", "/v1/kv/orders/large", 0);
-ask("GET", "/v1/kv?values=true", 0);
-ask("GET", "/v1/cluster", 0);
-ask("PUT", "/v1/kv/written", MIB);
-return sent.getLast().isDone() && refusals(limit) > before;
-});
-}
-Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> cluster.log(1).contains("at the limit '" + limit + "'"));
-}
+  private void attack(String request, int perSecond, boolean tls, String limit) throws Exception {
+    SocketFactory sockets = tls ? trustingTheNode() : SocketFactory.getDefault();
+    int port = tls ? tlsPort : URI.create(cluster.endpoints(1)).getPort();
+    double before = refusals(limit);
+    try (var attacker = Executors.newSingleThreadScheduledExecutor()) {
+      var sent =
+          IntStream.range(0, CONNECTIONS)
+              .mapToObj(
+                  i ->
+                      attacker.schedule(
+                          () -> send(sockets, port, request),
+                          i * 1_000L / perSecond,
+                          TimeUnit.MILLISECONDS))
+              .toList();
+      Awaitility.await()
+          .atMost(WaitLimit.LONGEST)
+          .until(
+              () -> {
+                ask("GET", "/v1/kv/small", 0);
+                ask("GET", "/v1/kv/orders/large", 0);
+                ask("GET", "/v1/kv?values=true", 0);
+                ask("GET", "/v1/cluster", 0);
+                ask("PUT", "/v1/kv/written", MIB);
+                return sent.getLast().isDone() && refusals(limit) > before;
+              });
+    }
+    Awaitility.await()
+        .atMost(WaitLimit.LONGEST)
+        .until(() -> cluster.log(1).contains("at the limit '" + limit + "'"));
+  }
 
-private Socket send(SocketFactory sockets, int port, String request) throws IOException {
-Socket socket = sockets.createSocket();
-held.add(socket);
-socket.setReceiveBufferSize(2048);
-socket.connect(new InetSocketAddress("127.0.0.1", port));
-socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-return socket;
-}
+  private Socket send(SocketFactory sockets, int port, String request) throws IOException {
+    Socket socket = sockets.createSocket();
+    held.add(socket);
+    socket.setReceiveBufferSize(2048);
+    socket.connect(new InetSocketAddress("127.0.0.1", port));
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    return socket;
+  }
 
-private static double refusals(String limit) throws Exception {
-String name = "trefoil_refusals_total{reason=\"" + limit + "\"} ";
-return ask("GET", "/q/metrics", 0).lines().filter(line -> line.startsWith(name)).mapToDouble(line -> Double.parseDouble(line.substring(name.length()))).sum();
-}
+  private static double refusals(String limit) throws Exception {
+    String name = "trefoil_refusals_total{reason=\"" + limit + "\"} ";
+    return ask("GET", "/q/metrics", 0)
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .sum();
+  }
 
-/// A request of the other client, which must succeed.
-private static String ask(String method, String path, int bytes) throws Exception {
-HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.endpoints(1) + path))
-.header("Authorization", "Bearer admin").header(WaitLimit.HEADER, WaitLimit.DEADLINE)
-.method(method, BodyPublishers.ofByteArray(new byte[bytes])).build();
-HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-assertEquals(2, answer.statusCode() / 100, () -> method + " " + path + ": " + answer.body());
-return answer.body();
-}
+  /// A request of the other client, which must succeed.
+  private static String ask(String method, String path, int bytes) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(cluster.endpoints(1) + path))
+            .header("Authorization", "Bearer admin")
+            .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
+            .method(method, BodyPublishers.ofByteArray(new byte[bytes]))
+            .build();
+    HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+    assertEquals(2, answer.statusCode() / 100, () -> method + " " + path + ": " + answer.body());
+    return answer.body();
+  }
 
-private static SocketFactory trustingTheNode() throws Exception {
-KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-store.load(null, null);
-try (var pem = Files.newInputStream(TlsTest.CERTIFICATE)) {
-store.setCertificateEntry("node", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-}
-var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-trust.init(store);
-SSLContext context = SSLContext.getInstance("TLS");
-context.init(null, trust.getTrustManagers(), null);
-return context.getSocketFactory();
-}
+  private static SocketFactory trustingTheNode() throws Exception {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    try (var pem = Files.newInputStream(TlsTest.CERTIFICATE)) {
+      store.setCertificateEntry(
+          "node", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+    }
+    var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(store);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context.getSocketFactory();
+  }
 }
