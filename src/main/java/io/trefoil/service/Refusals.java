@@ -36,7 +36,8 @@ final class Refusals {
         .ifPresent(
             leftOut ->
                 LOG.warnf(
-                    "Client %s is refused or cut off at the limit '%s' (%d more since the last such line)",
+                    "Client %s is refused or cut off at the limit '%s'"
+                        + " (%d more since the last such line)",
                     AccessLog.printable(client), limit, leftOut));
   }
 }
