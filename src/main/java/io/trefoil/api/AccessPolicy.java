@@ -25,7 +25,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/// Finds the [Caller] of each request, and checks the right that its [Endpoint] needs.
+/// Finds the [Caller] of each request, and checks the right that its [ApiEndpoint] needs.
 @Singleton
 public class AccessPolicy implements HttpSecurityPolicy {
 
@@ -58,7 +58,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
   @Override
   public Uni<CheckResult> checkPermission(
       RoutingContext http, Uni<SecurityIdentity> identity, AuthorizationRequestContext context) {
-    if (Endpoint.isOpen(http.normalizedPath())) {
+    if (ApiEndpoint.isOpen(http.normalizedPath())) {
       return CheckResult.permit();
     }
     HttpServerRequest request = http.request();
@@ -109,7 +109,7 @@ public class AccessPolicy implements HttpSecurityPolicy {
   private CheckResult check(RoutingContext http, Caller caller) {
     HttpServerRequest request = http.request();
     RequestTarget target = RequestTarget.of(request.uri());
-    Need need = Endpoint.of(target).need;
+    Need need = ApiEndpoint.of(target).need;
     caller.require(need);
     Callers.set(http, caller);
     if (need.role() == Role.OPERATOR) {

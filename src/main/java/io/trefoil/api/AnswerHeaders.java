@@ -48,7 +48,7 @@ final class AnswerHeaders {
       return;
     }
     if (!isRoot && response.headers().contains(HttpHeaders.ALLOW)) {
-      response.putHeader(HttpHeaders.ALLOW, Endpoint.of(target).allow);
+      response.putHeader(HttpHeaders.ALLOW, ApiEndpoint.of(target).allow);
     }
     response.putHeader(COORDINATOR, node.name());
     response.putHeader(EPOCH, Long.toString(node.epoch()));

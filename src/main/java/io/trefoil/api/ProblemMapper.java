@@ -30,7 +30,8 @@ public class ProblemMapper {
   public Uni<Response> of(WebApplicationException exception, HttpServerRequest http) {
     int status = exception.getResponse().getStatus();
     if (status == 405) {
-      http.response().putHeader(HttpHeaders.ALLOW, Endpoint.of(RequestTarget.of(http.uri())).allow);
+      http.response()
+          .putHeader(HttpHeaders.ALLOW, ApiEndpoint.of(RequestTarget.of(http.uri())).allow);
     }
     return answers.of(problemOf(status, http));
   }

@@ -179,7 +179,7 @@ public class RequestFilter {
 
   private void route(RoutingContext http) {
     try {
-      if (Endpoint.isFile(http.normalizedPath())) {
+      if (ApiEndpoint.isFile(http.normalizedPath())) {
         unreadAnswers.admitFile(http);
       }
     } catch (ProblemException refusal) {

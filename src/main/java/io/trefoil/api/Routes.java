@@ -14,16 +14,16 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.function.Consumer;
 
-/// Routes the [Endpoint]s that are no resources of Quarkus REST.
+/// Routes the [ApiEndpoint]s that are no resources of Quarkus REST.
 @Singleton
 public class Routes {
 
   void register(
       @Observes Router router, KeyValueRoute values, KeyListRoute lists, WatchRoute watches) {
-    route(router, Endpoint.WATCH, watches::handle);
+    route(router, ApiEndpoint.WATCH, watches::handle);
     route(
         router,
-        Endpoint.KEYS,
+        ApiEndpoint.KEYS,
         http -> {
           if (KeyListRoute.isListing(http)) {
             lists.handle(http);
@@ -34,7 +34,7 @@ public class Routes {
   }
 
   /// Quarkus has paused the request: a body that nobody reads is dropped once it is resumed.
-  private static void route(Router router, Endpoint endpoint, Consumer<RoutingContext> handler) {
+  private static void route(Router router, ApiEndpoint endpoint, Consumer<RoutingContext> handler) {
     router
         .route(endpoint.route)
         .handler(

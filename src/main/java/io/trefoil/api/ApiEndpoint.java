@@ -15,7 +15,7 @@ import java.util.List;
 /// The table of the API's paths, with their methods and the least right that they need. Rights for
 /// keys are checked by [io.trefoil.service.KeyService]. A path that ends in `/*` includes all
 /// below.
-enum Endpoint {
+enum ApiEndpoint {
   KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE", Need.of(Role.READER)),
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
   WATCH(WatchRoute.PATH, "GET, HEAD", Need.of(Role.READER)),
@@ -29,7 +29,7 @@ enum Endpoint {
   /// The keys of partitions, and every unknown path: the router may read it differently.
   OTHER("/*", "GET, HEAD", Need.of(Role.OPERATOR));
 
-  private static final List<Endpoint> ALL = List.of(values());
+  private static final List<ApiEndpoint> ALL = List.of(values());
 
   final String route;
 
@@ -40,7 +40,7 @@ enum Endpoint {
   private final String path;
   private final List<String> methods;
 
-  Endpoint(String route, String methods, Need need) {
+  ApiEndpoint(String route, String methods, Need need) {
     this.route = route;
     this.path = route.replace("/*", "");
     this.methods = List.of(methods.split(", "));
@@ -48,8 +48,8 @@ enum Endpoint {
     this.need = need;
   }
 
-  static Endpoint of(RequestTarget target) {
-    for (Endpoint each : ALL) {
+  static ApiEndpoint of(RequestTarget target) {
+    for (ApiEndpoint each : ALL) {
       if (each.route.endsWith("*") ? target.isUnder(each.path) : target.path().equals(each.path)) {
         return each;
       }
