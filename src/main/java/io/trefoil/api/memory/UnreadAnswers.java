@@ -1,8 +1,10 @@
 package io.trefoil.api.memory;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -130,8 +132,10 @@ public final class UnreadAnswers {
               });
     } else if (Math.max(bytes, pendingBytes(channel)) > ClientMemory.SMALL_ANSWER) {
       Budget.Hold hold = count.get();
-      ((ConnectionBase) request.connection())
-          .flush(channel.newPromise().addListener(_ -> hold.close()));
+      ChannelPromise sent = channel.newPromise().addListener(_ -> hold.close());
+      // Not ConnectionBase.flush: after a call from another thread, Vert.x never flushes again.
+      ((ConnectionBase) request.connection()).writeToChannel(Unpooled.EMPTY_BUFFER, sent);
+      channel.flush();
     }
   }
 

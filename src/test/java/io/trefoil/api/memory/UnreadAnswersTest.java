@@ -123,6 +123,33 @@ class UnreadAnswersTest {
     Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> memory.answers().used() == 0);
   }
 
+  /// Metrics are answered like this.
+  @Test
+  void aConnectionGoesOnAfterALargeAnswerFromAnotherThread() throws Exception {
+    HttpServer threaded =
+        await(
+            vertx
+                .createHttpServer()
+                .requestHandler(
+                    request -> {
+                      answers.received(request);
+                      request
+                          .response()
+                          .bodyEndHandler(_ -> answers.written(request, Optional.empty()));
+                      int size = Integer.parseInt(request.query());
+                      Thread.ofPlatform().start(() -> request.response().end("x".repeat(size)));
+                    })
+                .listen(0, "127.0.0.1"));
+    HttpClient client = vertx.createHttpClient(new HttpClientOptions().setMaxPoolSize(1));
+
+    for (int size : List.of(2 * ClientMemory.SMALL_ANSWER, 1)) {
+      var request = client.request(HttpMethod.GET, threaded.actualPort(), "127.0.0.1", "/?" + size);
+      assertEquals(
+          size,
+          await(request.compose(each -> each.send().compose(HttpClientResponse::body))).length());
+    }
+  }
+
   /// What reads the body comes later, because the client's token is checked before.
   @Test
   void theBodyOfARequestThatWaitsIsNotLost() throws Exception {
