@@ -1,7 +1,6 @@
 package io.trefoil.service;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;

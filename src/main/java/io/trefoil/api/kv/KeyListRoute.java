@@ -11,7 +11,6 @@ import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.KeyCursor;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
-import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -7,7 +7,6 @@ import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.KeyWatch;
-import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
