@@ -213,7 +213,7 @@ public class Adder {
         added,
         outcome -> {
           switch (outcome) {
-            case Outcome.Done(Version version, _) -> succeed(key, added, sums, version);
+            case Outcome.Done(Version version, _, _) -> succeed(key, added, sums, version);
             case Outcome.Refused _ -> {
               added.forEach(Addition::goBack);
               read(key, added);
@@ -258,7 +258,11 @@ public class Adder {
     return switch (outcome) {
       case Outcome.NotDone(var reason) -> OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> OutcomeProblems.unknown(reason);
-      case Outcome.Found _, Outcome.Inspected _, Outcome.Done _, Outcome.Refused _ ->
+      case Outcome.Found _,
+          Outcome.Inspected _,
+          Outcome.Done _,
+          Outcome.Refused _,
+          Outcome.Invalid _ ->
           throw new IllegalStateException("An addition ended as it cannot: " + outcome);
     };
   }

@@ -236,7 +236,7 @@ public final class KeyCursor implements AutoCloseable {
       case Outcome.Found(var record) -> record;
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.readFailed(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.readFailed(reason);
-      case Outcome.Done _, Outcome.Refused _, Outcome.Inspected _ ->
+      case Outcome.Done _, Outcome.Refused _, Outcome.Invalid _, Outcome.Inspected _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };
   }

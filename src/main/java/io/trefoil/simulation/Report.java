@@ -64,7 +64,12 @@ public record Report(
 
     private static int place(Outcome outcome) {
       return switch (outcome) {
-        case Outcome.Found _, Outcome.Inspected _, Outcome.Done _, Outcome.Refused _ -> 0;
+        case Outcome.Found _,
+            Outcome.Inspected _,
+            Outcome.Done _,
+            Outcome.Refused _,
+            Outcome.Invalid _ ->
+            0;
         case Outcome.NotDone _ -> 1;
         case Outcome.Unknown _ -> 2;
       };

@@ -45,7 +45,7 @@ public final class StorageCodec {
         .record()
         .ifPresent(
             record ->
-                wire.setRecord(RecordCodec.encode(record, register.log(), register.accepted())));
+                wire.setRecord(RecordCodec.encode(record, register.ledger(), register.accepted())));
     return write(wire.build());
   }
 
@@ -124,8 +124,8 @@ public final class StorageCodec {
           return new Register(
               promised,
               accepted,
-              RecordCodec.decode(wire.hasRecord(), wire.getRecord()),
-              RecordCodec.log(wire.getRecord(), accepted));
+              RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
+              RecordCodec.ledger(wire.getRecord(), accepted));
         });
   }
 

@@ -52,11 +52,6 @@ public interface OnePartition extends ClusterDirectory {
   }
 
   @Override
-  default long runOf(NodeId node) {
-    return 1;
-  }
-
-  @Override
   default boolean isReachable(NodeId node) {
     return true;
   }

@@ -3,7 +3,7 @@ package io.trefoil.api.kv;
 import io.trefoil.api.http.EntityTags;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.service.Adder;
@@ -80,11 +80,13 @@ record WriteAnswers(HttpServerResponse response) {
     return done(outcome, conditional ? WriteAnswers::preconditionFailed : WriteAnswers::notFound);
   }
 
-  private static Outcome.Done done(Outcome outcome, Function<Optional<Record>, Problem> refused) {
+  private static Outcome.Done done(Outcome outcome, Function<Optional<Version>, Problem> refused) {
     return switch (outcome) {
       case Outcome.Done done -> done;
-      case Outcome.Refused(Optional<Record> current) ->
-          throw new ProblemException(refused.apply(current).current(current.map(Record::version)));
+      case Outcome.Refused(Optional<Version> current) ->
+          throw new ProblemException(refused.apply(current).current(current));
+      case Outcome.Invalid(var cause) ->
+          throw new ProblemException(Problem.of(ProblemKind.PRECONDITION_FAILED, cause.name()));
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.unknown(reason);
       case Outcome.Found _, Outcome.Inspected _ ->
@@ -103,12 +105,12 @@ record WriteAnswers(HttpServerResponse response) {
     return Buffer.buffer(0);
   }
 
-  private static Problem exists(Optional<Record> current) {
+  private static Problem exists(Optional<Version> current) {
     return Problem.of(
         ProblemKind.ALREADY_EXISTS, "The key already has a value; it was not changed.");
   }
 
-  private static Problem preconditionFailed(Optional<Record> current) {
+  private static Problem preconditionFailed(Optional<Version> current) {
     return Problem.of(
         ProblemKind.PRECONDITION_FAILED,
         current.isPresent()
@@ -116,7 +118,7 @@ record WriteAnswers(HttpServerResponse response) {
             : "The key has no value, but the condition requires one.");
   }
 
-  private static Problem notFound(Optional<Record> current) {
+  private static Problem notFound(Optional<Version> current) {
     return Problem.of(ProblemKind.NOT_FOUND, "The key has no value to delete.");
   }
 }

@@ -108,9 +108,9 @@ public final class HybridClock {
     return last;
   }
 
-  /// The run of this clock's node.
-  public long run() {
-    return run;
+  /// Whether a ballot of this node was drawn in its present run.
+  public boolean isOfThisRun(Ballot ballot) {
+    return ballot.draw() >>> COUNTER_BITS == run;
   }
 
   /// A number that is unique among all draws of this node, in all its runs.

@@ -131,7 +131,7 @@ public sealed interface Event {
 
   /// The coordinator sent a request to a voter, for the first time in a round or again.
   ///
-  /// @param round the number of the operation's round
+  /// @param round counts the sets of voters that were asked, from 1; 0 for a batch
   record VoterAsked(long number, int round, NodeId voter, Question question) implements Step {}
 
   /// A voter answered.
@@ -140,20 +140,12 @@ public sealed interface Event {
   /// @param granted whether the voter did what was asked
   record VoterAnswered(long number, int round, NodeId voter, boolean granted) implements Step {}
 
-  /// The coordinator sends no more requests for this operation. Its end was announced before, or is
-  /// announced in the same turn.
-  record OperationClosed(long number) implements Step {}
-
   /// A request of a coordinator to a voter.
   enum Question {
     /// To send its register.
     READ,
-    /// To promise a ballot.
-    PREPARE,
-    /// To accept a record.
-    ACCEPT,
-    /// To run the operation in place of the coordinator.
-    DELEGATE
+    /// To apply a batch, as its proposer.
+    SUBMIT
   }
 
   /// This node's copy of a partition has unreadable data. The node no longer votes for the

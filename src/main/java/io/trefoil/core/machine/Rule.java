@@ -8,16 +8,22 @@ import java.util.Set;
 public enum Rule {
   /// A replica answers only requests of its own partition epoch.
   REFUSE_OTHER_EPOCH,
-  /// A change builds only on a record that is known to be chosen.
-  BUILD_ON_CHOSEN,
-  /// A lost write counts as not done only if no replica of the quorum can have forgotten it.
-  RESOLVE_BY_MEMORY,
-  /// A write without an answer is resolved before it is sent again.
-  RESOLVE_BEFORE_RETRY,
-  /// A blind write is accepted only above every promised ballot.
-  BLIND_ABOVE_PROMISE,
-  /// A blind write leaves the outcomes that are stored with the key.
-  KEEP_OUTCOMES,
+  /// A register keeps a receipt for the last batch of each coordinator.
+  KEEP_RECEIPTS,
+  /// A batch is not applied if its receipt may have been dropped.
+  RESPECT_HORIZON,
+  /// A proposer's own replica accepts each further step of a term before it is sent.
+  ACCEPT_OWN_STEP_FIRST,
+  /// A node continues no term of an earlier run.
+  END_TERMS_AT_RESTART,
+  /// A value that has expired is ended only after a prepare, which shows the proposer's clock.
+  PREPARE_BEFORE_EXPIRING,
+  /// An outcome leaves its ledger only when a quorum has it in the archive.
+  ARCHIVE_BEFORE_DROPPING,
+  /// An Idempotency-Key is looked up in the archive of a quorum, too.
+  ASK_THE_ARCHIVE,
+  /// After its time has jumped forward, a node forgets no outcome for a whole period.
+  DISTRUST_CLOCK_JUMPS,
   /// A refusal of an operation with an Idempotency-Key is remembered like a success.
   REMEMBER_REFUSALS,
   /// A tombstone stays until the outcomes stored with it have expired.

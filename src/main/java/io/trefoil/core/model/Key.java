@@ -3,7 +3,7 @@ package io.trefoil.core.model;
 import java.nio.charset.StandardCharsets;
 
 /// The name of one register: 1 to 512 bytes of UTF-8, any characters. The key of an [OtherVersion]
-/// may be longer.
+/// or an [ArchiveRow] may be longer.
 ///
 /// @param text the key; never empty, never with an unpaired surrogate
 public record Key(String text) implements Comparable<Key> {
@@ -19,10 +19,16 @@ public record Key(String text) implements Comparable<Key> {
     if (bytes == 0) {
       throw new IllegalArgumentException("the key is empty; a key has 1 to 512 bytes");
     }
-    int more = text.startsWith(OtherVersion.PREFIX) ? OtherVersion.MORE_BYTES : 0;
-    if (bytes > MAX_BYTES + more) {
+    if (bytes > MAX_BYTES && bytes > MAX_BYTES + moreBytes(text)) {
       throw new IllegalArgumentException("the key has " + bytes + " bytes; a key has 1 to 512");
     }
+  }
+
+  private static int moreBytes(String text) {
+    if (text.startsWith(ArchiveRow.PREFIX)) {
+      return ArchiveRow.MORE_BYTES + OtherVersion.MORE_BYTES;
+    }
+    return text.startsWith(OtherVersion.PREFIX) ? OtherVersion.MORE_BYTES : 0;
   }
 
   /// The length of a text in UTF-8. It allocates nothing, because every message creates keys.

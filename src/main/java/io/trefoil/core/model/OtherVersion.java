@@ -13,7 +13,7 @@ public record OtherVersion(Key key, Version version) {
   public static final String PREFIX = "trefoil/other-versions/";
 
   /// By how many bytes these keys may be longer than others.
-  static final int MORE_BYTES = 96;
+  static final int MORE_BYTES = 112;
 
   private static final char BEFORE_VERSION = '@';
 

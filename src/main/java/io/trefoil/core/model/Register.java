@@ -1,6 +1,5 @@
 package io.trefoil.core.model;
 
-import java.util.List;
 import java.util.Optional;
 
 /// One key as one replica stores it: the state of an acceptor of Paxos.
@@ -8,22 +7,21 @@ import java.util.Optional;
 /// @param promised no lower ballot is accepted; at least `accepted`
 /// @param accepted the ballot under which `record` was accepted; [Ballot#ZERO] if there is none
 /// @param record the last accepted record; empty if there never was one
-/// @param log the last accepted log; its ballot is at most `accepted`
-public record Register(
-    Ballot promised, Ballot accepted, Optional<Record> record, IdempotencyLog log) {
+/// @param ledger accepted with that record
+public record Register(Ballot promised, Ballot accepted, Optional<Record> record, Ledger ledger) {
 
   /// A key that was never written.
   public static final Register EMPTY =
-      new Register(Ballot.ZERO, Ballot.ZERO, Optional.empty(), IdempotencyLog.EMPTY);
+      new Register(Ballot.ZERO, Ballot.ZERO, Optional.empty(), Ledger.EMPTY);
 
-  /// About how many bytes its value and its log take in memory.
+  /// About how many bytes its value and its ledger take in memory.
   public int memoryBytes() {
-    return record.map(Record::valueBytes).orElse(0) + log.memoryBytes();
+    return record.map(Record::valueBytes).orElse(0) + ledger.memoryBytes();
   }
 
   /// The same register after a promise.
   public Register promising(Ballot ballot) {
-    return new Register(ballot, accepted, record, log);
+    return new Register(ballot, accepted, record, ledger);
   }
 
   /// The same register as other voters copy it in an epoch. In the copy, a promise of that epoch
@@ -34,13 +32,13 @@ public record Register(
     return promised.above(lowest) ? promising(accepted.max(lowest)) : this;
   }
 
-  /// A register that accepted a record and an empty log.
+  /// A register that accepted a record and an empty ledger.
   public static Register accepting(Ballot ballot, Record record) {
-    return accepting(ballot, record, new IdempotencyLog(ballot, List.of()));
+    return accepting(ballot, record, Ledger.EMPTY);
   }
 
-  /// A register that accepted a record, and this log then or earlier.
-  public static Register accepting(Ballot ballot, Record record, IdempotencyLog log) {
-    return new Register(ballot, ballot, Optional.of(record), log);
+  /// A register that accepted a record and a ledger.
+  public static Register accepting(Ballot ballot, Record record, Ledger ledger) {
+    return new Register(ballot, ballot, Optional.of(record), ledger);
   }
 }

@@ -16,7 +16,7 @@ public record StoredRegister(Key key, Register register) {
     return new StoredRegister(key, register.copiedIn(epoch));
   }
 
-  /// The same without its log, and with an empty value if there is one.
+  /// The same without its ledger, and with an empty value if there is one.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register
@@ -29,13 +29,13 @@ public record StoredRegister(Key key, Register register) {
                         full.expiresAtMillis(),
                         full.base()));
     return new StoredRegister(
-        key, new Register(register.promised(), register.accepted(), record, IdempotencyLog.EMPTY));
+        key, new Register(register.promised(), register.accepted(), record, Ledger.EMPTY));
   }
 
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
     int value = register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
-    return FRAME_BYTES + key.bytes() + value + register.log().bytes();
+    return FRAME_BYTES + key.bytes() + value + register.ledger().bytes();
   }
 
   /// The sum of [#bytes] of some registers.

@@ -1,17 +1,16 @@
 package io.trefoil.core.model;
 
-/// The write that made a record: the first ballot drawn for it. It stays the same if the write is
-/// proposed again under a higher ballot. Clients see it as the ETag.
-///
-/// @param ballot the write's first ballot
+/// The write that made a record: its step in its proposer's term. It stays the same if the record
+/// is proposed again under a higher ballot. The versions of a key rise. Clients see them as ETags.
 public record Version(Ballot ballot) implements Comparable<Version> {
 
   /// The version of a key that was never written.
   public static final Version NONE = new Version(Ballot.ZERO);
 
-  private static final int FIELDS = 4;
+  private static final int FIELDS = 5;
 
-  /// The ETag without its quotes: epoch, time, node and draw in hexadecimal, separated by dots.
+  /// The ETag without its quotes: the fields of the ballot in hexadecimal, separated by dots. A
+  /// step of 0 is left out.
   public String tag() {
     return new StringBuilder(64)
         .append(Long.toHexString(ballot.epoch()))
@@ -21,6 +20,7 @@ public record Version(Ballot ballot) implements Comparable<Version> {
         .append(Long.toHexString(ballot.node().bits()))
         .append('.')
         .append(Long.toHexString(ballot.draw()))
+        .append(ballot.step() == 0 ? "" : "." + Long.toHexString(ballot.step()))
         .toString();
   }
 
@@ -29,7 +29,7 @@ public record Version(Ballot ballot) implements Comparable<Version> {
   /// @throws IllegalArgumentException if the text is not an ETag of this store
   public static Version parse(String tag) {
     String[] fields = tag.split("\\.", -1);
-    if (fields.length != FIELDS) {
+    if (fields.length != FIELDS && fields.length != FIELDS - 1) {
       throw new IllegalArgumentException("'" + tag + "' is not an entity tag of this store");
     }
     try {
@@ -38,15 +38,16 @@ public record Version(Ballot ballot) implements Comparable<Version> {
               Long.parseUnsignedLong(fields[0], 16),
               new HybridTimestamp(Long.parseUnsignedLong(fields[1], 16)),
               new NodeId(Long.parseUnsignedLong(fields[2], 16)),
-              Long.parseUnsignedLong(fields[3], 16)));
+              Long.parseUnsignedLong(fields[3], 16),
+              fields.length == FIELDS ? Long.parseUnsignedLong(fields[4], 16) : 0));
     } catch (NumberFormatException _) {
       throw new IllegalArgumentException("'" + tag + "' is not an entity tag of this store");
     }
   }
 
-  /// When the write began, in milliseconds since 1970, by its coordinator's clock.
+  /// When the write was made, in milliseconds since 1970, by its proposer's clock.
   public long millis() {
-    return ballot.at().millis();
+    return ballot.millis();
   }
 
   @Override

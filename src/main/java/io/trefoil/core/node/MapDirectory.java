@@ -5,7 +5,6 @@ import io.trefoil.core.map.MapMachine;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.membership.Swim;
-import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -60,11 +59,6 @@ final class MapDirectory implements ClusterDirectory {
   @Override
   public Peer peer(NodeId node) {
     return node.equals(self.id()) ? self : new Peer(node, address(node));
-  }
-
-  @Override
-  public long runOf(NodeId node) {
-    return membership.claimOf(node).map(Claim::run).orElse(0L);
   }
 
   @Override

@@ -66,7 +66,6 @@ public record NodeSettings(
   RegisterSettings registers(RecoveredState recoveredState, Set<Rule> rules) {
     return new RegisterSettings(
         maxOpenOperations,
-        recoveredState.run() > 1,
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
         memory,

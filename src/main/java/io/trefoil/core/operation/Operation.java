@@ -1,7 +1,11 @@
 package io.trefoil.core.operation;
 
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /// An operation of a client on one key.
 public sealed interface Operation {
@@ -9,7 +13,7 @@ public sealed interface Operation {
   /// The key.
   Key key();
 
-  /// The size of the value that it writes, in bytes; 0 if it has none.
+  /// The size of the value that it carries, in bytes; 0 if it has none.
   default int valueBytes() {
     return this instanceof Put put ? put.value().bytes().length : 0;
   }
@@ -20,6 +24,8 @@ public sealed interface Operation {
       case Get _ -> OperationKind.READ;
       case Inspect _ -> OperationKind.INSPECT;
       case Delete _ -> OperationKind.DELETE;
+      case Add _ -> OperationKind.ADD;
+      case Expire _ -> OperationKind.EXPIRE;
       case Put(_, _, Condition condition) ->
           switch (condition) {
             case Condition.Always _ -> OperationKind.WRITE;
@@ -34,17 +40,104 @@ public sealed interface Operation {
   /// @param consistency the guarantee for the answer
   record Get(Key key, Consistency consistency) implements Operation {}
 
-  /// Writes the key.
-  ///
-  /// @param value the new value
-  /// @param condition must hold before the write
-  record Put(Key key, Value value, Condition condition) implements Operation {}
-
-  /// Deletes the key.
-  ///
-  /// @param condition must hold before; at least [Condition.Present]
-  record Delete(Key key, Condition condition) implements Operation {}
-
   /// Asks every voter for its register, for users who want to see how the store works.
   record Inspect(Key key) implements Operation {}
+
+  /// A function from what a key holds to what it holds next. It is data, so that it can travel to
+  /// the key's proposer. It may run more than once, and has no side effects.
+  ///
+  /// Source: Rystsov, CASPaxos, 2018.
+  sealed interface Change extends Operation {
+
+    /// What must hold before. Otherwise the change is refused, and its function does not run.
+    Condition condition();
+
+    /// The function.
+    ///
+    /// @param current the key's record; empty if it has no value
+    /// @param expiresAtMillis the end of the request's time to live, in milliseconds since 1970; 0
+    ///   if it has none
+    Update apply(Optional<Record> current, long expiresAtMillis);
+  }
+
+  /// What the function of a change returns.
+  sealed interface Update {
+
+    /// The key's next record.
+    ///
+    /// @param value empty to delete the key
+    /// @param expiresAtMillis milliseconds since 1970; 0 for never
+    /// @param reply for the client. It is stored in a receipt, so it must be short
+    record To(Optional<Value> value, long expiresAtMillis, Optional<Value> reply)
+        implements Update {}
+
+    /// The key stays as it is.
+    record Impossible(ChangeResult.Cause cause) implements Update {}
+  }
+
+  /// Writes a value.
+  record Put(Key key, Value value, Condition condition) implements Change {
+    @Override
+    public Update apply(Optional<Record> current, long expiresAtMillis) {
+      return new Update.To(Optional.of(value), expiresAtMillis, Optional.empty());
+    }
+  }
+
+  /// Deletes the key.
+  record Delete(Key key, Condition condition) implements Change {
+    @Override
+    public Update apply(Optional<Record> current, long expiresAtMillis) {
+      return new Update.To(Optional.empty(), 0, Optional.empty());
+    }
+  }
+
+  /// Gives the value the request's time to live, or none.
+  ///
+  /// @param condition [Condition.Present] or [Condition.VersionIn]
+  record Expire(Key key, Condition condition) implements Change {
+    @Override
+    public Update apply(Optional<Record> current, long expiresAtMillis) {
+      return new Update.To(current.flatMap(Record::value), expiresAtMillis, Optional.empty());
+    }
+  }
+
+  /// Adds to the decimal number that the key holds, and replies with the sum's digits. The expiry
+  /// stays. A key without a value counts as 0, and gets the request's time to live.
+  ///
+  /// @param maxBytes the size limit for values
+  record Add(Key key, long amount, int maxBytes, Condition condition) implements Change {
+
+    /// With spaces around it.
+    private static final int LONGEST_NUMBER = 100;
+
+    @Override
+    public Update apply(Optional<Record> current, long expiresAtMillis) {
+      try {
+        long number = current.flatMap(Record::value).map(Add::number).orElse(0L);
+        byte[] sum =
+            Long.toString(Math.addExact(number, amount)).getBytes(StandardCharsets.US_ASCII);
+        if (sum.length > maxBytes) {
+          return new Update.Impossible(ChangeResult.Cause.TOO_LARGE);
+        }
+        return new Update.To(
+            Optional.of(new Value(sum, "text/plain")),
+            current.map(Record::expiresAtMillis).orElse(expiresAtMillis),
+            Optional.of(Value.of(sum)));
+      } catch (NumberFormatException _) {
+        return new Update.Impossible(ChangeResult.Cause.NOT_A_NUMBER);
+      } catch (ArithmeticException _) {
+        return new Update.Impossible(ChangeResult.Cause.OVERFLOW);
+      }
+    }
+
+    /// The number in a value or in a reply.
+    ///
+    /// @throws NumberFormatException if it is no whole number of 64 bits
+    public static long number(Value value) {
+      if (value.bytes().length > LONGEST_NUMBER) {
+        throw new NumberFormatException("it has too many characters");
+      }
+      return Long.parseLong(new String(value.bytes(), StandardCharsets.US_ASCII).strip());
+    }
+  }
 }

@@ -9,6 +9,9 @@ public enum OperationKind {
   UPDATE,
   WRITE,
   DELETE,
+  ADD,
+  /// Sets or removes an expiry.
+  EXPIRE,
   /// Reads the registers of all replicas, as the explain command does.
   INSPECT,
   /// The store itself finishes a write that was not finished.

@@ -1,7 +1,9 @@
 package io.trefoil.core.operation;
 
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import java.util.List;
 import java.util.Optional;
@@ -9,12 +11,14 @@ import java.util.Optional;
 /// How an operation ended: exactly one of done, refused, not done, unknown.
 public sealed interface Outcome {
 
-  /// The same outcome. Of a refused write it has only the version of the record that was checked,
-  /// because the value may be large.
-  default Outcome withoutValue() {
-    return this instanceof Refused(var current)
-        ? new Refused(current.map(record -> Record.tombstone(record.version())))
-        : this;
+  /// The outcome of a change that so many voters have acknowledged.
+  static Outcome of(ChangeResult result, int acknowledgements) {
+    return switch (result) {
+      case ChangeResult.Written(var version, var reply) ->
+          new Done(version, acknowledgements, reply);
+      case ChangeResult.Refused(var current) -> new Refused(current);
+      case ChangeResult.Invalid(var cause) -> new Invalid(cause);
+    };
   }
 
   /// The size of the value that a read found, in bytes; 0 for all other outcomes.
@@ -34,13 +38,22 @@ public sealed interface Outcome {
   ///
   /// @param version the new version
   /// @param acknowledgements number of voters that had acknowledged it by then
-  record Done(Version version, int acknowledgements) implements Outcome {}
+  /// @param reply what the change tells its client, such as a sum
+  record Done(Version version, int acknowledgements, Optional<Value> reply) implements Outcome {
+
+    /// A write without a reply.
+    public Done(Version version, int acknowledgements) {
+      this(version, acknowledgements, Optional.empty());
+    }
+  }
 
   /// The condition did not hold; nothing was changed.
   ///
-  /// @param current the record that was checked, if the key had a value. If the operation was
-  ///   refused before and is repeated, the record has only its version
-  record Refused(Optional<Record> current) implements Outcome {}
+  /// @param current the version of the value that the key had; empty if it had none
+  record Refused(Optional<Version> current) implements Outcome {}
+
+  /// Refused for another reason than its condition; nothing was changed.
+  record Invalid(ChangeResult.Cause cause) implements Outcome {}
 
   /// Nothing was changed, and nothing will be. The client may repeat the operation.
   record NotDone(Reason reason) implements Outcome {}
@@ -56,7 +69,7 @@ public sealed interface Outcome {
     /// @param missing the voters that did not answer
     record NoQuorum(List<NodeId> missing) implements Reason {}
 
-    /// Voters answered, but other operations on the key interfered, or a clock was far off.
+    /// Voters answered, but another proposer interfered, or a clock was far off.
     record Contended() implements Reason {}
 
     /// This node has no cluster map yet, or is stopping.

@@ -4,7 +4,7 @@ package io.trefoil.core.operation;
 ///
 /// @param operation the operation
 /// @param ack which acknowledgements a write waits for
-/// @param idempotency 64-bit hash of the Idempotency-Key; 0 without one
+/// @param idempotency 64-bit hash of the caller's name and the Idempotency-Key; 0 without one
 /// @param ttlMillis how long after the request the value expires; 0 for never
 /// @param timeoutMillis the time for an answer of any kind, above 0
 public record Request(
@@ -12,6 +12,9 @@ public record Request(
 
   /// The default time for an answer.
   public static final long DEFAULT_TIMEOUT_MILLIS = 2_000;
+
+  /// About what a request takes in a message without its arguments, and what a version takes.
+  private static final int FRAME_BYTES = 56;
 
   /// An operation whose value never expires.
   public Request(Operation operation, Ack ack, long idempotency, long timeoutMillis) {
@@ -26,6 +29,17 @@ public record Request(
   /// The same request with a value that expires after some time.
   public Request expiringAfter(long millis) {
     return new Request(operation, ack, idempotency, millis, timeoutMillis);
+  }
+
+  /// About how many bytes it takes in a message.
+  public int bytes() {
+    int type = operation instanceof Operation.Put put ? put.value().contentType().length() : 0;
+    int versions =
+        operation instanceof Operation.Change change
+                && change.condition() instanceof Condition.VersionIn(var named)
+            ? named.size()
+            : 0;
+    return FRAME_BYTES * (1 + versions) + type + operation.valueBytes();
   }
 
   /// The operation with default options.

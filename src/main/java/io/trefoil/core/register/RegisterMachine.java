@@ -16,32 +16,40 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.coordinator.Batcher;
 import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.proposer.Proposer;
+import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.register.quorum.RoundTrips;
+import io.trefoil.core.register.quorum.SettleBatcher;
 import io.trefoil.core.register.repair.ExpirySweeper;
 import io.trefoil.core.register.repair.OrphanSweeper;
 import io.trefoil.core.register.repair.OtherVersions;
 import io.trefoil.core.register.repair.PartitionCopies;
 import io.trefoil.core.register.repair.PendingRepair;
-import io.trefoil.core.register.replica.AcceptHistory;
 import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
 import io.trefoil.core.register.replica.KeyCounter;
-import io.trefoil.core.register.replica.OutcomeAges;
+import io.trefoil.core.register.replica.OutcomeArchive;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.Replica;
+import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.register.replica.TombstoneCollector;
 import java.time.Duration;
 import java.util.BitSet;
@@ -53,13 +61,16 @@ import java.util.SortedSet;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
-/// The register protocol of one node: a coordinator for the operations of its clients, and a
-/// replica of the registers it votes for. The two exchange messages as if they were on different
-/// nodes.
+/// The register protocol of one node: a coordinator for the operations of its clients, a proposer
+/// that changes keys, and a replica of the registers it votes for.
 public final class RegisterMachine
     implements Machine<RegisterMessage, RegisterAlarm, RegisterWrite>, LocalCopies {
 
   private final Coordinator coordinator;
+  private final Batcher batcher;
+  private final Proposer proposer;
+  private final RoundTrips trips;
+  private final SettleBatcher settler;
   private final Replica replica;
   private final RegisterStore store;
   private final PartitionCopies partitionCopies;
@@ -69,7 +80,7 @@ public final class RegisterMachine
   private final ExpirySweeper expirySweeper;
   private final PendingKeys pending;
   private final KeyCounter counter = new KeyCounter();
-  private final AcceptHistory history;
+  private final Retention retention;
   private final CopyTable copies;
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
@@ -90,35 +101,35 @@ public final class RegisterMachine
     RegisterMemory memory = settings.memory();
     long listBytes = memory.bytes() / 6;
     this.pending = new PendingKeys(listBytes, memory.pendingKeys());
-    this.history = new AcceptHistory(settings.forgetful(), listBytes);
+    this.retention = new Retention(clock, settings.idempotency(), rules);
     this.copies = new CopyTable(self, directory, rules, settings.copies());
     this.store =
         new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
+    var archive = new OutcomeArchive(copies, store, retention);
+    var collector = new TombstoneCollector(settings.collectAfter(), listBytes);
     this.replica =
         new Replica(
-            self,
-            directory,
-            clock,
-            rules,
-            copies,
-            store,
-            pending,
-            history,
-            new TombstoneCollector(settings.collectAfter(), listBytes),
-            new OutcomeAges(settings.idempotency(), listBytes),
+            directory, clock, rules, copies, store, pending, archive, collector, retention,
             displaced);
-    this.coordinator = new Coordinator(self, directory, clock, random, settings);
+    this.trips = new RoundTrips(self, directory, clock, rules);
+    this.settler = new SettleBatcher(directory);
+    var context =
+        new ProposerContext(
+            self, directory, clock, trips, settler, replica, retention, random, rules);
+    this.proposer = new Proposer(context, memory.bytes() / 2);
+    this.batcher = new Batcher(self, directory, clock, trips, proposer);
+    this.coordinator = new Coordinator(directory, trips, batcher, settings.maxOpenOperations());
     this.partitionCopies =
         new PartitionCopies(
-            self, directory, clock, copies, store, pending, history, coordinator, displaced);
+            self, directory, clock, copies, store, pending, archive, proposer, displaced);
     this.otherVersions = new OtherVersions(clock, coordinator, displaced);
-    this.pendingRepair = new PendingRepair(self, directory, coordinator, pending);
-    this.orphanSweeper = new OrphanSweeper(self, directory, clock, coordinator);
-    this.expirySweeper = new ExpirySweeper(self, directory, clock, coordinator, copies);
+    this.pendingRepair = new PendingRepair(self, directory, proposer, pending);
+    this.orphanSweeper = new OrphanSweeper(self, directory, clock, proposer);
+    this.expirySweeper = new ExpirySweeper(self, directory, clock, proposer, copies, archive);
   }
 
-  /// How many operations are open, those that only wait for the last voters included.
+  /// How many operations have no answer yet.
   public int openOperations() {
     return coordinator.openOperations();
   }
@@ -145,7 +156,7 @@ public final class RegisterMachine
 
   /// Has the record of a key accepted again by its voters.
   public void rewrite(Key key) {
-    coordinator.rewrite(key, turn);
+    proposer.rewrite(key, turn);
   }
 
   /// Begins an input of the node. What stabilization does with the copies here belongs to that
@@ -313,20 +324,26 @@ public final class RegisterMachine
     switch (message) {
       case Ask ask -> replica.asked(from, ask, turn);
       case Settle settle -> replica.settled(settle, turn);
-      case Answer answer -> coordinator.heard(from, answer, turn);
-      case Delegate delegate -> coordinator.delegated(from, delegate, stalls.waitedMillis(), turn);
+      case Answer answer -> trips.heard(from, answer, turn);
+      case Submit batch -> proposer.submitted(from, batch, stalls.waitedMillis(), turn);
+      case Applied applied -> batcher.applied(from.id(), applied, turn);
+      case Declined declined -> batcher.declined(from.id(), declined, turn);
     }
   }
 
   private void fired(RegisterAlarm alarm, long lateNanos) {
     switch (alarm) {
-      case RegisterAlarm.RepeatDue _, RegisterAlarm.SettleDue _ -> coordinator.fired(alarm, turn);
+      case RegisterAlarm.RepeatDue(RoundId id) -> trips.due(id, turn);
+      case RegisterAlarm.BatchDue(long batch) -> batcher.due(batch, turn);
+      case RegisterAlarm.PauseEnded(Key key) -> proposer.pauseEnded(key, turn);
+      case RegisterAlarm.SettleDue _ -> settler.flush(turn);
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
       case RegisterAlarm.SweepDue _ -> expirySweeper.sweepDue(turn);
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
         stalls.pulsed(lateNanos);
+        retention.observe(turn.now());
         turn.wake(due, FreezeDetector.PULSE);
       }
       case RegisterAlarm.RepairDue due -> {
@@ -341,14 +358,14 @@ public final class RegisterMachine
   private void told(Notice notice) {
     switch (notice) {
       case Notice.Started() -> {
-        history.begin(turn.now());
+        retention.observe(turn.now());
         partitionCopies.adopt(turn);
         turn.wake(new RegisterAlarm.RepairDue(), PendingRepair.EVERY);
         turn.wake(new RegisterAlarm.PulseDue(), FreezeDetector.PULSE);
       }
       case Notice.MapAdopted _ -> {
         partitionCopies.adopt(turn);
-        coordinator.mapAdopted(turn);
+        trips.mapAdopted(turn);
       }
       case Notice.DiskMeasured(_, boolean isExhausted) -> replica.refuseValues(isExhausted);
       case Notice.SeedsResolved _, Notice.Commanded _, Notice.Leaving _, Notice.Restarting _ -> {

@@ -59,7 +59,7 @@ final class BatchExecution {
     openWithOldValue += oldValues;
     Consumer<Outcome> end =
         outcome -> {
-          outcomes[place] = outcome.withoutValue();
+          outcomes[place] = outcome;
           ended++;
           openWithOldValue -= oldValues;
           if (!isBeginning && (begun < outcomes.length || ended == outcomes.length)) {
@@ -77,7 +77,7 @@ final class BatchExecution {
   private static boolean needsOldValue(Operation operation) {
     return switch (operation) {
       case Operation.Put(_, _, Condition condition) -> !(condition instanceof Condition.Always);
-      case Operation.Delete _ -> true;
+      case Operation.Change _ -> true;
       case Operation.Get _, Operation.Inspect _ -> false;
     };
   }

@@ -83,7 +83,7 @@ public final class OperationLog implements NodeListener {
     return switch (outcome) {
       case Outcome.Found(var record) -> record.isPresent() ? "success" : "fail";
       case Outcome.Done _, Outcome.Inspected _ -> "success";
-      case Outcome.Refused _, Outcome.NotDone _ -> "fail";
+      case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
     };
   }
@@ -91,9 +91,10 @@ public final class OperationLog implements NodeListener {
   private static Optional<Version> version(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record) -> record.map(Record::version);
-      case Outcome.Done(var version, _) -> Optional.of(version);
-      case Outcome.Refused(var current) -> current.map(Record::version);
-      case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> Optional.empty();
+      case Outcome.Done(var version, _, _) -> Optional.of(version);
+      case Outcome.Refused(var current) -> current;
+      case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+          Optional.empty();
     };
   }
 

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /// Makes a span for each operation that this node coordinates, and in it one for each question to a
-/// voter, from the question to the answer. A voter slower than the quorum answers after the
-/// operation's end. If a voter never answers, its span ends with an error.
+/// voter or a proposer, from the question to the answer. A question without an answer at the
+/// operation's end ends with an error.
 ///
 /// docs/reference/metrics.md lists the names and attributes.
 public final class OperationTracing implements NodeListener {
@@ -39,7 +39,6 @@ public final class OperationTracing implements NodeListener {
   private static final class OpenTrace {
     private final Context context;
     private final Map<Asked, Span> questions = new HashMap<>();
-    private boolean ended;
 
     OpenTrace(Context context) {
       this.context = context;
@@ -75,21 +74,24 @@ public final class OperationTracing implements NodeListener {
 
   @Override
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
-    OpenTrace trace = open.get(number);
+    OpenTrace trace = open.remove(number);
     Span span = Span.fromContext(trace.context);
     span.setAttribute(OUTCOME, OperationLog.label(outcome));
     switch (outcome) {
       case Outcome.NotDone(var reason) -> span.setStatus(StatusCode.ERROR, "not done: " + reason);
       case Outcome.Unknown(var reason) -> span.setStatus(StatusCode.ERROR, "unknown: " + reason);
-      case Outcome.Found _, Outcome.Inspected _, Outcome.Done _, Outcome.Refused _ -> {
+      case Outcome.Found _,
+          Outcome.Inspected _,
+          Outcome.Done _,
+          Outcome.Refused _,
+          Outcome.Invalid _ -> {
         // The outcome is definite.
       }
     }
+    trace.questions.values().stream()
+        .filter(Span::isRecording)
+        .forEach(OperationTracing::endUnanswered);
     span.end();
-    trace.ended = true;
-    if (trace.questions.isEmpty()) {
-      open.remove(number);
-    }
   }
 
   @Override
@@ -122,15 +124,6 @@ public final class OperationTracing implements NodeListener {
         if (span != null && span.isRecording()) {
           span.setAttribute(GRANTED, granted);
           span.end();
-        }
-      }
-      case Event.OperationClosed(long number) -> {
-        trace.questions.values().stream()
-            .filter(Span::isRecording)
-            .forEach(OperationTracing::endUnanswered);
-        trace.questions.clear();
-        if (trace.ended) {
-          open.remove(number);
         }
       }
     }

@@ -47,7 +47,7 @@ public record KeysView(
         case Outcome.Unknown(var reason) -> {
           return failed(partitions, reason);
         }
-        case Outcome.Done _, Outcome.Refused _, Outcome.Inspected _ ->
+        case Outcome.Done _, Outcome.Refused _, Outcome.Invalid _, Outcome.Inspected _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }

@@ -90,7 +90,7 @@ final class ScriptDriver {
           record.ifPresentOrElse(
               found -> succeeded(coordinator, transaction, AnnouncementLog.text(record)),
               () -> failed(coordinator, transaction));
-      case Outcome.Refused _, Outcome.NotDone _, Outcome.Unknown _ ->
+      case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
           failed(coordinator, transaction);
       case Outcome.Inspected _ -> world.violated(RULE, transaction + " ended as an inspection");
     }

@@ -1,6 +1,5 @@
 package io.trefoil.simulation.history;
 
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -62,11 +61,11 @@ public record ClientCall(
 
   private static boolean isSame(Outcome first, Return other) {
     return switch (first) {
-      case Outcome.Done(Version version, _) ->
-          other.outcome() instanceof Outcome.Done(Version same, _) && same.equals(version);
-      case Outcome.Refused(var current) ->
-          other.outcome() instanceof Outcome.Refused(var same)
-              && same.map(Record::version).equals(current.map(Record::version));
+      case Outcome.Done(Version version, _, var reply) ->
+          other.outcome() instanceof Outcome.Done same
+              && same.version().equals(version)
+              && same.reply().equals(reply);
+      case Outcome.Refused _, Outcome.Invalid _ -> first.equals(other.outcome());
       case Outcome.Found _, Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
     };
   }

@@ -86,13 +86,17 @@ final class Identities {
     }
     switch (call.outcome().get()) {
       case Outcome.Found(var record) -> learn(call, record);
-      case Outcome.Refused(var current) -> learn(call, current);
-      case Outcome.Done(var version, var _) -> {
+
+      case Outcome.Done(var version, var _, _) -> {
         if (call.operation() instanceof Operation.Put) {
           bind(call, version, state);
         }
       }
-      case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> {
+      case Outcome.Refused _,
+          Outcome.Invalid _,
+          Outcome.Inspected _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ -> {
         // Shows nothing that must hold.
       }
     }

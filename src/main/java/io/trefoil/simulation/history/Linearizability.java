@@ -105,9 +105,12 @@ public final class Linearizability {
       case Outcome.Done _ -> certain(call, condition, after);
       case Outcome.Refused(var current) -> {
         Fit holds = fit(condition(call.operation()), identities::known);
-        yield certain(call, refusal(identities.states(current), holds), SearchStep.KEPT);
+        yield certain(
+            call,
+            refusal(identities.states(current.map(Record::tombstone)), holds),
+            SearchStep.KEPT);
       }
-      case Outcome.NotDone _ -> Optional.empty();
+      case Outcome.NotDone _, Outcome.Invalid _ -> Optional.empty();
       case Outcome.Unknown _ -> optional(call, condition, after);
       case null -> optional(call, condition, after);
     };
@@ -149,8 +152,7 @@ public final class Linearizability {
   private static Condition condition(Operation operation) {
     return switch (operation) {
       case Operation.Get _, Operation.Inspect _ -> new Condition.Always();
-      case Operation.Put(var _, var _, var condition) -> condition;
-      case Operation.Delete(var _, var condition) -> condition;
+      case Operation.Change change -> change.condition();
     };
   }
 

@@ -2,6 +2,7 @@ package io.trefoil.simulation.history;
 
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -21,6 +22,8 @@ final class Wording {
       case Operation.Put(var key, var value, var condition) ->
           "put " + key + " = " + of(value) + of(condition);
       case Operation.Delete(var key, var condition) -> "delete " + key + of(condition);
+      case Operation.Add add -> "add " + add.amount() + " to " + add.key() + of(add.condition());
+      case Operation.Expire(var key, var condition) -> "expire " + key + of(condition);
       case Operation.Inspect(var key) -> "inspect " + key;
     };
   }
@@ -29,8 +32,10 @@ final class Wording {
     return switch (outcome) {
       case Outcome.Found(var record) -> "found " + of(record);
       case Outcome.Inspected(var replicaStates) -> "inspected " + replicaStates;
-      case Outcome.Done(var version, var _) -> "done as " + version.tag();
-      case Outcome.Refused(var current) -> "refused, it holds " + of(current);
+      case Outcome.Done(var version, var _, _) -> "done as " + version.tag();
+      case Outcome.Refused(var current) ->
+          "refused, it holds " + current.map(Version::tag).orElse("nothing");
+      case Outcome.Invalid(var cause) -> "invalid: " + cause;
       case Outcome.NotDone(var reason) -> "not done: " + reason;
       case Outcome.Unknown(var reason) -> "unknown: " + reason;
     };

@@ -40,7 +40,7 @@ final class DrawsAreNeverRepeated implements Observer {
       if (message instanceof Prepare prepare) {
         check(host, prepare.ballot(), prepare.location());
       } else if (message instanceof Accept accept) {
-        check(host, accept.ballot(), accept.location());
+        check(host, accept.proposal().ballot().withStep(0), accept.location());
       }
     }
   }

@@ -127,7 +127,7 @@ public final class Bulk implements Workload {
     return switch (operation) {
       case Operation.Put(var _, var value, var _) -> Optional.of(value);
       case Operation.Delete _ -> Optional.empty();
-      case Operation.Get _, Operation.Inspect _ -> before;
+      case Operation.Add _, Operation.Expire _, Operation.Get _, Operation.Inspect _ -> before;
     };
   }
 

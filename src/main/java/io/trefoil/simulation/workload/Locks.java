@@ -85,7 +85,7 @@ public final class Locks implements Workload {
               take,
               TTL_MILLIS,
               outcome -> {
-                if (outcome.orElse(null) instanceof Outcome.Done(Version version, _)) {
+                if (outcome.orElse(null) instanceof Outcome.Done(Version version, _, _)) {
                   count(users, client, before, version, sent);
                 } else {
                   retry(users, client);

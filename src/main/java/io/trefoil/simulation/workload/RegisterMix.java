@@ -244,9 +244,10 @@ public final class RegisterMix implements Workload {
     Optional<Version> version =
         switch (outcome) {
           case Outcome.Found(var record) -> record.map(Record::version);
-          case Outcome.Refused(var current) -> current.map(Record::version);
-          case Outcome.Done(var written, var _) -> Optional.of(written);
-          case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> Optional.empty();
+          case Outcome.Refused(var current) -> current;
+          case Outcome.Done(var written, var _, _) -> Optional.of(written);
+          case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+              Optional.empty();
         };
     version.ifPresent(v -> seen.put(key, v));
   }

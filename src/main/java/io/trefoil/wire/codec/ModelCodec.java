@@ -31,6 +31,7 @@ public final class ModelCodec {
         .setAt(ballot.at().bits())
         .setNode(ballot.node().bits())
         .setDraw(ballot.draw())
+        .setStep(ballot.step())
         .build();
   }
 
@@ -41,17 +42,17 @@ public final class ModelCodec {
   /// Decodes a real ballot or [Ballot#ZERO].
   public static Ballot decode(ModelProto.Ballot wire) throws UndecodableException {
     if (wire.getEpoch() > 0) {
-      return any(wire);
+      return drawn(wire);
     }
     boolean zero =
         wire.getEpoch() == 0 && wire.getAt() == 0 && wire.getNode() == 0 && wire.getDraw() == 0;
-    unless(zero, "ballot");
+    unless(zero && wire.getStep() == 0, "ballot");
     return Ballot.ZERO;
   }
 
   /// Decodes a real ballot, not [Ballot#ZERO].
   static Ballot drawn(ModelProto.Ballot wire) throws UndecodableException {
-    unless(wire.getEpoch() > 0, "ballot");
+    unless(wire.getEpoch() > 0 && wire.getStep() >= 0, "ballot");
     return any(wire);
   }
 
@@ -65,7 +66,8 @@ public final class ModelCodec {
         wire.getEpoch(),
         new HybridTimestamp(wire.getAt()),
         new NodeId(wire.getNode()),
-        wire.getDraw());
+        wire.getDraw(),
+        wire.getStep());
   }
 
   static Key key(String text) throws UndecodableException {
@@ -78,6 +80,12 @@ public final class ModelCodec {
 
   static int partition(int wire) throws UndecodableException {
     unless(wire >= 0 && wire < Partitions.MAX_COUNT, "partition");
+    return wire;
+  }
+
+  /// Checks a time or a duration in milliseconds: it fits a hybrid timestamp.
+  static long millis(long wire) throws UndecodableException {
+    unless(HybridTimestamp.ofMillis(wire).millis() == wire, "time");
     return wire;
   }
 
@@ -166,6 +174,8 @@ public final class ModelCodec {
       case UPDATE -> ModelProto.OperationKind.OPERATION_KIND_UPDATE;
       case WRITE -> ModelProto.OperationKind.OPERATION_KIND_WRITE;
       case DELETE -> ModelProto.OperationKind.OPERATION_KIND_DELETE;
+      case ADD -> ModelProto.OperationKind.OPERATION_KIND_ADD;
+      case EXPIRE -> ModelProto.OperationKind.OPERATION_KIND_EXPIRE;
       case INSPECT -> ModelProto.OperationKind.OPERATION_KIND_INSPECT;
       case REPAIR -> ModelProto.OperationKind.OPERATION_KIND_REPAIR;
     };
@@ -178,6 +188,8 @@ public final class ModelCodec {
       case OPERATION_KIND_UPDATE -> OperationKind.UPDATE;
       case OPERATION_KIND_WRITE -> OperationKind.WRITE;
       case OPERATION_KIND_DELETE -> OperationKind.DELETE;
+      case OPERATION_KIND_ADD -> OperationKind.ADD;
+      case OPERATION_KIND_EXPIRE -> OperationKind.EXPIRE;
       case OPERATION_KIND_REPAIR -> OperationKind.REPAIR;
       case OPERATION_KIND_INSPECT -> OperationKind.INSPECT;
       case UNRECOGNIZED -> throw UndecodableException.newer();

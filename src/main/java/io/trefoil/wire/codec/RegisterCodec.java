@@ -1,23 +1,26 @@
 package io.trefoil.wire.codec;
 
-import static io.trefoil.wire.codec.UndecodableException.because;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegated;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
+import io.trefoil.core.register.protocol.RegisterMessage.Archive;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;
+import io.trefoil.core.register.protocol.RegisterMessage.Recall;
+import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterMessage.TooFarAhead;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RoundId;
@@ -25,7 +28,7 @@ import io.trefoil.wire.proto.RegisterProto;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes and decodes the messages between coordinators and replicas.
+/// Encodes and decodes the messages of the registers.
 public final class RegisterCodec {
 
   private RegisterCodec() {}
@@ -35,16 +38,20 @@ public final class RegisterCodec {
     switch (message) {
       case Read read -> wire.setRead(encode(read));
       case Reported reported -> wire.setReported(encode(reported));
-      case Prepare prepare -> wire.setPrepare(PromiseCodec.encode(prepare));
-      case Promised promised -> wire.setPromised(PromiseCodec.encode(promised));
-      case Accept accept -> wire.setAccept(encode(accept));
+      case Prepare prepare -> wire.setPrepare(ProposalCodec.encode(prepare));
+      case Promised promised -> wire.setPromised(ProposalCodec.encode(promised));
+      case Accept accept -> wire.setAccept(ProposalCodec.encode(accept));
       case Accepted accepted -> wire.setAccepted(encode(accepted));
       case Outbid outbid -> wire.setOutbid(encode(outbid));
       case TooFarAhead tooFarAhead -> wire.setTooFarAhead(encode(tooFarAhead));
       case WrongEpoch wrongEpoch -> wire.setWrongEpoch(encode(wrongEpoch));
       case Settle settle -> wire.setSettle(encode(settle));
-      case Delegate delegate -> wire.setDelegate(encode(delegate));
-      case Delegated delegated -> wire.setDelegated(encode(delegated));
+      case Submit submit -> wire.setSubmit(BatchCodec.encode(submit));
+      case Applied applied -> wire.setApplied(BatchCodec.encode(applied));
+      case Declined declined -> wire.setDeclined(BatchCodec.encode(declined));
+      case Archive archive -> wire.setArchive(ProposalCodec.encode(archive));
+      case Recall recall -> wire.setRecall(ProposalCodec.encode(recall));
+      case Recalled recalled -> wire.setRecalled(ProposalCodec.encode(recalled));
     }
     return wire.build();
   }
@@ -54,16 +61,20 @@ public final class RegisterCodec {
     return switch (wire.getBodyCase()) {
       case READ -> decode(wire.getRead());
       case REPORTED -> decode(wire.getReported());
-      case PREPARE -> PromiseCodec.decode(wire.getPrepare());
-      case PROMISED -> PromiseCodec.decode(wire.getPromised());
-      case ACCEPT -> decode(wire.getAccept());
+      case PREPARE -> ProposalCodec.decode(wire.getPrepare());
+      case PROMISED -> ProposalCodec.decode(wire.getPromised());
+      case ACCEPT -> ProposalCodec.decode(wire.getAccept());
       case ACCEPTED -> new Accepted(decode(wire.getAccepted().getRoundId()));
       case OUTBID -> decode(wire.getOutbid());
       case TOO_FAR_AHEAD -> decode(wire.getTooFarAhead());
       case WRONG_EPOCH -> decode(wire.getWrongEpoch());
       case SETTLE -> decode(wire.getSettle());
-      case DELEGATE -> decode(wire.getDelegate());
-      case DELEGATED -> decode(wire.getDelegated());
+      case SUBMIT -> BatchCodec.decode(wire.getSubmit());
+      case APPLIED -> BatchCodec.decode(wire.getApplied());
+      case DECLINED -> BatchCodec.decode(wire.getDeclined());
+      case ARCHIVE -> ProposalCodec.decode(wire.getArchive());
+      case RECALL -> ProposalCodec.decode(wire.getRecall());
+      case RECALLED -> ProposalCodec.decode(wire.getRecalled());
       case BODY_NOT_SET -> throw UndecodableException.newer();
     };
   }
@@ -113,54 +124,18 @@ public final class RegisterCodec {
         RegisterProto.Reported.newBuilder()
             .setRoundId(encode(reported.roundId()))
             .setAccepted(ModelCodec.encode(reported.accepted()));
-    reported.record().ifPresent(record -> wire.setRecord(RecordCodec.encode(record)));
+    reported
+        .record()
+        .ifPresent(record -> wire.setRecord(RecordCodec.encode(record, reported.accepted())));
     return wire.build();
   }
 
   private static Reported decode(RegisterProto.Reported wire) throws UndecodableException {
+    Ballot accepted = ModelCodec.decode(wire.getAccepted());
     return new Reported(
         decode(wire.getRoundId()),
-        ModelCodec.decode(wire.getAccepted()),
-        RecordCodec.decode(wire.hasRecord(), wire.getRecord()));
-  }
-
-  private static RegisterProto.Accept encode(Accept accept) {
-    return RegisterProto.Accept.newBuilder()
-        .setRoundId(encode(accept.roundId()))
-        .setLocation(encode(accept.location()))
-        .setBallot(ModelCodec.encode(accept.ballot()))
-        .setRecord(RecordCodec.encoding(accept.record(), accept.outcomes()))
-        .setAcceptMode(encode(accept.acceptMode()))
-        .setKind(ModelCodec.encode(accept.kind()))
-        .build();
-  }
-
-  private static Accept decode(RegisterProto.Accept wire) throws UndecodableException {
-    return new Accept(
-        decode(wire.getRoundId()),
-        decode(wire.getLocation()),
-        ModelCodec.drawn(wire.getBallot()),
-        RecordCodec.decode(wire.getRecord()),
-        RecordCodec.outcomes(wire.getRecord()),
-        decode(wire.getAcceptMode()),
-        ModelCodec.decode(wire.getKind()));
-  }
-
-  private static RegisterProto.Accept.AcceptMode encode(AcceptMode acceptMode) {
-    return switch (acceptMode) {
-      case BLIND -> RegisterProto.Accept.AcceptMode.ACCEPT_MODE_BLIND;
-      case PREPARED -> RegisterProto.Accept.AcceptMode.ACCEPT_MODE_PREPARED;
-    };
-  }
-
-  private static AcceptMode decode(RegisterProto.Accept.AcceptMode wire)
-      throws UndecodableException {
-    return switch (wire) {
-      case ACCEPT_MODE_BLIND -> AcceptMode.BLIND;
-      case ACCEPT_MODE_PREPARED -> AcceptMode.PREPARED;
-      case UNRECOGNIZED -> throw UndecodableException.newer();
-      case ACCEPT_MODE_UNSPECIFIED -> throw because("accept-mode");
-    };
+        accepted,
+        RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted));
   }
 
   private static RegisterProto.Accepted encode(Accepted accepted) {
@@ -236,34 +211,5 @@ public final class RegisterCodec {
               ModelCodec.drawn(each.getBallot())));
     }
     return settled;
-  }
-
-  private static RegisterProto.Delegate encode(Delegate delegate) {
-    return RegisterProto.Delegate.newBuilder()
-        .setRoundId(encode(delegate.roundId()))
-        .setRun(delegate.run())
-        .setRequest(RequestCodec.encode(delegate.request()))
-        .setDeadlineMillis(delegate.deadlineMillis())
-        .build();
-  }
-
-  private static Delegate decode(RegisterProto.Delegate wire) throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
-    return new Delegate(
-        decode(wire.getRoundId()),
-        wire.getRun(),
-        RequestCodec.decode(wire.getRequest()),
-        wire.getDeadlineMillis());
-  }
-
-  private static RegisterProto.Delegated encode(Delegated delegated) {
-    return RegisterProto.Delegated.newBuilder()
-        .setRoundId(encode(delegated.roundId()))
-        .setOutcome(OutcomeCodec.encode(delegated.outcome()))
-        .build();
-  }
-
-  private static Delegated decode(RegisterProto.Delegated wire) throws UndecodableException {
-    return new Delegated(decode(wire.getRoundId()), OutcomeCodec.decode(wire.getOutcome()));
   }
 }

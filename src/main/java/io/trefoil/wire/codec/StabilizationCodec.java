@@ -158,7 +158,7 @@ public final class StabilizationCodec {
         .ifPresent(
             record ->
                 wire.setAccepted(ModelCodec.encode(register.accepted()))
-                    .setRecord(RecordCodec.encode(record, register.log(), register.accepted())));
+                    .setRecord(RecordCodec.encode(record, register.ledger(), register.accepted())));
     if (!register.promised().equals(register.accepted())) {
       wire.setPromised(ModelCodec.encode(register.promised()));
     }
@@ -167,10 +167,10 @@ public final class StabilizationCodec {
 
   private static StoredRegister decode(StabilizationProto.CopyEntry wire)
       throws UndecodableException {
-    Record record = RecordCodec.decode(wire.getRecord());
     Ballot accepted = ModelCodec.drawn(wire.getAccepted());
+    Record record = RecordCodec.decode(wire.getRecord(), accepted);
     Register register =
-        Register.accepting(accepted, record, RecordCodec.log(wire.getRecord(), accepted));
+        Register.accepting(accepted, record, RecordCodec.ledger(wire.getRecord(), accepted));
     Ballot promised = accepted.max(ModelCodec.decode(wire.getPromised()));
     return new StoredRegister(ModelCodec.key(wire.getKey()), register.promising(promised));
   }

@@ -150,11 +150,6 @@ final class ListingNetwork
     }
 
     @Override
-    public long runOf(NodeId node) {
-      return site((int) node.bits()).runs;
-    }
-
-    @Override
     public boolean isReachable(NodeId node) {
       return site((int) node.bits()).machine.isPresent();
     }

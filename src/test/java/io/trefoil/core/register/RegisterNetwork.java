@@ -26,6 +26,7 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.simulation.world.Host;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -148,7 +149,6 @@ final class RegisterNetwork
       RegisterSettings settings =
           new RegisterSettings(
               100,
-              runs > 1,
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
               RegisterMemory.of(memoryBytes),

@@ -28,6 +28,7 @@ import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.history.History;
+import io.trefoil.simulation.world.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -301,13 +302,7 @@ final class Turmoil
       var copies = disk.copy().stream().toList();
       var settings =
           new RegisterSettings(
-              100,
-              runs > 1,
-              Duration.ofMillis(1),
-              IDEMPOTENCY,
-              RegisterMemory.DEFAULT,
-              copies,
-              rules);
+              100, Duration.ofMillis(1), IDEMPOTENCY, RegisterMemory.DEFAULT, copies, rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);
     }
 
@@ -363,10 +358,10 @@ final class Turmoil
         history.complete((int) request, outcome, nanos);
       }
       switch (outcome) {
-        case Outcome.Done(Version version, _) -> versions.add(version);
+        case Outcome.Done(Version version, _, _) -> versions.add(version);
         case Outcome.Found(var record) -> record.map(Record::version).ifPresent(versions::add);
-        case Outcome.Refused(var record) -> record.map(Record::version).ifPresent(versions::add);
-        case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> {
+        case Outcome.Refused(var version) -> version.ifPresent(versions::add);
+        case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ -> {
           // Tells no version.
         }
       }

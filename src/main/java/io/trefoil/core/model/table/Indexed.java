@@ -1,5 +1,6 @@
 package io.trefoil.core.model.table;
 
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 
@@ -18,7 +19,7 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   /// Whether a listing finds a key.
   public enum Listed {
-    /// It has no record.
+    /// It has no record, or is a row of an archive.
     NO,
     /// It is deleted. The index has it until the deletion is known to be chosen.
     UNTIL_CHOSEN,
@@ -33,7 +34,7 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   private static Indexed of(Record record) {
     if (record.value().isEmpty()) {
-      return DELETED;
+      return ArchiveRow.isRow(record) ? new Indexed(Listed.NO, record.expiresAtMillis()) : DELETED;
     }
     return record.expiresAtMillis() == 0
         ? FOR_EVER

@@ -6,12 +6,11 @@ import io.trefoil.core.model.StoredRegister;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,14 +23,15 @@ public final class RegisterTable {
   /// The partition of every key that has a value, or a deletion that may not be chosen yet.
   private final NavigableMap<Key, Integer> listed = new TreeMap<>();
 
-  private final NavigableSet<Expiry> expiries = new TreeSet<>();
+  /// The partition of every record that expires.
+  private final NavigableMap<Expiry, Integer> expiries = new TreeMap<>();
 
   /// An independent copy.
   public RegisterTable copy() {
     var other = new RegisterTable();
     partitions.forEach((partition, keys) -> other.partitions.put(partition, new TreeMap<>(keys)));
     other.listed.putAll(listed);
-    other.expiries.addAll(expiries);
+    other.expiries.putAll(expiries);
     return other;
   }
 
@@ -103,7 +103,7 @@ public final class RegisterTable {
     if (was.expiresAtMillis() != is.expiresAtMillis()) {
       expiries.remove(new Expiry(was.expiresAtMillis(), key));
       if (is.expiresAtMillis() != 0) {
-        expiries.add(new Expiry(is.expiresAtMillis(), key));
+        expiries.put(new Expiry(is.expiresAtMillis(), key), partition);
       }
     }
   }
@@ -134,13 +134,15 @@ public final class RegisterTable {
         .iterator();
   }
 
-  private Iterator<StoredRegister> stored(Stream<Key> keys, Set<Integer> without) {
-    return keys.filter(key -> !without.contains(listed.get(key)))
-        .map(key -> new StoredRegister(key, get(listed.get(key), key)))
+  private Iterator<StoredRegister> stored(
+      Stream<Map.Entry<Key, Integer>> places, Set<Integer> without) {
+    return places
+        .filter(place -> !without.contains(place.getValue()))
+        .map(place -> new StoredRegister(place.getKey(), get(place.getValue(), place.getKey())))
         .iterator();
   }
 
-  private Stream<Key> keys(String prefix, Optional<Key> after) {
+  private Stream<Map.Entry<Key, Integer>> keys(String prefix, Optional<Key> after) {
     Optional<Key> first = prefix.isEmpty() ? Optional.empty() : Optional.of(new Key(prefix));
     boolean goesOn =
         after.isPresent() && first.filter(key -> key.compareTo(after.get()) > 0).isEmpty();
@@ -148,12 +150,12 @@ public final class RegisterTable {
         goesOn
             ? listed.tailMap(after.get(), false)
             : first.map(key -> listed.tailMap(key, true)).orElse(listed);
-    return rest.keySet().stream().takeWhile(key -> key.text().startsWith(prefix));
+    return rest.entrySet().stream().takeWhile(place -> place.getKey().text().startsWith(prefix));
   }
 
-  private Stream<Key> expired(long untilMillis, Optional<Expiry> after) {
-    return after.map(last -> expiries.tailSet(last, false)).orElse(expiries).stream()
-        .takeWhile(expiry -> expiry.atMillis() <= untilMillis)
-        .map(Expiry::key);
+  private Stream<Map.Entry<Key, Integer>> expired(long untilMillis, Optional<Expiry> after) {
+    return after.map(last -> expiries.tailMap(last, false)).orElse(expiries).entrySet().stream()
+        .takeWhile(place -> place.getKey().atMillis() <= untilMillis)
+        .map(place -> Map.entry(place.getKey().key(), place.getValue()));
   }
 }

@@ -1,3 +1,3 @@
-/// The proposer: carries out one client operation by asking the voters of its key. Begin with
-/// [Coordinator].
+/// The coordinator: takes the operations of this node's clients, reads from a quorum, and sends
+/// changes to a proposer in batches.
 package io.trefoil.core.register.coordinator;

@@ -32,11 +32,8 @@ public interface ClusterDirectory {
   /// The address of a voter.
   Peer peer(NodeId node);
 
-  /// The present run of a node, according to membership; 0 if it is not known.
-  long runOf(NodeId node);
-
   /// Whether a node is alive, according to membership. This decides which nodes are asked first and
-  /// whether a put is blind or refused for lack of space, never which answers count.
+  /// whether a put is refused for lack of space, never which answers count.
   boolean isReachable(NodeId node);
 
   /// Whether a node takes no new values because its disk is full, according to membership.

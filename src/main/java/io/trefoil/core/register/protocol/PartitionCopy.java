@@ -1,6 +1,7 @@
 package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.NodeId;
 
 /// What a replica stores about its copy of a partition, besides the registers. It exists for every
 /// copy on disk, with a vote or without.
@@ -22,8 +23,11 @@ public record PartitionCopy(int partition, long epoch, Ballot floor) {
     return new PartitionCopy(partition, later, floor);
   }
 
-  /// The same copy with a floor that is no lower.
+  /// The same copy with a floor that is no lower, neither as a ballot nor in its time. The time is
+  /// the horizon of the keys that were forgotten.
   public PartitionCopy raised(Ballot ballot) {
-    return new PartitionCopy(partition, epoch, floor.max(ballot));
+    Ballot higher = floor.max(ballot);
+    Ballot latest = new Ballot(higher.epoch(), floor.at().max(ballot.at()), NodeId.NONE, 0);
+    return new PartitionCopy(partition, epoch, higher.max(latest));
   }
 }

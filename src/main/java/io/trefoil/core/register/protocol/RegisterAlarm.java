@@ -1,11 +1,18 @@
 package io.trefoil.core.register.protocol;
 
+import io.trefoil.core.model.Key;
+
 /// When a register machine wants to be woken.
 public sealed interface RegisterAlarm {
 
-  /// A round has lasted long enough: the missing voters are asked again, a pause ends, or the
-  /// operation has reached its deadline.
+  /// The missing voters of a round trip are asked again, or it has reached its deadline.
   record RepeatDue(RoundId roundId) implements RegisterAlarm {}
+
+  /// A batch is sent again, or an operation on its key has reached its deadline.
+  record BatchDue(long batch) implements RegisterAlarm {}
+
+  /// A proposer that lost a round on this key tries again.
+  record PauseEnded(Key key) implements RegisterAlarm {}
 
   /// Time to tell the replicas which ballots every voter holds.
   record SettleDue() implements RegisterAlarm {}

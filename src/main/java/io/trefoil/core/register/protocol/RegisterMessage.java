@@ -1,19 +1,21 @@
 package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.IdempotencyLog;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.OperationKind;
-import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages between coordinators and replicas. Table: docs/internals/protocols/registers.md.
+/// The messages between coordinators, proposers and replicas. Table:
+/// docs/internals/protocols/registers.md.
 public sealed interface RegisterMessage {
 
-  /// A request from a coordinator to a replica, about one key.
+  /// A request to a replica, about one key.
   sealed interface Ask extends RegisterMessage {
     /// The round trip that it belongs to.
     RoundId roundId();
@@ -22,7 +24,7 @@ public sealed interface RegisterMessage {
     KeyLocation location();
   }
 
-  /// An answer to a coordinator.
+  /// The answer of a replica.
   sealed interface Answer extends RegisterMessage {
     /// That of the request.
     RoundId roundId();
@@ -32,32 +34,65 @@ public sealed interface RegisterMessage {
   record Read(RoundId roundId, KeyLocation location, OperationKind kind) implements Ask {}
 
   /// Asks for the promise to accept nothing below this ballot, and for what was accepted so far.
-  record Prepare(RoundId roundId, KeyLocation location, Ballot ballot, OperationInfo operationInfo)
+  ///
+  /// @param mayBeAhead whether the ballot is allowed even if it is far ahead of the replica's clock
+  record Prepare(RoundId roundId, KeyLocation location, Ballot ballot, boolean mayBeAhead)
       implements Ask {}
 
-  /// Asks to accept a record.
+  /// Asks to accept a proposal.
+  record Accept(RoundId roundId, KeyLocation location, Proposal proposal) implements Ask {}
+
+  /// Asks to store chosen outcomes of a key as rows; at least one.
+  record Archive(RoundId roundId, KeyLocation location, List<StoredOutcome> outcomes)
+      implements Ask {}
+
+  /// Asks for the rows of a key with these hashes of Idempotency-Keys; at least one.
+  record Recall(RoundId roundId, KeyLocation location, List<Long> idempotencies) implements Ask {}
+
+  /// Asks a proposer to apply a batch. Points in time are the cluster's, in milliseconds since
+  /// 1970.
   ///
-  /// @param outcomes the new content of the key's log; a blind write has none, and keeps the log
-  /// @param acceptMode whether the ballot was prepared
-  record Accept(
-      RoundId roundId,
-      KeyLocation location,
+  /// @param number rises with each batch of the sender, also from one run to the next
+  /// @param sentMillis when this message was sent. All timeouts count from then
+  /// @param timeoutMillis how long the last of its clients waits
+  /// @param untilMillis how long its receipt is needed; 0 for a batch of reads, which has none
+  /// @param changes in their order. A repeated batch may have only the first ones
+  /// @param hasReads whether the answer must have the record
+  record Submit(
+      Key key,
+      long number,
+      long sentMillis,
+      long timeoutMillis,
+      long untilMillis,
+      List<Request> changes,
+      boolean hasReads)
+      implements RegisterMessage {
+
+    /// Whether the batch has changes, be it only in an earlier message.
+    public boolean hasChanges() {
+      return untilMillis != 0;
+    }
+  }
+
+  /// Answers [Submit].
+  ///
+  /// @param ballot a chosen ballot that includes the batch
+  /// @param acknowledgements how many voters had accepted that
+  /// @param results those of the first changes. The others were not applied, and never will be
+  /// @param found for the batch's reads: the record, if the key has a value
+  record Applied(
+      long batch,
       Ballot ballot,
-      Record record,
-      List<IdempotencyLog.Entry> outcomes,
-      AcceptMode acceptMode,
-      OperationKind kind)
-      implements Ask {}
-
-  /// Asks the first live voter of a key to run an operation as its coordinator.
-  ///
-  /// @param run the receiver's run. After a restart it no longer knows which operations it ran, and
-  ///   drops this message
-  /// @param request the operation; its timeout is the time that is left
-  /// @param deadlineMillis shortly before the client's time is over, by the sender's corrected
-  ///   clock, in milliseconds since 1970. A message that comes later has no effect
-  record Delegate(RoundId roundId, long run, Request request, long deadlineMillis)
+      int acknowledgements,
+      List<ChangeResult> results,
+      Optional<Record> found)
       implements RegisterMessage {}
+
+  /// Answers [Submit]: this proposer does not apply the batch.
+  ///
+  /// @param horizonMillis the key's horizon, if the batch is not beyond it; 0 if another proposer
+  ///   may apply it
+  record Declined(long batch, long horizonMillis) implements RegisterMessage {}
 
   /// Tells a replica which voters hold these ballots.
   record Settle(Holders holders, List<Settled> settled) implements RegisterMessage {}
@@ -70,16 +105,10 @@ public sealed interface RegisterMessage {
   /// Answers [Prepare].
   ///
   /// @param accepted what it had accepted when it promised
-  /// @param log the log that it had accepted by then
-  record Promised(
-      RoundId roundId,
-      Ballot accepted,
-      Optional<Record> record,
-      IdempotencyLog log,
-      OperationHistory history)
+  record Promised(RoundId roundId, Ballot accepted, Optional<Record> record, Ledger ledger)
       implements Answer {}
 
-  /// Answers [Accept].
+  /// Answers [Accept] and [Archive]: it is on disk.
   record Accepted(RoundId roundId) implements Answer {}
 
   /// Answers [Prepare] and [Accept]: the ballot is too low.
@@ -97,8 +126,8 @@ public sealed interface RegisterMessage {
   /// @param epoch this replica's epoch for the partition; 0 if it does not vote for it
   record WrongEpoch(RoundId roundId, long epoch) implements Answer {}
 
-  /// Answers [Delegate].
-  record Delegated(RoundId roundId, Outcome outcome) implements Answer {}
+  /// Answers [Recall] with the rows that the replica has.
+  record Recalled(RoundId roundId, List<StoredOutcome> outcomes) implements Answer {}
 
   /// One key of a [Settle].
   record Settled(Key key, int partition, Ballot ballot) {}
@@ -109,13 +138,5 @@ public sealed interface RegisterMessage {
     ALL,
     /// A quorum, so its record is chosen. Only told of tombstones: listings pass them from then on.
     QUORUM
-  }
-
-  /// Whether the ballot of an [Accept] was prepared.
-  enum AcceptMode {
-    /// It was not: the replica accepts only above everything it has seen.
-    BLIND,
-    /// It was: a quorum promised it.
-    PREPARED
   }
 }

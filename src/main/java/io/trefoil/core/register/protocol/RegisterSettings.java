@@ -9,7 +9,6 @@ import java.util.Set;
 ///
 /// @param maxOpenOperations how many operations a coordinator keeps open; more: more memory under
 ///   load
-/// @param forgetful whether an earlier run of this node may have accepted records
 /// @param collectAfter how long a tombstone that all voters hold is kept. It must exceed the
 ///   difference between clocks: the floor that replaces the tombstone refuses lower ballots
 /// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
@@ -18,7 +17,6 @@ import java.util.Set;
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
     int maxOpenOperations,
-    boolean forgetful,
     Duration collectAfter,
     Duration idempotency,
     RegisterMemory memory,

@@ -1,7 +1,7 @@
 package io.trefoil.core.register.protocol;
 
-/// Identifies one round trip of an operation. An answer returns that of its request.
+/// Identifies one round trip. An answer returns that of its request.
 ///
-/// @param operation the coordinator's number for the operation
-/// @param round counts the round trips of the operation, from 1
+/// @param operation the asker's number for its question
+/// @param round counts the sets of voters that were asked, from 1
 public record RoundId(long operation, int round) {}

@@ -2,6 +2,7 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -9,11 +10,13 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Selection;
-import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.replica.CopyTable;
+import io.trefoil.core.register.replica.OutcomeArchive;
 import io.trefoil.core.register.replica.Replica;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -28,6 +31,8 @@ import java.util.Optional;
 /// The store has the keys in the order of their expiry, so nothing else is read. The first voter of
 /// a key asks all others what they hold. If it is the same, they are told so, and forget it. The
 /// other voters wait longer, so that they do not all ask.
+///
+/// The same reading finds the expired rows of the archive. Each voter removes these alone.
 public final class ExpirySweeper {
 
   /// The ticket of its reads. Those of the registers begin at 1.
@@ -56,8 +61,9 @@ public final class ExpirySweeper {
   private final NodeId self;
   private final ClusterDirectory directory;
   private final HybridClock clock;
-  private final Coordinator coordinator;
+  private final Proposer proposer;
   private final CopyTable copies;
+  private final OutcomeArchive archive;
   private Optional<Expiry> after = Optional.empty();
 
   /// What was read and not asked about yet; at most a page.
@@ -76,7 +82,7 @@ public final class ExpirySweeper {
     }
 
     boolean wasAcceptedSince() {
-      return accepted.at().millis() >= expiry.atMillis();
+      return accepted.millis() >= expiry.atMillis();
     }
   }
 
@@ -84,12 +90,14 @@ public final class ExpirySweeper {
       NodeId self,
       ClusterDirectory directory,
       HybridClock clock,
-      Coordinator coordinator,
-      CopyTable copies) {
+      Proposer proposer,
+      CopyTable copies,
+      OutcomeArchive archive) {
+    this.archive = archive;
     this.self = self;
     this.directory = directory;
     this.clock = clock;
-    this.coordinator = coordinator;
+    this.proposer = proposer;
     this.copies = copies;
   }
 
@@ -108,10 +116,30 @@ public final class ExpirySweeper {
 
   /// The disk has read the next keys that have expired.
   public void scanned(List<StoredRegister> registers, boolean last, RegisterTurn turn) {
-    registers.stream().filter(stored -> isMine(stored, turn)).map(Expired::of).forEach(found::add);
+    boolean hasRows = false;
+    for (StoredRegister stored : registers) {
+      if (ArchiveRow.isRow(stored.key())) {
+        hasRows = true;
+        removeRow(stored, turn);
+      } else if (isMine(stored, turn)) {
+        found.add(Expired.of(stored));
+      }
+    }
     isLastPage = last;
     after = last ? Optional.empty() : Optional.of(expiryOf(registers.getLast()));
-    sweepDue(turn);
+    if (hasRows) {
+      turn.wake(new RegisterAlarm.SweepDue(), STEP);
+    } else {
+      sweepDue(turn);
+    }
+  }
+
+  private void removeRow(StoredRegister row, RegisterTurn turn) {
+    int partition = directory.partitionOf(row.key());
+    directory
+        .replicaSet(partition)
+        .filter(_ -> archive.isExpired(row.register(), turn.now()))
+        .ifPresent(set -> archive.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
   }
 
   /// Goes on with the next keys.
@@ -159,8 +187,8 @@ public final class ExpirySweeper {
     boolean isOfToday =
         voters(key).filter(set -> set.epoch() == expired.accepted.epoch()).isPresent()
             && expired.accepted.equals(expired.promised);
-    if (!isOfToday || !coordinator.repair(key, turn) && !expired.wasAcceptedSince()) {
-      coordinator.rewrite(key, turn);
+    if (!isOfToday || !proposer.repair(key, turn) && !expired.wasAcceptedSince()) {
+      proposer.rewrite(key, turn);
     }
   }
 }

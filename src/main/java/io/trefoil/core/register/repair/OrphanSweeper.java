@@ -2,12 +2,13 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.ring.ReplicaSet;
@@ -19,8 +20,8 @@ import java.util.SequencedSet;
 
 /// Removes orphans: registers without a value that would otherwise stay for ever. These are
 /// - tombstones of an earlier epoch,
-/// - tombstones of which not every voter learned that all hold them, because their coordinator died
-///   or a message was lost,
+/// - tombstones of which not every voter learned that all hold them, because their proposer died or
+///   a message was lost,
 /// - promises for keys that were never written.
 ///
 /// Each is written again as a tombstone, and then collected like any other.
@@ -43,15 +44,15 @@ public final class OrphanSweeper {
   private final NodeId self;
   private final ClusterDirectory directory;
   private final HybridClock clock;
-  private final Coordinator coordinator;
+  private final Proposer proposer;
   private final SequencedSet<Key> found = new LinkedHashSet<>();
 
   public OrphanSweeper(
-      NodeId self, ClusterDirectory directory, HybridClock clock, Coordinator coordinator) {
+      NodeId self, ClusterDirectory directory, HybridClock clock, Proposer proposer) {
     this.self = self;
     this.directory = directory;
     this.clock = clock;
-    this.coordinator = coordinator;
+    this.proposer = proposer;
   }
 
   /// A part of a copy was read.
@@ -73,12 +74,13 @@ public final class OrphanSweeper {
       return isOld(register.promised(), now);
     }
     return register.record().get().value().isEmpty()
+        && !ArchiveRow.isRow(stored.key())
         && set.all().getFirst().equals(self)
         && (register.accepted().epoch() != set.epoch() || isOld(register.accepted(), now));
   }
 
   private boolean isOld(Ballot ballot, Now now) {
-    return clock.wallMillis(now) - ballot.at().millis() > OLD.toMillis();
+    return clock.wallMillis(now) - ballot.millis() > OLD.toMillis();
   }
 
   /// Rewrites the next ones.
@@ -87,7 +89,7 @@ public final class OrphanSweeper {
     for (int written = 0; written < AT_ONCE && next.hasNext(); written++) {
       Key key = next.next();
       next.remove();
-      coordinator.rewrite(key, turn);
+      proposer.rewrite(key, turn);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -55,10 +56,15 @@ public final class OtherVersions {
         turn.announce(new Event.OtherVersionKept(value.key(), value.version()));
         displaced.end(value, true);
       }
-      case Outcome.Refused(var current)
+      case Outcome.Refused _ ->
+          coordinator.run(
+              Request.of(new Operation.Get(value.place(), Consistency.LINEARIZABLE)),
+              (found, later) -> written(each, found, later),
+              turn);
+      case Outcome.Found(var current)
           when !current.flatMap(Record::value).equals(each.record().value()) ->
           write(each, new Condition.Always(), turn);
-      case Outcome.Refused _ -> displaced.end(value, true);
+      case Outcome.Found _ -> displaced.end(value, true);
       case Outcome _ -> displaced.end(value, false);
     }
   }

@@ -5,15 +5,15 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.register.replica.AcceptHistory;
 import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
+import io.trefoil.core.register.replica.OutcomeArchive;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
@@ -36,8 +36,8 @@ public final class PartitionCopies {
   private final CopyTable copies;
   private final RegisterStore store;
   private final PendingKeys pending;
-  private final AcceptHistory history;
-  private final Coordinator coordinator;
+  private final OutcomeArchive archive;
+  private final Proposer proposer;
   private final DisplacedValues displaced;
   private final ArrayDeque<Long> durableTickets = new ArrayDeque<>();
   private final List<Stalled> stalled = new ArrayList<>();
@@ -49,18 +49,18 @@ public final class PartitionCopies {
       CopyTable copies,
       RegisterStore store,
       PendingKeys pending,
-      AcceptHistory history,
-      Coordinator coordinator,
+      OutcomeArchive archive,
+      Proposer proposer,
       DisplacedValues displaced) {
     this.displaced = displaced;
-    this.coordinator = coordinator;
+    this.proposer = proposer;
     this.self = self;
     this.directory = directory;
     this.clock = clock;
     this.copies = copies;
     this.store = store;
     this.pending = pending;
-    this.history = history;
+    this.archive = archive;
   }
 
   /// A record that a promise made here, or a record here, keeps out for now.
@@ -85,7 +85,7 @@ public final class PartitionCopies {
 
   /// A map came into force, or the run begins under the one it ended with.
   public void adopt(RegisterTurn turn) {
-    RegisterWrite.Copied change = copies.adopt(turn.now());
+    RegisterWrite.Copied change = copies.adopt();
     for (int partition : change.erased()) {
       store.erase(partition);
     }
@@ -120,10 +120,9 @@ public final class PartitionCopies {
   /// - A record below a promise made here is not installed. Its key is rewritten above that
   ///   promise, and the page is not complete before this node has accepted that: a copy that lacks
   ///   a chosen record must not count as complete.
-  /// - The same holds for a newer log, which can come with a record that is here already.
+  /// - A row of the archive that has expired is left out.
   /// - The other's promise for earlier epochs is taken over (!). It may replace that of a voter
-  ///   that this node replaces. If it keeps out the record or the log that is here, the key is
-  ///   rewritten, too.
+  ///   that this node replaces. If it keeps out the record that is here, the key is rewritten, too.
   /// - The floor keeps no record out. It was raised by the tombstone of one key, and a record of
   ///   another key below it may well be chosen.
   /// - If this node returned to a partition that went on without it, an older record may have a
@@ -157,6 +156,10 @@ public final class PartitionCopies {
     if (merge.erasures != store.erasuresOf(merge.partition)) {
       return;
     }
+    if (archive.isExpired(stored.register(), turn.now())) {
+      finish(merge);
+      return;
+    }
     Optional<Entry> found = store.find(stored.key());
     if (found.isEmpty()) {
       store.load(merge.partition, stored.key(), later -> merge(stored, merge, later), turn);
@@ -166,7 +169,7 @@ public final class PartitionCopies {
     Register theirs = stored.register();
     if (isNewer(entry.latest, theirs, merge, turn)) {
       stall(stored, merge, turn);
-      coordinator.restore(stored.key(), entry.latest, turn);
+      proposer.restore(stored.key(), entry.latest, turn);
       return;
     }
     if (isDisplacing(entry, merge, stored, turn)) {
@@ -178,12 +181,13 @@ public final class PartitionCopies {
         || isOfEarlierVoters(merged, merge.partition) && isPromisedAway(theirs, merged)) {
       stall(stored, merge, turn);
       if (copies.isOfBefore(merge.partition, entry.latest)) {
-        coordinator.restore(stored.key(), entry.latest, turn);
+        proposer.restore(stored.key(), entry.latest, turn);
       }
-      coordinator.rewrite(stored.key(), turn);
+      proposer.rewrite(stored.key(), turn);
     } else {
       if (!merged.equals(entry.latest)) {
-        take(entry, merged, turn);
+        store.install(entry, merged, turn);
+        store.resize(entry);
       }
       store.whenDurable(entry, _ -> finish(merge), turn);
     }
@@ -208,30 +212,21 @@ public final class PartitionCopies {
         && !displaced.isKept(stored.key(), entry.latest.record().orElseThrow());
   }
 
-  /// The newer record of the two, with the newer log and the higher promise.
+  /// The newer of the two, with the higher promise.
   private static Register merged(Register ours, Register theirs) {
     Register newer = theirs.accepted().above(ours.accepted()) ? theirs : ours;
-    boolean newLog = theirs.log().ballot().above(ours.log().ballot());
-    return new Register(
-        ours.promised().max(theirs.promised()),
-        newer.accepted(),
-        newer.record(),
-        newLog ? theirs.log() : ours.log());
+    return newer.promising(ours.promised().max(theirs.promised()));
   }
 
-  /// Whether a promise in one of the two registers forbids the newer record or log of the merged
-  /// one.
+  /// Whether a promise in one of the two registers forbids the newer record of the merged one.
   private static boolean isPromisedAway(Register one, Register merged) {
-    boolean newRecord = merged.accepted().above(one.accepted());
-    boolean newLog = merged.log().ballot().above(one.log().ballot());
-    return newRecord && one.promised().above(merged.accepted())
-        || newLog && one.promised().above(merged.log().ballot());
+    return merged.accepted().above(one.accepted()) && one.promised().above(merged.accepted());
   }
 
-  /// Whether the record or the log is from before the last change of the voters. For anything
-  /// accepted since then, only each voter's own promises count.
+  /// Whether the record is from before the last change of the voters. For anything accepted since
+  /// then, only each voter's own promises count.
   private boolean isOfEarlierVoters(Register merged, int partition) {
-    long epoch = merged.log().ballot().epoch();
+    long epoch = merged.accepted().epoch();
     return directory.replicaSet(partition).filter(set -> epoch < set.epoch()).isPresent();
   }
 
@@ -252,14 +247,6 @@ public final class PartitionCopies {
     List<Stalled> again = List.copyOf(stalled);
     stalled.clear();
     again.forEach(each -> merge(each.stored, each.merge, turn));
-  }
-
-  private void take(Entry entry, Register merged, RegisterTurn turn) {
-    merged
-        .record()
-        .ifPresent(record -> history.remember(record.version(), merged.accepted(), turn.now()));
-    store.install(entry, merged, turn);
-    store.resize(entry);
   }
 
   private void finish(Merge merge) {

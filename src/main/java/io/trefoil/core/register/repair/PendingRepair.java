@@ -3,7 +3,7 @@ package io.trefoil.core.register.repair;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// Repairs keys that have been pending here for long, because a coordinator died before it told all
+/// Repairs keys that have been pending here for long, because a proposer died before it told all
 /// voters, or a voter was down. Once all voters are alive, they are asked what they hold, and the
 /// newest record is written to all. The key's first voter does that. The others wait longer, so
 /// that they do not all do it.
@@ -67,7 +67,7 @@ public final class PendingRepair {
 
   private final NodeId self;
   private final ClusterDirectory directory;
-  private final Coordinator coordinator;
+  private final Proposer proposer;
   private final PendingKeys pending;
 
   /// The keys whose repair began last; empty if no more were waiting.
@@ -81,10 +81,10 @@ public final class PendingRepair {
   private record CatchingUp(long beganNanos, long untilNanos) {}
 
   public PendingRepair(
-      NodeId self, ClusterDirectory directory, Coordinator coordinator, PendingKeys pending) {
+      NodeId self, ClusterDirectory directory, Proposer proposer, PendingKeys pending) {
     this.self = self;
     this.directory = directory;
-    this.coordinator = coordinator;
+    this.proposer = proposer;
     this.pending = pending;
   }
 
@@ -128,7 +128,7 @@ public final class PendingRepair {
     for (Due due : due(turn.now())) {
       PendingKeys.Entry entry = due.entry();
       boolean hasRoom = group.size() < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
-      if (hasRoom && coordinator.repair(entry.key(), turn)) {
+      if (hasRoom && proposer.repair(entry.key(), turn)) {
         pending.postpone(entry, turn.now());
         group.add(entry.key());
         bytes += entry.valueBytes();
@@ -163,8 +163,7 @@ public final class PendingRepair {
     Map<Integer, Boolean> canRepair = new LinkedHashMap<>();
     Predicate<PendingKeys.Entry> mustWait =
         entry ->
-            !canRepair.computeIfAbsent(entry.partition(), coordinator::canRepair)
-                || isFetched(entry);
+            !canRepair.computeIfAbsent(entry.partition(), proposer::canRepair) || isFetched(entry);
     for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, mustWait)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;

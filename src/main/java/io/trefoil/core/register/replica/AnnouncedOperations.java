@@ -3,8 +3,8 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.RoundId;
 
-/// The operations that one replica has announced as served. Each is announced once, however often
-/// its messages are repeated. The oldest are forgotten.
+/// The reads that one replica has announced as served. Each is announced once, however often its
+/// messages are repeated. The oldest are forgotten.
 final class AnnouncedOperations {
 
   private static final int CAPACITY = 8_192;

@@ -1,6 +1,5 @@
 package io.trefoil.core.register.replica;
 
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
@@ -8,6 +7,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
@@ -45,10 +45,6 @@ public final class CopyTable {
   /// The partitions of which something cannot be read.
   private final SortedSet<Integer> damaged = new TreeSet<>();
 
-  /// When this node entered replica sets in this run, or voted again after it was left out, on the
-  /// monotonic clock. Those of the first epoch are left out: no accept can be older than they are.
-  private final Map<Integer, Long> enteredNanos = new LinkedHashMap<>();
-
   public CopyTable(
       NodeId self, ClusterDirectory directory, Set<Rule> rules, List<PartitionCopy> recovered) {
     this.self = self;
@@ -65,13 +61,13 @@ public final class CopyTable {
   /// Takes over a new map.
   ///
   /// @return the copies that change
-  public RegisterWrite.Copied adopt(Now now) {
+  public RegisterWrite.Copied adopt() {
     List<PartitionCopy> kept = new ArrayList<>();
     List<Integer> erased = new ArrayList<>();
     for (int partition = 0; partition < directory.partitions(); partition++) {
       ReplicaSet set = directory.replicaSet(partition).orElseThrow();
       if (set.contains(self)) {
-        adopt(partition, set, now, kept, erased);
+        adopt(partition, set, kept, erased);
       }
     }
     kept.forEach(this::hold);
@@ -80,30 +76,19 @@ public final class CopyTable {
   }
 
   private void adopt(
-      int partition, ReplicaSet set, Now now, List<PartitionCopy> kept, List<Integer> erased) {
+      int partition, ReplicaSet set, List<PartitionCopy> kept, List<Integer> erased) {
     PartitionCopy copy = held.get(partition);
     long since = set.since(self);
     boolean erases = rules.contains(Rule.ERASE_ON_ENTRY);
     if (copy == null || erases && since > copy.epoch()) {
       kept.add(PartitionCopy.entering(partition, set.epoch()));
-      if (since > FIRST_EPOCH) {
-        enteredNanos.put(partition, now.nanos());
-      }
+
       if (erases && since > FIRST_EPOCH) {
         erased.add(partition);
       }
     } else if (set.epoch() > copy.epoch()) {
       kept.add(copy.in(set.epoch()));
-      if (wasLeftOut(set, copy)) {
-        enteredNanos.put(partition, now.nanos());
-      }
     }
-  }
-
-  /// Whether others may have been a quorum without this voter since its copy's epoch: the partition
-  /// went on with a survivor, or it grew and has shrunk to this voter again.
-  private boolean wasLeftOut(ReplicaSet set, PartitionCopy copy) {
-    return set.isAbsent(self) && set.forced() > copy.epoch() || set.all().size() == 1;
   }
 
   /// The copy of a partition, if there is one.
@@ -163,8 +148,8 @@ public final class CopyTable {
   }
 
   /// Whether a value here would be lost if a record replaced it: the partition went on without this
-  /// node, and the record's writer did not know the value. A write that was outbid has a lower
-  /// version than its place in the order, so its accepted ballot counts, too.
+  /// node, and the record's writer did not know the value. A record that was accepted again has a
+  /// lower version than its place in the order, so its accepted ballot counts, too.
   ///
   /// @param wallMillis the time, milliseconds since 1970
   public boolean isUnknownTo(int partition, Register ours, Record theirs, long wallMillis) {
@@ -199,13 +184,17 @@ public final class CopyTable {
     held.remove(partition);
     partitions.clear(partition);
     damaged.remove(partition);
-    enteredNanos.remove(partition);
   }
 
-  /// How far back this node can remember accepts of a partition: to its entry into the replica set;
-  /// [Long#MAX_VALUE] if it entered before this run or in the first epoch.
-  long memoryMillis(int partition, Now now) {
-    Long entered = enteredNanos.get(partition);
-    return entered == null ? Long.MAX_VALUE : (now.nanos() - entered) / 1_000_000;
+  /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its copy
+  /// is damaged, or if the key is not of that partition at all.
+  long votingEpoch(KeyLocation location) {
+    Optional<ReplicaSet> voters = directory.replicaSet(location.partition());
+    boolean votes =
+        voters.isPresent()
+            && voters.get().contains(self)
+            && !isDamaged(location.partition())
+            && directory.partitionOf(location.key()) == location.partition();
+    return votes ? voters.get().epoch() : 0;
   }
 }

@@ -3,6 +3,7 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -11,6 +12,7 @@ import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.register.protocol.LocalCopies.WriteListener;
+import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
@@ -38,7 +40,11 @@ public final class RegisterStore {
   private record Loading(int partition, Key key, long erasures, List<Continuation> waiting) {}
 
   private record Persisting(
-      Entry entry, Register state, boolean isCopied, List<Continuation> continuations) {}
+      Entry entry,
+      Register state,
+      boolean isCopied,
+      boolean isNews,
+      List<Continuation> continuations) {}
 
   private final CopyTable copies;
   private final Set<Rule> rules;
@@ -145,23 +151,26 @@ public final class RegisterStore {
   }
 
   /// Moves a register on to a new state, and writes it.
-  void persist(Entry entry, Register state, RegisterTurn turn) {
-    persist(entry, state, false, turn);
+  ///
+  /// @param isNews whether watchers are told
+  void persist(Entry entry, Register state, boolean isNews, RegisterTurn turn) {
+    persist(entry, state, false, isNews, turn);
   }
 
   /// The same for a record that another voter had accepted.
   public void install(Entry entry, Register state, RegisterTurn turn) {
-    persist(entry, state, true, turn);
+    persist(entry, state, true, !ArchiveRow.isRow(entry.key), turn);
   }
 
-  private void persist(Entry entry, Register state, boolean isCopied, RegisterTurn turn) {
+  private void persist(
+      Entry entry, Register state, boolean isCopied, boolean isNews, RegisterTurn turn) {
     writeBegan(entry, state);
     Indexed before = Indexed.of(entry.latest);
     cache.advance(entry, state);
     waitingBytes += bytesOf(state);
     long ticket = ++tickets;
     entry.ticket = ticket;
-    persisting.put(ticket, new Persisting(entry, state, isCopied, new ArrayList<>(1)));
+    persisting.put(ticket, new Persisting(entry, state, isCopied, isNews, new ArrayList<>(1)));
     turn.persist(ticket, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
   }
 
@@ -203,12 +212,14 @@ public final class RegisterStore {
   }
 
   /// Forgets a register that has nothing unwritten.
-  void forget(Entry entry, RegisterWrite write, RegisterTurn turn) {
+  ///
+  /// @param copy its partition from now on
+  void forget(Entry entry, PartitionCopy copy, RegisterTurn turn) {
     writeBegan(entry, Register.EMPTY);
     cache.remove(entry);
     Record record = entry.latest.record().orElseThrow();
     write(
-        write,
+        new RegisterWrite.Collected(copy, entry.key, Indexed.of(entry.latest)),
         _ -> {
           writeEnded(entry);
           if (record.value().isPresent()) {
@@ -252,7 +263,7 @@ public final class RegisterStore {
     Persisting done = persisting.remove(ticket);
     Check.that(done != null, () -> "a write is persisted once: " + ticket);
     waitingBytes -= bytesOf(done.state());
-    if (done.state().accepted().above(done.entry().durable().accepted())) {
+    if (done.isNews() && done.state().accepted().above(done.entry().durable().accepted())) {
       HeldKey held = HeldKey.of(new StoredRegister(done.entry().key, done.state()));
       changes.add(new AcceptedChange(done.entry().partition, held, done.isCopied()));
     }

@@ -4,27 +4,29 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.IdempotencyLog;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
-import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.OperationHistory;
-import io.trefoil.core.register.protocol.OperationInfo;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
+import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;
+import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
@@ -35,12 +37,12 @@ import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore.Continuation;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
-import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /// The acceptor: one node's copies of the registers it votes for
 /// (docs/internals/protocols/registers.md).
@@ -50,14 +52,16 @@ import java.util.TreeSet;
 /// read does not wait for a sync, and does not show an accept that a crash could still undo.
 ///
 /// A replica votes only in the partition's epoch that it knows, only while it holds a lease, and
-/// never at or below its copy's floor.
+/// begins no term at or below its copy's floor.
 public final class Replica {
 
   /// How long an expired value is kept, so that it has expired for every reader: much longer than
   /// the clocks of two nodes differ.
   public static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
 
-  private final NodeId self;
+  /// After this time a tombstone is looked at again, because clocks may have been set.
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Set<Rule> rules;
@@ -68,53 +72,52 @@ public final class Replica {
   private final SortedSet<Integer> copying = new TreeSet<>();
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
   private final LargeAnswers largeAnswers = new LargeAnswers();
-  private final AcceptHistory history;
-  private final OutcomeAges outcomeAges;
+  private final Retention retention;
+  private final OutcomeArchive archive;
   private final DisplacedValues displaced;
   private boolean refusesValues;
 
   public Replica(
-      NodeId self,
       ClusterDirectory directory,
       HybridClock clock,
       Set<Rule> rules,
       CopyTable copies,
       RegisterStore store,
       PendingKeys pending,
-      AcceptHistory history,
+      OutcomeArchive archive,
       TombstoneCollector collector,
-      OutcomeAges outcomeAges,
+      Retention retention,
       DisplacedValues displaced) {
     this.displaced = displaced;
     this.collector = collector;
-    this.outcomeAges = outcomeAges;
-    this.self = self;
+    this.retention = retention;
+
     this.clock = clock;
     this.directory = directory;
     this.rules = rules;
     this.copies = copies;
     this.store = store;
     this.pending = pending;
-    this.history = history;
+    this.archive = archive;
   }
 
-  /// A coordinator that waits for an answer.
+  /// A node that waits for an answer.
   ///
   /// @param sinceNanos when its request arrived
   private record Caller(Peer peer, long sinceNanos) {}
 
-  /// A request of a coordinator. A replica that may not vote does not answer.
+  /// A request of a coordinator or a proposer. A replica that may not vote does not answer.
   public void asked(Peer from, Ask ask, RegisterTurn turn) {
     asked(new Caller(from, turn.nanos()), ask, turn);
   }
 
   private void asked(Caller from, Ask ask, RegisterTurn turn) {
-    if (!directory.mayVote(turn.now()) || refusesValues && carriesValue(ask, turn.now())) {
+    KeyLocation location = ask.location();
+    if (!directory.mayVote(turn.now()) || ArchiveRow.isRow(location.key())) {
       return;
     }
-    KeyLocation location = ask.location();
-    long epoch = votingEpoch(location);
-    if (epoch != location.epoch() && (epoch == 0 || rules.contains(Rule.REFUSE_OTHER_EPOCH))) {
+    long epoch = copies.votingEpoch(location);
+    if (epoch == 0 || epoch != location.epoch() && rules.contains(Rule.REFUSE_OTHER_EPOCH)) {
       turn.send(from.peer(), new WrongEpoch(ask.roundId(), epoch));
       return;
     }
@@ -123,13 +126,52 @@ public final class Replica {
     if (needsDisk && store.isBehind()) {
       return;
     }
-    if (entry.isPresent()) {
-      serve(entry.get(), from, ask, turn);
-    } else {
-      int bytes = ask instanceof Accept accept ? accept.record().valueBytes() : 0;
-      store.load(
-          location.partition(), location.key(), bytes, later -> asked(from, ask, later), turn);
+    switch (ask) {
+      case Archive outcomes -> archive.store(from.peer(), outcomes, turn);
+      case Recall recall -> archive.recall(from.peer(), recall, turn);
+      case Ask _ when entry.isEmpty() -> {
+        int bytes = ask instanceof Accept accept ? accept.proposal().record().valueBytes() : 0;
+        store.load(
+            location.partition(), location.key(), bytes, later -> asked(from, ask, later), turn);
+      }
+      case Read read -> report(entry.get(), from, read, turn);
+      case Prepare prepare -> promise(entry.get(), from, prepare, turn);
+      case Accept accept -> accept(entry.get(), from, accept, turn);
     }
+  }
+
+  /// Gives this node's proposer the newest state of a register, now or when it is loaded;
+  /// [Register#EMPTY] if this replica cannot vote for it now.
+  public void latest(
+      KeyLocation location, BiConsumer<Register, RegisterTurn> then, RegisterTurn turn) {
+    Optional<Entry> entry = store.find(location.key());
+    if (!canVote(location, turn.now())) {
+      then.accept(Register.EMPTY, turn);
+    } else if (entry.isPresent()) {
+      then.accept(entry.get().latest, turn);
+    } else {
+      store.load(
+          location.partition(), location.key(), 0, later -> latest(location, then, later), turn);
+    }
+  }
+
+  /// Accepts the next step of this node's own term at once, if it has promised nothing since the
+  /// last. It answers when it is asked like the other voters.
+  ///
+  /// @return whether it has accepted
+  public boolean acceptNext(
+      KeyLocation location, Ballot last, Proposal proposal, RegisterTurn turn) {
+    Optional<Entry> entry = store.find(location.key());
+    return entry.isPresent()
+        && entry.get().latest.promised().equals(last)
+        && canVote(location, turn.now())
+        && take(entry.get(), proposal, turn.nanos(), turn);
+  }
+
+  private boolean canVote(KeyLocation location, Now now) {
+    return directory.mayVote(now)
+        && copies.votingEpoch(location) == location.epoch()
+        && !store.isBehind();
   }
 
   /// Sets whether this replica stores no values, because its disk is full. It then does not answer
@@ -139,7 +181,7 @@ public final class Replica {
     refusesValues = isExhausted;
   }
 
-  /// A coordinator reports which ballots a quorum or all voters hold.
+  /// A proposer reports which ballots a quorum or all voters hold.
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
       Continuation release = later -> release(each, settle.holders(), later);
@@ -185,7 +227,7 @@ public final class Replica {
   private void collectionDue(Tombstone tombstone, RegisterTurn turn) {
     KeyLocation location =
         new KeyLocation(tombstone.key(), tombstone.partition(), tombstone.ballot().epoch());
-    if (votingEpoch(location) != location.epoch()) {
+    if (copies.votingEpoch(location) != location.epoch()) {
       return;
     }
     Optional<Entry> found = store.find(tombstone.key());
@@ -194,7 +236,8 @@ public final class Replica {
           tombstone.partition(), tombstone.key(), later -> collectionDue(tombstone, later), turn);
     } else if (isForgettable(found.get(), tombstone.ballot(), turn.now())
         && tombstone.ballot().at().millis() <= clock.wallMillis(turn.now())) {
-      if (copying.contains(tombstone.partition())) {
+      if (copying.contains(tombstone.partition())
+          || ledgerNeededFor(found.get(), turn.now()).isPositive()) {
         collectLater(found.get(), turn);
       } else {
         collect(found.get(), tombstone.ballot(), turn);
@@ -203,18 +246,24 @@ public final class Replica {
   }
 
   private void collectLater(Entry entry, RegisterTurn turn) {
-    Duration wait = outcomesLeft(entry, turn.now());
-    if (wait.isPositive() || collector.isFull()) {
+    Duration wait = ledgerNeededFor(entry, turn.now());
+    if (wait.compareTo(collector.delay().multipliedBy(2)) > 0 || collector.isFull()) {
       unlist(entry, entry.latest.accepted(), turn);
     }
     collector.add(entry.partition, entry.key, entry.latest.accepted(), wait, turn);
   }
 
-  /// How long the outcomes stored with a tombstone are still needed. They would go with it (!).
-  private Duration outcomesLeft(Entry entry, Now now) {
-    return rules.contains(Rule.OUTLAST_OUTCOMES)
-        ? outcomeAges.left(entry.latest.log(), now)
-        : Duration.ZERO;
+  /// How long the ledger of a tombstone is still needed. Its outcomes would go with it (!). The
+  /// time of its receipts becomes the floor, so that must lie in the past for all clocks.
+  private Duration ledgerNeededFor(Entry entry, Now now) {
+    Ledger ledger = entry.latest.ledger();
+    long receipts =
+        ledger.receiptsUntilMillis() + collector.delay().toMillis() - clock.wallMillis(now);
+    long outcomes =
+        rules.contains(Rule.OUTLAST_OUTCOMES)
+            ? retention.leftMillis(ledger.outcomesUntilMillis(), now)
+            : 0;
+    return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), LONGEST_WAIT.toMillis()));
   }
 
   /// Begins or ends the copying of a partition from other voters. Their answers may be older than a
@@ -227,10 +276,6 @@ public final class Replica {
     } else {
       copying.remove(partition);
     }
-  }
-
-  private boolean carriesValue(Ask ask, Now now) {
-    return ask instanceof Accept accept && accept.record().visibleAt(clock.wallMillis(now));
   }
 
   /// Whether a tombstone or an expired value that all present voters hold may be forgotten. It must
@@ -256,147 +301,126 @@ public final class Replica {
   }
 
   private void collect(Entry entry, Ballot ballot, RegisterTurn turn) {
-    PartitionCopy copy =
-        copies.raise(entry.partition, rules.contains(Rule.RAISE_FLOOR) ? ballot : Ballot.ZERO);
+    var horizon = HybridTimestamp.ofMillis(entry.latest.ledger().receiptsUntilMillis());
+    Ballot floor = ballot.max(new Ballot(ballot.epoch(), horizon, NodeId.NONE, 0));
     store.forget(
-        entry, new RegisterWrite.Collected(copy, entry.key, Indexed.of(entry.latest)), turn);
+        entry,
+        copies.raise(entry.partition, rules.contains(Rule.RAISE_FLOOR) ? floor : Ballot.ZERO),
+        turn);
   }
 
-  /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its copy
-  /// is damaged, or if the key is not of that partition at all.
-  private long votingEpoch(KeyLocation location) {
-    Optional<ReplicaSet> voters = directory.replicaSet(location.partition());
-    boolean votes =
-        voters.isPresent()
-            && voters.get().contains(self)
-            && !copies.isDamaged(location.partition())
-            && directory.partitionOf(location.key()) == location.partition();
-    return votes ? voters.get().epoch() : 0;
-  }
-
-  private void serve(Entry entry, Caller from, Ask ask, RegisterTurn turn) {
-    switch (ask) {
-      case Read read -> report(entry, from, read, turn);
-      case Prepare prepare -> promise(entry, from, prepare, turn);
-      case Accept accept -> accept(entry, from, accept, turn);
-    }
-  }
-
+  /// A repair only compares ballots, so it gets no value, and waits for what is being written.
   private void report(Entry entry, Caller from, Read read, RegisterTurn turn) {
+    if (read.kind() == OperationKind.REPAIR) {
+      var ballot = new Reported(read.roundId(), entry.latest.accepted(), Optional.empty());
+      store.answer(entry, later -> later.send(from.peer(), ballot), turn);
+      return;
+    }
     Register register = rules.contains(Rule.PERSIST_BEFORE_ANSWER) ? entry.durable : entry.latest;
-    Optional<Record> seen =
-        register.record().filter(r -> r.visibleAt(clock.wallMillis(turn.now())));
-    announce(from, read, read.kind(), seen.isPresent(), seen, turn);
-    // A repair first compares ballots. Values can be large, and a busy node is behind with repairs.
-    Optional<Record> told =
-        read.kind() == OperationKind.REPAIR ? Optional.empty() : register.record();
+    Optional<Record> record = register.record();
+    if (read.kind() == OperationKind.READ
+        && announcedOperations.first(from.peer().id(), read.roundId())) {
+      Optional<Record> seen = record.filter(r -> r.visibleAt(clock.wallMillis(turn.now())));
+      announce(
+          entry, new Proposal.Served(read.kind(), seen.isPresent()), seen, from.sinceNanos(), turn);
+    }
     largeAnswers.send(
-        from.peer(), new Reported(read.roundId(), register.accepted(), told), told, turn);
+        from.peer(), new Reported(read.roundId(), register.accepted(), record), record, turn);
   }
 
   private void promise(Entry entry, Caller from, Prepare prepare, RegisterTurn turn) {
     Register register = entry.latest;
     Ballot ballot = prepare.ballot();
-    Ballot bid = register.promised().max(copies.floor(entry.partition));
-    boolean repairs = prepare.operationInfo().kind() == OperationKind.REPAIR;
-    if (!repairs && isTooFarAhead(ballot, bid, turn.now())) {
-      turn.send(from.peer(), new TooFarAhead(prepare.roundId(), clock.wallMillis(turn.now())));
-    } else if (ballot.equals(register.promised()) && ballot.above(register.accepted())) {
-      store.answer(
-          entry, later -> send(from, promised(register, prepare, later.now()), later), turn);
-    } else if (!ballot.above(bid)) {
-      turn.send(from.peer(), new Outbid(prepare.roundId(), bid));
-    } else {
-      boolean refuses = refuses(prepare.operationInfo(), register, turn.now());
-      Promised promise = promised(register, prepare, turn.now());
-      store.persist(entry, register.promising(ballot), turn);
-      store.answer(
-          entry,
-          later -> {
-            if (refuses) {
-              OperationKind kind = prepare.operationInfo().kind();
-              announce(from, prepare, kind, false, register.record(), later);
-            }
-            send(from, promise, later);
-          },
-          turn);
-    }
-  }
-
-  private void send(Caller to, Promised promise, RegisterTurn turn) {
-    largeAnswers.send(to.peer(), promise, promise.record(), turn);
-  }
-
-  private Promised promised(Register register, Prepare prepare, Now now) {
-    int partition = prepare.location().partition();
-    OperationHistory remembered = history.of(prepare.operationInfo(), now);
-    return new Promised(
-        prepare.roundId(),
-        register.accepted(),
-        register.record(),
-        outcomeAges.remaining(register.log(), now),
-        remembered.within(copies.memoryMillis(partition, now)));
-  }
-
-  private void accept(Entry entry, Caller from, Accept accept, RegisterTurn turn) {
-    Register register = entry.latest;
-    Ballot ballot = accept.ballot();
     Ballot floor = copies.floor(entry.partition);
     Ballot bid = register.promised().max(floor);
-    long wallMillis = clock.wallMillis(turn.now());
-    if (ballot.equals(register.accepted())) {
-      store.answer(entry, later -> later.send(from.peer(), new Accepted(accept.roundId())), turn);
-    } else if (copies.isNewer(entry.partition, register, accept.record(), wallMillis)) {
-      // The older record must not replace this one. It will be replaced by it.
-      return;
-    } else if (isTooFarAhead(ballot, bid, turn.now())) {
-      turn.send(from.peer(), new TooFarAhead(accept.roundId(), wallMillis));
-    } else if (isOutbid(accept, register) || !ballot.above(floor)) {
-      turn.send(from.peer(), new Outbid(accept.roundId(), bid));
-    } else if (copies.isUnknownTo(entry.partition, register, accept.record(), wallMillis)
-        && !displaced.isKept(entry.key, register.record().orElseThrow())) {
-      // The value here is first kept under another key. The coordinator will ask again.
-      return;
+    boolean isRepeated = ballot.equals(register.promised()) && ballot.above(register.accepted());
+    if (!prepare.mayBeAhead() && isTooFarAhead(ballot, bid, turn.now())) {
+      turn.send(from.peer(), new TooFarAhead(prepare.roundId(), clock.wallMillis(turn.now())));
+    } else if (!isRepeated && !ballot.above(bid)) {
+      turn.send(from.peer(), new Outbid(prepare.roundId(), bid));
     } else {
-      Record record = accept.record();
-      take(entry, Register.accepting(ballot, record, logAfter(accept, register, turn.now())), turn);
+      if (!isRepeated) {
+        store.persist(entry, register.promising(ballot), false, turn);
+      }
+      Ledger ledger =
+          register.record().isPresent()
+              ? register.ledger()
+              : Ledger.forgottenUpTo(floor.at().millis());
+      var promise = new Promised(prepare.roundId(), register.accepted(), register.record(), ledger);
       store.answer(
-          entry,
-          later -> {
-            announce(from, accept, accept.kind(), true, Optional.of(record), later);
-            later.send(from.peer(), new Accepted(accept.roundId()));
-          },
-          turn);
+          entry, later -> largeAnswers.send(from.peer(), promise, promise.record(), later), turn);
     }
   }
 
-  /// A prepared accept replaces the log. A blind one has not read it, and leaves it as it is (!).
-  private IdempotencyLog logAfter(Accept accept, Register before, Now now) {
-    IdempotencyLog log =
-        switch (accept.acceptMode()) {
-          case BLIND -> rules.contains(Rule.KEEP_OUTCOMES) ? before.log() : IdempotencyLog.EMPTY;
-          case PREPARED -> new IdempotencyLog(accept.ballot(), accept.outcomes());
-        };
-    return outcomeAges.remaining(log, now);
+  /// The floor stands for registers that were forgotten. So it does not end the term of one that is
+  /// still here.
+  private void accept(Entry entry, Caller from, Accept accept, RegisterTurn turn) {
+    Register register = entry.latest;
+    Ballot ballot = accept.proposal().ballot();
+    Ballot floor =
+        ballot.sharesTermWith(register.accepted()) ? Ballot.ZERO : copies.floor(entry.partition);
+    Ballot bid = register.promised().max(floor);
+    boolean isRepeated = ballot.equals(register.accepted());
+    if (!isRepeated && isTooFarAhead(ballot, bid, turn.now())) {
+      turn.send(from.peer(), new TooFarAhead(accept.roundId(), clock.wallMillis(turn.now())));
+    } else if (!isRepeated && (register.promised().above(ballot) || !ballot.above(floor))) {
+      turn.send(from.peer(), new Outbid(accept.roundId(), bid));
+    } else if (isRepeated || take(entry, accept.proposal(), from.sinceNanos(), turn)) {
+      store.answer(entry, later -> later.send(from.peer(), new Accepted(accept.roundId())), turn);
+    }
   }
 
-  private void take(Entry entry, Register accepted, RegisterTurn turn) {
-    Record record = accepted.record().orElseThrow();
-    history.remember(record.version(), accepted.accepted(), turn.now());
-    pending.add(entry.partition, entry.key, accepted.accepted(), record.valueBytes(), turn.now());
-    store.persist(entry, accepted, turn);
+  /// Stores a proposal whose ballot is high enough. One that changes only the ledger is no news for
+  /// watchers, and needs no space for a new value.
+  ///
+  /// @return false if it cannot be stored now. The proposer will ask again
+  private boolean take(Entry entry, Proposal proposal, long sinceNanos, RegisterTurn turn) {
+    Record record = proposal.record();
+    Record held = entry.latest.record().orElseGet(() -> Record.tombstone(Version.NONE));
+    boolean isNews =
+        proposal.isRepair()
+            || !held.version().equals(record.version())
+            || held.value().isPresent() != record.value().isPresent();
+    long wallMillis = clock.wallMillis(turn.now());
+    if (refusesValues && isNews && record.visibleAt(wallMillis)
+        || wouldBeLost(entry, record, wallMillis)) {
+      return false;
+    }
+    pending.add(entry.partition, entry.key, proposal.ballot(), record.valueBytes(), turn.now());
+    store.persist(
+        entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);
     store.resize(entry);
+    Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
+    store.answer(
+        entry,
+        later ->
+            proposal.served().forEach(each -> announce(entry, each, written, sinceNanos, later)),
+        turn);
+    return true;
   }
 
-  private boolean isOutbid(Accept accept, Register register) {
-    int order = accept.ballot().compareTo(register.promised());
-    return switch (accept.acceptMode()) {
-      case BLIND ->
-          rules.contains(Rule.BLIND_ABOVE_PROMISE)
-              ? order <= 0
-              : !accept.ballot().above(register.accepted());
-      case PREPARED -> order < 0;
-    };
+  /// Whether the record here is one that its partition went on without. It is first written again,
+  /// or kept under another key.
+  private boolean wouldBeLost(Entry entry, Record next, long wallMillis) {
+    return copies.isNewer(entry.partition, entry.latest, next, wallMillis)
+        || copies.isUnknownTo(entry.partition, entry.latest, next, wallMillis)
+            && !displaced.isKept(entry.key, entry.latest.record().orElseThrow());
+  }
+
+  private static void announce(
+      Entry entry,
+      Proposal.Served served,
+      Optional<Record> record,
+      long sinceNanos,
+      RegisterTurn turn) {
+    turn.announce(
+        new Event.ReplicaServed(
+            served.kind(),
+            entry.key,
+            entry.partition,
+            served.success(),
+            record,
+            turn.nanos() - sinceNanos));
   }
 
   /// Whether a ballot comes from a clock that is far ahead. It is refused, so that such a clock
@@ -404,31 +428,9 @@ public final class Replica {
   /// whichever is later: a ballot that was accepted before the clocks were corrected must stay
   /// beatable. A repair is exempt. It may have to beat a promise that a single voter made to a
   /// wrong clock; that voter's copy would otherwise stay incomplete until that time. An operation
-  /// that has to beat such a promise for a quorum says that it is a repair.
+  /// that has to beat such a promise for a quorum says so.
   private boolean isTooFarAhead(Ballot ballot, Ballot bid, Now now) {
     long reference = Math.max(clock.wallMillis(now), bid.at().millis());
     return ballot.at().millis() > reference + HybridClock.MAX_AHEAD_MILLIS;
-  }
-
-  private boolean refuses(OperationInfo operationInfo, Register register, Now now) {
-    return operationInfo.kind() != OperationKind.READ
-        && !operationInfo.condition().holdsFor(register.record(), clock.wallMillis(now));
-  }
-
-  private void announce(
-      Caller from,
-      Ask ask,
-      OperationKind kind,
-      boolean success,
-      Optional<Record> record,
-      RegisterTurn turn) {
-    boolean asked = kind != OperationKind.REPAIR && kind != OperationKind.INSPECT;
-    if (asked && announcedOperations.first(from.peer().id(), ask.roundId())) {
-      KeyLocation location = ask.location();
-      long nanos = turn.nanos() - from.sinceNanos();
-      turn.announce(
-          new Event.ReplicaServed(
-              kind, location.key(), location.partition(), success, record, nanos));
-    }
   }
 }

@@ -48,6 +48,11 @@ public final class TombstoneCollector {
     this.delay = delay;
   }
 
+  /// How long a tombstone waits at least.
+  Duration delay() {
+    return delay;
+  }
+
   /// Whether no further tombstone is taken.
   boolean isFull() {
     return freeBytes <= 0;

@@ -15,10 +15,9 @@ import java.util.List;
 /// with a probability of 2^-64.
 ///
 /// Tombstones count like values, because a copy that lacks a tombstone may hold the deleted value
-/// (decision 0012). Where a key's idempotency log is older than its record, the log's ballot counts
-/// too: copies may differ in it alone. A promise also counts if it is above the record, or if there
-/// is no record. It has a different hash than a record under the same ballot: one copy may have
-/// accepted what another has only promised.
+/// (decision 0012). A promise also counts if it is above the record, or if there is no record. It
+/// has a different hash than a record under the same ballot: one copy may have accepted what
+/// another has only promised.
 public final class BucketSums {
 
   /// The number of buckets: the number of bits of a `long`.
@@ -82,7 +81,7 @@ public final class BucketSums {
   public static long hash(long token, Register register) {
     long hash = 0;
     if (register.record().isPresent()) {
-      hash += hash(token, register.accepted()) + hashOfLog(token, register);
+      hash += hash(token, register.accepted());
     }
     if (register.promised().above(register.accepted())) {
       hash += hash(mix(token), register.promised());
@@ -90,18 +89,11 @@ public final class BucketSums {
     return hash;
   }
 
-  /// A log that was accepted with its record is known by the record's ballot.
-  private static long hashOfLog(long token, Register register) {
-    Ballot ballot = register.log().ballot();
-    boolean older = !ballot.equals(Ballot.ZERO) && !ballot.equals(register.accepted());
-    return older ? hash(~token, ballot) : 0;
-  }
-
   private static long hash(long token, Ballot ballot) {
     long hash = mix(token ^ ballot.epoch());
     hash = mix(hash ^ ballot.at().bits());
     hash = mix(hash ^ ballot.node().bits());
-    return mix(hash ^ ballot.draw());
+    return mix(mix(hash ^ ballot.draw()) ^ ballot.step());
   }
 
   /// Spreads every bit over all: the finalizer of splitmix64 (Steele, Lea, Flood, 2014).

@@ -1,13 +1,18 @@
-package io.trefoil.core.register.coordinator;
+package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.ReplicaState;
 import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
+import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
@@ -17,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The answers to one round of an operation, by voter.
-final class Tally {
+/// The answers to one round trip, by voter.
+public final class Tally {
 
   private final ReplicaSet voters;
   private final Map<NodeId, Answer> granted = new LinkedHashMap<>(4);
@@ -28,18 +33,18 @@ final class Tally {
     this.voters = voters;
   }
 
-  ReplicaSet voters() {
+  public ReplicaSet voters() {
     return voters;
   }
 
   /// Counts an answer. A voter that granted once has granted, whatever it says to a repetition.
-  void add(NodeId voter, Answer answer) {
+  public void add(NodeId voter, Answer answer) {
     switch (answer) {
-      case RegisterMessage.Reported _, RegisterMessage.Promised _, RegisterMessage.Accepted _ -> {
+      case RegisterMessage.Reported _, RegisterMessage.Promised _, Accepted _, Recalled _ -> {
         granted.put(voter, answer);
         refused.remove(voter);
       }
-      case RegisterMessage.Outbid _, RegisterMessage.TooFarAhead _, RegisterMessage.Delegated _ -> {
+      case RegisterMessage.Outbid _, RegisterMessage.TooFarAhead _ -> {
         if (!granted.containsKey(voter)) {
           refused.put(voter, answer);
         }
@@ -50,38 +55,38 @@ final class Tally {
     }
   }
 
-  Map<NodeId, Answer> granted() {
+  public Map<NodeId, Answer> granted() {
     return granted;
   }
 
-  boolean isQuorum() {
+  public boolean isQuorum() {
     return Quorum.isMet(voters, granted.keySet());
   }
 
-  boolean isUnanimous() {
+  public boolean isUnanimous() {
     return granted.size() == voters.all().size();
   }
 
-  boolean isRefused() {
+  public boolean isRefused() {
     return !refused.isEmpty();
   }
 
   /// Whether the refusals leave no quorum.
-  boolean isLost() {
+  public boolean isLost() {
     return isRefused() && !Quorum.isPossibleWithout(voters, refused.keySet());
   }
 
-  boolean hasAnswered(NodeId voter) {
+  public boolean hasAnswered(NodeId voter) {
     return granted.containsKey(voter) || refused.containsKey(voter);
   }
 
   /// The voters that gave no answer at all.
-  List<NodeId> missing() {
+  public List<NodeId> missing() {
     return voters.where(voter -> !hasAnswered(voter));
   }
 
   /// What the voters that answered a [Reported] hold.
-  List<ReplicaState> states() {
+  public List<ReplicaState> states() {
     List<ReplicaState> states = new ArrayList<>(granted.size());
     granted.forEach(
         (voter, answer) -> {
@@ -93,7 +98,7 @@ final class Tally {
   }
 
   /// The highest ballot that a refusal named.
-  Ballot highestBid() {
+  public Ballot highestBid() {
     Ballot highest = Ballot.ZERO;
     for (Answer answer : refused.values()) {
       if (answer instanceof Outbid(_, Ballot bid)) {
@@ -109,7 +114,7 @@ final class Tally {
   ///
   /// @param reachMillis every replica follows ballots up to this time, milliseconds since 1970
   /// @param live only these voters can make a quorum
-  Ballot bidToBeat(long reachMillis, LiveVoters live) {
+  public Ballot bidToBeat(long reachMillis, LiveVoters live) {
     Ballot within = Ballot.ZERO;
     List<NodeId> beyond = new ArrayList<>(voters.all().size());
     for (Map.Entry<NodeId, Answer> refusal : refused.entrySet()) {
@@ -125,18 +130,18 @@ final class Tally {
   }
 
   /// Whether a voter refused the ballot as too far ahead of its clock.
-  boolean isTooFarAhead() {
+  public boolean isTooFarAhead() {
     return refused.values().stream().anyMatch(RegisterMessage.TooFarAhead.class::isInstance);
   }
 
   /// Whether all voters answered and report the same ballot as accepted last.
-  boolean isAgreed() {
+  public boolean isAgreed() {
     return isUnanimous()
         && granted.values().stream().map(Tally::acceptedBallot).distinct().count() == 1;
   }
 
   /// Whether a quorum reports this ballot as accepted last. Then its record is chosen.
-  boolean isChosen(Ballot ballot) {
+  public boolean isChosen(Ballot ballot) {
     List<NodeId> holders = new ArrayList<>(voters.all().size());
     for (Map.Entry<NodeId, Answer> grant : granted.entrySet()) {
       if (acceptedBallot(grant.getValue()).equals(ballot)) {
@@ -147,7 +152,7 @@ final class Tally {
   }
 
   /// The highest ballot reported as accepted.
-  Ballot highestAccepted() {
+  public Ballot highestAccepted() {
     Ballot highest = Ballot.ZERO;
     for (Answer answer : granted.values()) {
       highest = highest.max(acceptedBallot(answer));
@@ -155,40 +160,48 @@ final class Tally {
     return highest;
   }
 
-  /// The record that was accepted under that ballot.
-  Optional<Record> newestRecord() {
+  /// The record that was reported under that ballot.
+  public Optional<Record> newestRecord() {
     Ballot highest = highestAccepted();
     for (Answer answer : granted.values()) {
-      if (acceptedBallot(answer).equals(highest)) {
-        return recordOf(answer);
+      if (answer instanceof Reported reported && reported.accepted().equals(highest)) {
+        return reported.record();
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<Record> recordOf(Answer answer) {
-    return switch (answer) {
-      case Reported reported -> reported.record();
-      case Promised promised -> promised.record();
-      case RegisterMessage.Accepted _,
-          RegisterMessage.Outbid _,
-          RegisterMessage.TooFarAhead _,
-          RegisterMessage.WrongEpoch _,
-          RegisterMessage.Delegated _ ->
-          Optional.empty();
-    };
+  /// The newest state in the promises for a ballot. If no voter has a record, the latest horizon
+  /// counts.
+  public Register newestState(Ballot ballot) {
+    Register newest = Register.EMPTY.promising(ballot);
+    for (Answer answer : granted.values()) {
+      if (answer instanceof Promised(_, Ballot accepted, var record, Ledger ledger)
+          && ballot.above(accepted)) {
+        int order = accepted.compareTo(newest.accepted());
+        if (order > 0 || order == 0 && ledger.horizonMillis() > newest.ledger().horizonMillis()) {
+          newest = new Register(ballot, accepted, record, ledger);
+        }
+      }
+    }
+    return newest;
   }
 
-  static Ballot acceptedBallot(Answer answer) {
-    return switch (answer) {
-      case Reported reported -> reported.accepted();
-      case Promised promised -> promised.accepted();
-      case RegisterMessage.Accepted _,
-          RegisterMessage.Outbid _,
-          RegisterMessage.TooFarAhead _,
-          RegisterMessage.WrongEpoch _,
-          RegisterMessage.Delegated _ ->
-          Ballot.ZERO;
-    };
+  /// The rows that any voter has in its archive.
+  public List<StoredOutcome> recalled() {
+    List<StoredOutcome> all = new ArrayList<>();
+    for (Answer answer : granted.values()) {
+      if (answer instanceof Recalled recalled) {
+        all.addAll(recalled.outcomes());
+      }
+    }
+    return all;
+  }
+
+  private static Ballot acceptedBallot(Answer answer) {
+    if (answer instanceof Promised promised) {
+      return promised.accepted();
+    }
+    return answer instanceof Reported reported ? reported.accepted() : Ballot.ZERO;
   }
 }

@@ -1,4 +1,4 @@
-package io.trefoil.core.register.coordinator;
+package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.model.NodeId;
@@ -8,12 +8,11 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The voters that membership holds to be alive. They are asked first, and they decide whether a
-/// put is blind, or refused for lack of space. That never changes which answers make a quorum.
-final class LiveVoters {
+/// put is refused for lack of space. That never changes which answers make a quorum.
+public final class LiveVoters {
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -34,28 +33,23 @@ final class LiveVoters {
   }
 
   /// Whether the live voters are a quorum.
-  boolean areQuorum(ReplicaSet voters) {
+  public boolean areQuorum(ReplicaSet voters) {
     return Quorum.isMet(voters, of(voters));
   }
 
-  /// Whether every voter is alive.
-  boolean areAllAlive(ReplicaSet voters) {
-    return of(voters).size() == voters.all().size();
-  }
-
   /// Whether the live voters are a quorum without some of them.
-  boolean areQuorumWithout(ReplicaSet voters, List<NodeId> some) {
+  public boolean areQuorumWithout(ReplicaSet voters, List<NodeId> some) {
     return Quorum.isMet(voters, of(voters).stream().filter(v -> !some.contains(v)).toList());
   }
 
   /// Whether every voter is alive and has space for values.
-  boolean areAllAliveWithSpace(ReplicaSet voters) {
-    return areAllAlive(voters) && voters.where(isFull).isEmpty();
+  public boolean areAllAliveWithSpace(ReplicaSet voters) {
+    return of(voters).size() == voters.all().size() && voters.where(isFull).isEmpty();
   }
 
   /// The voters with a full disk, if no quorum is left without them: then no value can be stored.
   /// Else none. Only the voters of [#quorumOf] count.
-  List<NodeId> tooManyFull(ReplicaSet voters) {
+  public List<NodeId> tooManyFull(ReplicaSet voters) {
     List<NodeId> full = voters.where(isFull);
     if (full.isEmpty()) {
       return full;
@@ -65,12 +59,12 @@ final class LiveVoters {
   }
 
   /// Whether a node is alive.
-  boolean contains(NodeId node) {
+  public boolean contains(NodeId node) {
     return directory.isReachable(node);
   }
 
   /// Whether every live voter has answered.
-  boolean haveAnswered(Tally tally) {
+  public boolean haveAnswered(Tally tally) {
     for (NodeId voter : tally.voters().all()) {
       if (!tally.hasAnswered(voter) && directory.isReachable(voter)) {
         return false;
@@ -80,14 +74,14 @@ final class LiveVoters {
   }
 
   /// The live voters, or all voters if the live ones are no quorum.
-  List<NodeId> quorumOf(ReplicaSet voters) {
+  public List<NodeId> quorumOf(ReplicaSet voters) {
     List<NodeId> live = of(voters);
     return Quorum.isMet(voters, live) ? live : voters.all();
   }
 
   /// The nearest live voters that are a quorum, or all voters if the live ones are none. Voters
   /// that answer within the shortest timeout are equally near, and are taken in ring order.
-  List<NodeId> nearestQuorumOf(ReplicaSet voters) {
+  public List<NodeId> nearestQuorumOf(ReplicaSet voters) {
     List<NodeId> live = of(voters);
     live.sort(nearestFirst);
     List<NodeId> nearest = new ArrayList<>(live.size());
@@ -101,23 +95,18 @@ final class LiveVoters {
   }
 
   /// Some nodes without this one.
-  List<NodeId> othersOf(List<NodeId> nodes) {
+  public List<NodeId> othersOf(List<NodeId> nodes) {
     List<NodeId> others = new ArrayList<>(nodes);
     others.remove(self);
     return others;
   }
 
   /// This node if it votes, else the nearest live voter, else all voters.
-  List<NodeId> nearestOf(ReplicaSet voters) {
+  public List<NodeId> nearestOf(ReplicaSet voters) {
     if (voters.contains(self)) {
       return List.of(self);
     }
     return of(voters).stream().min(nearestFirst).map(List::of).orElseGet(voters::all);
-  }
-
-  /// The first live voter.
-  Optional<NodeId> firstOf(ReplicaSet voters) {
-    return of(voters).stream().findFirst();
   }
 
   private List<NodeId> of(ReplicaSet voters) {

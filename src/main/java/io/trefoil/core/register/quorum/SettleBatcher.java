@@ -1,4 +1,4 @@
-package io.trefoil.core.register.coordinator;
+package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /// Tells the voters which ballots a quorum or all of them hold, many keys in one message. If a
 /// message is lost, its keys stay pending until they are repaired.
-final class SettleBatcher {
+public final class SettleBatcher {
 
   /// How long keys are collected before a message is sent.
   static final Duration DELAY = Duration.ofMillis(50);
@@ -29,12 +29,12 @@ final class SettleBatcher {
 
   private record Recipient(NodeId voter, Holders holders) {}
 
-  SettleBatcher(ClusterDirectory directory) {
+  public SettleBatcher(ClusterDirectory directory) {
     this.directory = directory;
   }
 
   /// These voters hold this ballot.
-  void add(Holders holders, Collection<NodeId> voters, Settled settled, RegisterTurn turn) {
+  public void add(Holders holders, Collection<NodeId> voters, Settled settled, RegisterTurn turn) {
     if (collected.isEmpty()) {
       turn.wake(new RegisterAlarm.SettleDue(), DELAY);
     }
@@ -44,7 +44,7 @@ final class SettleBatcher {
   }
 
   /// Sends what was collected.
-  void flush(RegisterTurn turn) {
+  public void flush(RegisterTurn turn) {
     collected.forEach(
         (to, all) -> {
           for (int from = 0; from < all.size(); from += BATCH) {

@@ -1,0 +1,60 @@
+package io.trefoil.core.model;
+
+import java.util.List;
+
+/// What a register remembers of its last changes, so that none is applied twice. It is accepted
+/// together with the record. Times are milliseconds since 1970.
+///
+/// @param receipts at most one for each coordinator
+/// @param horizonMillis receipts that were needed until this time may have been dropped
+/// @param outcomes the newest ones, oldest first. Older ones are in [ArchiveRow]s
+/// @param archivedUntilMillis how long the last of these rows is kept; 0 if there are none
+public record Ledger(
+    List<Receipt> receipts,
+    long horizonMillis,
+    List<StoredOutcome> outcomes,
+    long archivedUntilMillis) {
+
+  /// That of a key that was never changed.
+  public static final Ledger EMPTY = forgottenUpTo(0);
+
+  /// About what a result takes on disk and on the wire, and in memory.
+  private static final int RESULT_BYTES = 48;
+
+  private static final int RESULT_MEMORY_BYTES = 200;
+
+  /// That of a key whose register may have been removed, with receipts up to this time.
+  public static Ledger forgottenUpTo(long horizonMillis) {
+    return new Ledger(List.of(), horizonMillis, List.of(), 0);
+  }
+
+  /// The horizon once all receipts are dropped.
+  public long receiptsUntilMillis() {
+    return receipts.stream().mapToLong(Receipt::untilMillis).reduce(horizonMillis, Math::max);
+  }
+
+  /// How long the last outcome is kept, here or in the archive; 0 if there is none.
+  public long outcomesUntilMillis() {
+    return outcomes.stream()
+        .mapToLong(StoredOutcome::untilMillis)
+        .reduce(archivedUntilMillis, Math::max);
+  }
+
+  /// How many results it holds.
+  public int size() {
+    int size = outcomes.size();
+    for (Receipt receipt : receipts) {
+      size += receipt.results().size();
+    }
+    return size;
+  }
+
+  /// Approximate size in bytes, on disk and on the wire.
+  public int bytes() {
+    return size() * RESULT_BYTES;
+  }
+
+  int memoryBytes() {
+    return size() * RESULT_MEMORY_BYTES;
+  }
+}

@@ -1,0 +1,14 @@
+package io.trefoil.core.model;
+
+import java.util.List;
+
+/// The last batch of a coordinator that was applied to a key.
+///
+/// Source: Lee et al., Implementing Linearizability at Large Scale and Low Latency (RIFL), 2015.
+///
+/// @param batch its number. A coordinator's numbers rise, also from one run to the next
+/// @param untilMillis how long the receipt is needed, in milliseconds since 1970
+/// @param results those of the batch's first changes. The others were not applied, and never will
+///   be
+public record Receipt(
+    NodeId coordinator, long batch, long untilMillis, List<ChangeResult> results) {}

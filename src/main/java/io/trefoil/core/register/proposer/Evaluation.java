@@ -1,0 +1,262 @@
+package io.trefoil.core.register.proposer;
+
+import io.trefoil.core.clock.HybridClock;
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.Receipt;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.Proposal;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.core.register.replica.Retention;
+import io.trefoil.core.ring.ReplicaSet;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Computes the proposal of a round from the state that it builds on. It sends and stores nothing.
+///
+/// That state need not be chosen. Record and ledger are accepted together, so a change that is part
+/// of the record has its receipt and its outcome in the ledger. No answer is sent before the
+/// proposal is chosen, and with it all that it builds on.
+final class Evaluation {
+
+  /// With so many results in a ledger, a batch ends after its first change. So it fits a packet.
+  private static final int MOST_RESULTS = 8_192;
+
+  private final ReplicaSet voters;
+  private final Retention retention;
+  private final Set<Rule> rules;
+  private final Now now;
+  private final long wallMillis;
+  private final Ballot start;
+  private final List<Receipt> receipts;
+  private final Map<Long, StoredOutcome> outcomes = new LinkedHashMap<>();
+  private final Map<Long, StoredOutcome> inArchive = new LinkedHashMap<>();
+  private final List<Proposal.Served> served = new ArrayList<>();
+  private Ballot ballot;
+  private Record record;
+  private long horizonMillis;
+  private long archivedUntilMillis;
+  private int room;
+
+  /// Where nothing was ever written, the record is a tombstone that is older than all writes: it
+  /// must not replace a value that a returning voter still has.
+  ///
+  /// @param base the state; its promise is the ballot that the steps follow
+  Evaluation(Register base, ReplicaSet voters, ProposerContext context, Now now) {
+    this.voters = voters;
+    this.retention = context.retention();
+    this.rules = context.rules();
+    this.now = now;
+    this.wallMillis = context.clock().wallMillis(now);
+    this.start = base.promised();
+    this.ballot = start;
+    this.record = base.record().orElseGet(() -> Record.tombstone(Version.NONE));
+    this.receipts =
+        new ArrayList<>(rules.contains(Rule.KEEP_RECEIPTS) ? base.ledger().receipts() : List.of());
+    this.horizonMillis = base.ledger().horizonMillis();
+    this.room = MOST_RESULTS - base.ledger().size();
+    keepOutcomes(base.ledger());
+  }
+
+  private void keepOutcomes(Ledger ledger) {
+    keep(ledger.outcomes(), outcomes);
+    if (!retention.isOver(ledger.archivedUntilMillis(), now)) {
+      archivedUntilMillis = Math.max(archivedUntilMillis, ledger.archivedUntilMillis());
+    }
+  }
+
+  private void keep(List<StoredOutcome> some, Map<Long, StoredOutcome> kept) {
+    for (StoredOutcome each : some) {
+      if (!retention.isOver(each.untilMillis(), now)) {
+        kept.putIfAbsent(each.idempotency(), each);
+      }
+    }
+  }
+
+  /// Applies batches, one after the other.
+  ///
+  /// A value that has expired becomes a tombstone before anybody is told that it is absent.
+  /// Otherwise a node with a slower clock could still find or renew it.
+  ///
+  /// @param recalled what the archive has for their Idempotency-Keys
+  /// @param archived outcomes that may leave the ledger
+  Proposal apply(
+      List<Submission> submissions, List<StoredOutcome> recalled, List<StoredOutcome> archived) {
+    record = record.isExpiredAt(wallMillis) ? record.expired() : record;
+    keep(recalled, inArchive);
+    dropOldReceipts();
+    submissions.forEach(this::apply);
+    for (StoredOutcome each : archived) {
+      outcomes.remove(each.idempotency(), each);
+      archivedUntilMillis = Math.max(archivedUntilMillis, each.untilMillis());
+    }
+    return proposal(false);
+  }
+
+  private void dropOldReceipts() {
+    for (Iterator<Receipt> all = receipts.iterator(); all.hasNext(); ) {
+      long until = all.next().untilMillis();
+      if (until < wallMillis - HybridClock.MAX_AHEAD_MILLIS) {
+        horizonMillis = Math.max(horizonMillis, until);
+        all.remove();
+      }
+    }
+  }
+
+  /// A batch is applied only if it is later than its coordinator's receipt (!), and if its own
+  /// receipt cannot have been dropped (!). So a wrong clock never makes it happen twice.
+  private void apply(Submission submission) {
+    Submit batch = submission.batch();
+    Optional<Receipt> last = receiptOf(submission);
+    if (!batch.hasChanges()
+        || last.filter(receipt -> receipt.batch() >= batch.number()).isPresent()
+        || batch.untilMillis() <= horizonMillis && rules.contains(Rule.RESPECT_HORIZON)) {
+      return;
+    }
+    List<ChangeResult> results = new ArrayList<>(batch.changes().size());
+    for (Request request : batch.changes()) {
+      if (room-- <= 0 && !results.isEmpty() || !submission.gate().admits(results.size(), now)) {
+        break;
+      }
+      results.add(request.idempotency() == 0 ? change(request) : changeOnce(request, batch));
+    }
+    long until = Math.max(batch.untilMillis(), last.map(Receipt::untilMillis).orElse(0L));
+    last.ifPresent(receipts::remove);
+    receipts.add(
+        new Receipt(submission.coordinator().id(), batch.number(), until, List.copyOf(results)));
+  }
+
+  private ChangeResult changeOnce(Request request, Submit batch) {
+    long idempotency = request.idempotency();
+    long fingerprint = Fingerprint.of(request);
+    StoredOutcome before = outcomes.getOrDefault(idempotency, inArchive.get(idempotency));
+    if (before != null) {
+      return before.fingerprint() == fingerprint
+          ? before.result()
+          : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED);
+    }
+    ChangeResult result = change(request);
+    if (result instanceof ChangeResult.Written || rules.contains(Rule.REMEMBER_REFUSALS)) {
+      long until = retention.endMillis(Math.max(wallMillis, batch.sentMillis()));
+      outcomes.put(idempotency, new StoredOutcome(idempotency, fingerprint, until, result));
+    }
+    return result;
+  }
+
+  private ChangeResult change(Request request) {
+    var change = (Operation.Change) request.operation();
+    long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
+    Optional<Record> current = visible();
+    ChangeResult result =
+        change.condition().holdsFor(current, wallMillis)
+            ? update(change.apply(current, expiresAtMillis))
+            : new ChangeResult.Refused(current.map(Record::version));
+    served.add(new Proposal.Served(change.kind(), result instanceof ChangeResult.Written));
+    return result;
+  }
+
+  private ChangeResult update(Operation.Update update) {
+    return switch (update) {
+      case Operation.Update.Impossible(var cause) -> new ChangeResult.Invalid(cause);
+      case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
+        write(value, expiresAtMillis, record);
+        yield new ChangeResult.Written(record.version(), reply);
+      }
+    };
+  }
+
+  /// Each write takes a step, which is its version. While the partition waits for a voter, a record
+  /// says what its writer knew of the key when the wait began.
+  private void write(Optional<Value> value, long expiresAtMillis, Record known) {
+    ballot = ballot.next(wallMillis);
+    Optional<Version> base =
+        voters.absent().isEmpty()
+            ? Optional.empty()
+            : Optional.of(known.base().orElse(known.version()));
+    record = new Record(new Version(ballot), value, value.isPresent() ? expiresAtMillis : 0, base);
+  }
+
+  /// Proposes the state again. An expired value stays: voters follow a repair even if its clock is
+  /// wrong.
+  ///
+  /// @param restored of a voter that has returned. Its outcomes are kept, and its record is written
+  ///   again if it is newer
+  Proposal repair(Register restored) {
+    keepOutcomes(restored.ledger());
+    restored
+        .record()
+        .filter(this::isNewer)
+        .ifPresent(
+            newer ->
+                write(
+                    newer.value().filter(_ -> newer.visibleAt(wallMillis)),
+                    newer.expiresAtMillis(),
+                    newer));
+    return proposal(true);
+  }
+
+  /// Every record that was written since the partition was forced counts as later. So does a
+  /// tombstone: it may have deleted the earlier record after that was written again.
+  private boolean isNewer(Record earlier) {
+    return record.version().ballot().epoch() < voters.forced()
+        && earlier.version().compareTo(record.version()) > 0;
+  }
+
+  private Proposal proposal(boolean isRepair) {
+    ballot = ballot.above(start) ? ballot : ballot.next(wallMillis);
+    var ledger =
+        new Ledger(
+            List.copyOf(receipts),
+            horizonMillis,
+            List.copyOf(outcomes.values()),
+            archivedUntilMillis);
+    return new Proposal(ballot, record, ledger, served, isRepair);
+  }
+
+  /// What the coordinator of a batch is told once the proposal is chosen; empty if it has gone on
+  /// to a later batch. Its reads see the last record of the round.
+  Optional<RegisterMessage> answer(Submission submission, int acknowledgements) {
+    Submit batch = submission.batch();
+    Optional<Receipt> receipt =
+        receiptOf(submission).filter(last -> last.batch() >= batch.number());
+    if (receipt.isEmpty() && batch.hasChanges()) {
+      return Optional.of(new Declined(batch.number(), horizonMillis));
+    }
+    if (receipt.filter(last -> last.batch() > batch.number()).isPresent()) {
+      return Optional.empty();
+    }
+    List<ChangeResult> results = receipt.map(Receipt::results).orElse(List.of());
+    Optional<Record> found = batch.hasReads() ? visible() : Optional.empty();
+    return Optional.of(new Applied(batch.number(), ballot, acknowledgements, results, found));
+  }
+
+  private Optional<Receipt> receiptOf(Submission submission) {
+    for (Receipt receipt : receipts) {
+      if (receipt.coordinator().equals(submission.coordinator().id())) {
+        return Optional.of(receipt);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Record> visible() {
+    return record.visibleAt(wallMillis) ? Optional.of(record) : Optional.empty();
+  }
+}

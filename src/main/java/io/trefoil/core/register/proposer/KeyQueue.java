@@ -1,0 +1,207 @@
+package io.trefoil.core.register.proposer;
+
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMessage.Archive;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.quorum.Deadline;
+import io.trefoil.core.register.quorum.RoundTrip;
+import io.trefoil.core.register.quorum.RoundTrips;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The work on one key at its proposer. One round runs at a time, and takes all batches that wait.
+/// So more clients make larger rounds, not more rounds. A repair has a round of its own.
+final class KeyQueue {
+
+  /// With more outcomes than this in a ledger, they move to the archive.
+  private static final int MOST_IN_LEDGER = 16;
+
+  /// A pause grows with each round that is lost in a row, up to so many round trips.
+  private static final int LONGEST_PAUSE = 4;
+
+  /// A round that makes all voters hold the same.
+  ///
+  /// @param restored a register to write again; [Register#EMPTY] for none
+  record Repair(Register restored, Deadline deadline) {}
+
+  final Proposer proposer;
+  final Key key;
+  final int partition;
+
+  /// Outcomes of the ledger that a quorum has in its archive. The next round drops them.
+  List<StoredOutcome> archived = List.of();
+
+  /// What the next prepare must exceed.
+  Ballot bid = Ballot.ZERO;
+
+  /// How many rounds were lost in a row.
+  int losses;
+
+  /// The newest proposal.
+  Ballot proposed = Ballot.ZERO;
+
+  private final ProposerContext context;
+
+  /// The last batch of each coordinator. It stays here until it is answered.
+  private final Map<NodeId, Submission> batches = new LinkedHashMap<>(4);
+
+  private Optional<Repair> repair = Optional.empty();
+  private Optional<PaxosRound> round = Optional.empty();
+  private Outcome.Reason lastObstacle = new Outcome.Reason.Contended();
+  private boolean wasRepair;
+  private boolean isPaused;
+  private boolean isArchiving;
+
+  KeyQueue(Proposer proposer, Key key, int partition) {
+    this.proposer = proposer;
+    this.context = proposer.context;
+    this.key = key;
+    this.partition = partition;
+  }
+
+  void add(Submission submission, RegisterTurn turn) {
+    Submission before = batches.get(submission.coordinator().id());
+    if (before == null || before.batch().number() < submission.batch().number()) {
+      batches.put(submission.coordinator().id(), submission);
+      proposer.batches.take(submission.bytes() - (before == null ? 0 : before.bytes()));
+      next(turn);
+    }
+  }
+
+  /// To restore a register also writes the key again, so one repair serves for both.
+  void add(Repair next, RegisterTurn turn) {
+    if (next.restored.record().isPresent()
+        || repair.flatMap(known -> known.restored.record()).isEmpty()) {
+      repair = Optional.of(next);
+      next(turn);
+    }
+  }
+
+  Outcome.Reason obstacle() {
+    return round.flatMap(PaxosRound::obstacle).orElse(lastObstacle);
+  }
+
+  private void next(RegisterTurn turn) {
+    if (round.isPresent() || isPaused) {
+      return;
+    }
+    repair = repair.filter(waiting -> !waiting.deadline.isOver(turn.now()));
+    List<Submission> waiting = awaited(turn.now());
+    wasRepair = repair.isPresent() && (waiting.isEmpty() || !wasRepair);
+    if (wasRepair) {
+      begin(List.of(), repair, repair.get().deadline, turn);
+    } else if (!waiting.isEmpty()) {
+      begin(waiting, Optional.empty(), lastDeadline(waiting), turn);
+    } else if (!archived.isEmpty() && losses == 0) {
+      begin(List.of(), Optional.empty(), Proposer.ownDeadline(turn), turn);
+    } else if (!isArchiving) {
+      proposer.idle(key);
+    }
+  }
+
+  /// The batches for which a client still waits. The others are dropped.
+  private List<Submission> awaited(Now now) {
+    List<Submission> awaited = new ArrayList<>(batches.values());
+    awaited.removeIf(each -> each.deadline().isOver(now) && remove(each));
+    return awaited;
+  }
+
+  private static Deadline lastDeadline(List<Submission> submissions) {
+    Deadline last = submissions.getFirst().deadline();
+    for (Submission each : submissions) {
+      last = last.max(each.deadline());
+    }
+    return last;
+  }
+
+  private boolean remove(Submission submission) {
+    boolean isRemoved = batches.remove(submission.coordinator().id(), submission);
+    proposer.batches.giveBack(isRemoved ? submission.bytes() : 0);
+    return isRemoved;
+  }
+
+  private void begin(
+      List<Submission> submissions, Optional<Repair> work, Deadline deadline, RegisterTurn turn) {
+    round = Optional.of(new PaxosRound(this, topic(deadline), submissions, work));
+    round.get().begin(turn);
+  }
+
+  private RoundTrip.Topic topic(Deadline deadline) {
+    return new RoundTrip.Topic(key, partition, deadline, OptionalLong.empty());
+  }
+
+  /// The round has answered its batches, or made its repair.
+  void won(List<Submission> answered, Optional<Repair> made, RegisterTurn turn) {
+    answered.forEach(this::remove);
+    repair = repair.equals(made) ? Optional.empty() : repair;
+    losses = 0;
+    bid = Ballot.ZERO;
+    resume(turn);
+  }
+
+  /// The round has not. Its work still waits.
+  ///
+  /// @param yields whether to pause for about a round trip, so that another proposer can finish
+  void lost(Outcome.Reason reason, boolean yields, RegisterTurn turn) {
+    lastObstacle = reason;
+    losses++;
+    if (!yields) {
+      resume(turn);
+      return;
+    }
+    RoundTrips trips = context.trips();
+    long trip = trips.answerTimes().shortestTimeoutNanos(trips.voters(partition).all());
+    long pause = trip / 2 + context.random().nextLong(trip * Math.min(losses, LONGEST_PAUSE));
+    round = Optional.empty();
+    isPaused = true;
+    turn.wake(new RegisterAlarm.PauseEnded(key), Duration.ofNanos(pause));
+  }
+
+  void resume(RegisterTurn turn) {
+    round = Optional.empty();
+    isPaused = false;
+    next(turn);
+  }
+
+  /// A ledger is chosen, so its outcomes are facts. If they are many, a quorum stores them as rows,
+  /// while further rounds go on. Only then may they leave the ledger (!).
+  ///
+  /// @param dropped the archived outcomes that the ledger was made without
+  void chosen(Ledger ledger, List<StoredOutcome> dropped, RegisterTurn turn) {
+    archived = archived == dropped ? List.of() : archived;
+    List<StoredOutcome> outcomes = ledger.outcomes();
+    if (outcomes.size() <= MOST_IN_LEDGER || isArchiving || !archived.isEmpty()) {
+      return;
+    }
+    isArchiving = true;
+    archived = context.rules().contains(Rule.ARCHIVE_BEFORE_DROPPING) ? archived : outcomes;
+    new Poll(
+            context.trips(),
+            topic(Proposer.ownDeadline(turn)),
+            Poll.Audience.LIVE,
+            (id, location) -> new Archive(id, location, outcomes),
+            (_, later) -> archiveEnded(outcomes, later),
+            (_, later) -> archiveEnded(List.of(), later))
+        .ask(turn);
+  }
+
+  private void archiveEnded(List<StoredOutcome> stored, RegisterTurn turn) {
+    isArchiving = false;
+    archived = stored;
+    next(turn);
+  }
+}

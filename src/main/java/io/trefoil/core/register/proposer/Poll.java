@@ -1,0 +1,82 @@
+package io.trefoil.core.register.proposer;
+
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.RegisterMessage.Ask;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.register.quorum.RoundTrip;
+import io.trefoil.core.register.quorum.RoundTrips;
+import io.trefoil.core.register.quorum.Tally;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/// A question of a proposer that a quorum must grant. It fails if too many voters refuse, if the
+/// voters change, or at its deadline.
+final class Poll extends RoundTrip {
+
+  /// Which voters are asked and waited for.
+  enum Audience {
+    /// The nearest quorum, and the others if it is late. One refusal ends the poll.
+    NEAREST,
+    /// All live voters. A quorum is enough.
+    LIVE,
+    /// All live voters. They are waited for until they are late, and none may refuse.
+    EVERYONE
+  }
+
+  private final Audience audience;
+  private final BiFunction<RoundId, KeyLocation, Ask> question;
+  private final BiConsumer<Tally, RegisterTurn> granted;
+  private final BiConsumer<Tally, RegisterTurn> failed;
+
+  Poll(
+      RoundTrips trips,
+      Topic topic,
+      Audience audience,
+      BiFunction<RoundId, KeyLocation, Ask> question,
+      BiConsumer<Tally, RegisterTurn> granted,
+      BiConsumer<Tally, RegisterTurn> failed) {
+    super(trips, topic);
+    this.audience = audience;
+    this.question = question;
+    this.granted = granted;
+    this.failed = failed;
+  }
+
+  @Override
+  protected Ask question(RoundId roundId, KeyLocation location) {
+    return question.apply(roundId, location);
+  }
+
+  @Override
+  protected List<NodeId> recipients() {
+    return audience == Audience.NEAREST
+        ? trips.live().nearestQuorumOf(tally.voters())
+        : super.recipients();
+  }
+
+  @Override
+  protected void advance(boolean late, RegisterTurn turn) {
+    if (tally.isLost() || tally.isRefused() && (late || audience != Audience.LIVE)) {
+      close(turn);
+      failed.accept(tally, turn);
+    } else if (tally.isQuorum()
+        && (audience != Audience.EVERYONE || late || trips.live().haveAnswered(tally))) {
+      close(turn);
+      granted.accept(tally, turn);
+    }
+  }
+
+  @Override
+  protected void votersChanged(RegisterTurn turn) {
+    close(turn);
+    expired(turn);
+  }
+
+  @Override
+  protected void expired(RegisterTurn turn) {
+    failed.accept(tally, turn);
+  }
+}

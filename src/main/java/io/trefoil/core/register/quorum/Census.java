@@ -1,0 +1,45 @@
+package io.trefoil.core.register.quorum;
+
+import io.trefoil.core.operation.OperationKind;
+import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.RegisterMessage.Ask;
+import io.trefoil.core.register.protocol.RegisterMessage.Read;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.RoundId;
+import java.util.function.BiConsumer;
+
+/// Asks every voter what it holds. After a few repetitions, the answers so far must do.
+public final class Census extends RoundTrip {
+
+  private static final int MOST_REPEATS = 3;
+
+  private final OperationKind kind;
+  private final BiConsumer<Tally, RegisterTurn> then;
+
+  /// @param kind [OperationKind#REPAIR] asks only for ballots
+  /// @param then takes the answers, once
+  public Census(
+      RoundTrips trips, Topic topic, OperationKind kind, BiConsumer<Tally, RegisterTurn> then) {
+    super(trips, topic);
+    this.kind = kind;
+    this.then = then;
+  }
+
+  @Override
+  protected Ask question(RoundId roundId, KeyLocation location) {
+    return new Read(roundId, location, kind);
+  }
+
+  @Override
+  protected void advance(boolean late, RegisterTurn turn) {
+    if (tally.isUnanimous() || repeats >= MOST_REPEATS) {
+      close(turn);
+      then.accept(tally, turn);
+    }
+  }
+
+  @Override
+  protected void expired(RegisterTurn turn) {
+    then.accept(tally, turn);
+  }
+}

@@ -1,0 +1,111 @@
+package io.trefoil.core.register.quorum;
+
+import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.HybridClock;
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.RegisterMessage.Answer;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.ring.ReplicaSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The open round trips of a node, and what they all know of the voters.
+public final class RoundTrips {
+
+  private final ClusterDirectory directory;
+  private final HybridClock clock;
+  private final Set<Rule> rules;
+  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final LiveVoters live;
+  private final Map<Long, RoundTrip> open = new LinkedHashMap<>();
+
+  public RoundTrips(NodeId self, ClusterDirectory directory, HybridClock clock, Set<Rule> rules) {
+    this.directory = directory;
+    this.clock = clock;
+    this.rules = rules;
+    this.live = new LiveVoters(self, directory, answerTimes);
+  }
+
+  /// An answer arrived.
+  public void heard(Peer from, Answer answer, RegisterTurn turn) {
+    find(answer.roundId()).ifPresent(trip -> trip.heard(from.id(), answer, turn));
+  }
+
+  /// A round trip has waited long enough.
+  public void due(RoundId id, RegisterTurn turn) {
+    find(id).ifPresent(trip -> trip.due(turn));
+  }
+
+  /// A map came into force.
+  public void mapAdopted(RegisterTurn turn) {
+    for (RoundTrip trip : List.copyOf(open.values())) {
+      if (isOpen(trip) && trip.tally.voters().epoch() != voters(trip.topic.partition()).epoch()) {
+        trip.votersChanged(turn);
+      }
+    }
+  }
+
+  /// Whether this node has a map, and may ask the voters of a partition.
+  public boolean mayAsk(int partition) {
+    return directory.replicaSet(partition).isPresent() && directory.mayCoordinate();
+  }
+
+  /// Whether nothing may be done for a client any more. So a node that was frozen does not continue
+  /// an operation that its client has given up (!).
+  public boolean isTooLate(Deadline deadline, Now now) {
+    return deadline.isOver(now) && rules.contains(Rule.STOP_AT_DEADLINE);
+  }
+
+  /// The voters as the map has them now.
+  public ReplicaSet voters(int partition) {
+    return directory.replicaSet(partition).orElseThrow();
+  }
+
+  /// Which of them are alive.
+  public LiveVoters live() {
+    return live;
+  }
+
+  /// How long they take to answer.
+  public AnswerTimes answerTimes() {
+    return answerTimes;
+  }
+
+  /// The cluster's time, in milliseconds since 1970.
+  public long wallMillis(Now now) {
+    return clock.wallMillis(now);
+  }
+
+  private Optional<RoundTrip> find(RoundId id) {
+    return Optional.ofNullable(open.get(id.operation()))
+        .filter(trip -> trip.id.round() == id.round());
+  }
+
+  long number() {
+    return clock.number();
+  }
+
+  Peer peer(NodeId voter) {
+    return directory.peer(voter);
+  }
+
+  void add(RoundTrip trip) {
+    open.put(trip.id.operation(), trip);
+  }
+
+  void remove(RoundTrip trip) {
+    open.remove(trip.id.operation());
+  }
+
+  boolean isOpen(RoundTrip trip) {
+    return open.containsKey(trip.id.operation());
+  }
+}

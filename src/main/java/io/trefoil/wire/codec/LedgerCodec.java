@@ -1,0 +1,157 @@
+package io.trefoil.wire.codec;
+
+import static io.trefoil.wire.codec.UndecodableException.because;
+import static io.trefoil.wire.codec.UndecodableException.unless;
+
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.Receipt;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.Version;
+import io.trefoil.wire.proto.ModelProto;
+import io.trefoil.wire.proto.ModelProto.ChangeResult.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/// Encodes and decodes ledgers and their parts. They come with a ballot, and the versions of its
+/// term are given by their distance from it.
+final class LedgerCodec {
+
+  private LedgerCodec() {}
+
+  static ModelProto.Ledger encode(Ledger ledger, Ballot ballot) {
+    var wire =
+        ModelProto.Ledger.newBuilder()
+            .setHorizonMillis(ledger.horizonMillis())
+            .setArchivedUntilMillis(ledger.archivedUntilMillis());
+    for (Receipt receipt : ledger.receipts()) {
+      var each =
+          ModelProto.Receipt.newBuilder()
+              .setCoordinator(receipt.coordinator().bits())
+              .setBatch(receipt.batch())
+              .setUntilMillis(receipt.untilMillis());
+      receipt.results().forEach(result -> each.addResults(encode(result, ballot)));
+      wire.addReceipts(each);
+    }
+    ledger.outcomes().forEach(outcome -> wire.addOutcomes(encode(outcome, ballot)));
+    return wire.build();
+  }
+
+  static Ledger decode(ModelProto.Ledger wire, Ballot ballot) throws UndecodableException {
+    var receipts = new Receipt[wire.getReceiptsCount()];
+    for (int i = 0; i < receipts.length; i++) {
+      ModelProto.Receipt each = wire.getReceipts(i);
+      receipts[i] =
+          new Receipt(
+              ModelCodec.node(each.getCoordinator()),
+              each.getBatch(),
+              ModelCodec.millis(each.getUntilMillis()),
+              results(each.getResultsList(), ballot));
+    }
+    return new Ledger(
+        List.of(receipts),
+        ModelCodec.millis(wire.getHorizonMillis()),
+        outcomes(wire.getOutcomesList(), ballot),
+        ModelCodec.millis(wire.getArchivedUntilMillis()));
+  }
+
+  static ModelProto.StoredOutcome encode(StoredOutcome outcome, Ballot ballot) {
+    return ModelProto.StoredOutcome.newBuilder()
+        .setIdempotency(outcome.idempotency())
+        .setFingerprint(outcome.fingerprint())
+        .setUntilMillis(outcome.untilMillis())
+        .setResult(encode(outcome.result(), ballot))
+        .build();
+  }
+
+  static List<StoredOutcome> outcomes(List<ModelProto.StoredOutcome> wire, Ballot ballot)
+      throws UndecodableException {
+    var outcomes = new StoredOutcome[wire.size()];
+    for (int i = 0; i < outcomes.length; i++) {
+      ModelProto.StoredOutcome each = wire.get(i);
+      unless(each.getIdempotency() != 0 && each.getUntilMillis() != 0, "idempotency");
+      outcomes[i] =
+          new StoredOutcome(
+              each.getIdempotency(),
+              each.getFingerprint(),
+              ModelCodec.millis(each.getUntilMillis()),
+              decode(each.getResult(), ballot));
+    }
+    return List.of(outcomes);
+  }
+
+  static ModelProto.ChangeResult encode(ChangeResult result, Ballot ballot) {
+    var wire = ModelProto.ChangeResult.newBuilder();
+    switch (result) {
+      case ChangeResult.Written(Version version, var reply) -> {
+        setVersion(wire.setKind(Kind.KIND_WRITTEN), version.ballot(), ballot);
+        reply.ifPresent(value -> wire.setReply(ModelCodec.encode(value)));
+      }
+      case ChangeResult.Refused(var current) -> {
+        wire.setKind(Kind.KIND_REFUSED);
+        current.ifPresent(version -> setVersion(wire, version.ballot(), ballot));
+      }
+      case ChangeResult.Invalid(Cause cause) -> wire.setKind(encode(cause));
+    }
+    return wire.build();
+  }
+
+  private static Kind encode(Cause cause) {
+    return switch (cause) {
+      case NOT_A_NUMBER -> Kind.KIND_NOT_A_NUMBER;
+      case OVERFLOW -> Kind.KIND_OVERFLOW;
+      case TOO_LARGE -> Kind.KIND_TOO_LARGE;
+      case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED;
+      case RESERVED_KEY -> Kind.KIND_RESERVED_KEY;
+    };
+  }
+
+  private static void setVersion(
+      ModelProto.ChangeResult.Builder wire, Ballot version, Ballot ballot) {
+    if (version.sharesTermWith(ballot) && version.step() <= ballot.step()) {
+      wire.setStepsBefore(ballot.step() - version.step());
+    } else {
+      wire.setBallot(ModelCodec.encode(version));
+    }
+  }
+
+  static List<ChangeResult> results(List<ModelProto.ChangeResult> wire, Ballot ballot)
+      throws UndecodableException {
+    var results = new ChangeResult[wire.size()];
+    for (int i = 0; i < results.length; i++) {
+      results[i] = decode(wire.get(i), ballot);
+    }
+    return List.of(results);
+  }
+
+  private static ChangeResult decode(ModelProto.ChangeResult wire, Ballot ballot)
+      throws UndecodableException {
+    return switch (wire.getKind()) {
+      case KIND_WRITTEN ->
+          new ChangeResult.Written(
+              version(wire, ballot).orElseThrow(() -> because("result")),
+              wire.hasReply() ? Optional.of(ModelCodec.decode(wire.getReply())) : Optional.empty());
+      case KIND_REFUSED -> new ChangeResult.Refused(version(wire, ballot));
+      case KIND_NOT_A_NUMBER -> new ChangeResult.Invalid(Cause.NOT_A_NUMBER);
+      case KIND_OVERFLOW -> new ChangeResult.Invalid(Cause.OVERFLOW);
+      case KIND_TOO_LARGE -> new ChangeResult.Invalid(Cause.TOO_LARGE);
+      case KIND_IDEMPOTENCY_KEY_REUSED -> new ChangeResult.Invalid(Cause.IDEMPOTENCY_KEY_REUSED);
+      case KIND_RESERVED_KEY -> new ChangeResult.Invalid(Cause.RESERVED_KEY);
+      case UNRECOGNIZED -> throw UndecodableException.newer();
+      case KIND_UNSPECIFIED -> throw because("result");
+    };
+  }
+
+  private static Optional<Version> version(ModelProto.ChangeResult wire, Ballot ballot)
+      throws UndecodableException {
+    unless(wire.getStepsBefore() >= 0 && wire.getStepsBefore() <= ballot.step(), "ballot");
+    return switch (wire.getVersionCase()) {
+      case BALLOT -> Optional.of(RecordCodec.version(wire.getBallot()));
+      case STEPS_BEFORE ->
+          Optional.of(new Version(ballot.withStep(ballot.step() - wire.getStepsBefore())));
+      case VERSION_NOT_SET -> Optional.empty();
+    };
+  }
+}
