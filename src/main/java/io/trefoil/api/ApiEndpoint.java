@@ -67,6 +67,11 @@ enum ApiEndpoint {
     return isOpen(path) && !HealthPort.SERVED.matcher(path).matches();
   }
 
+  /// Whether a normalised path leads to the metrics; Quarkus also serves them below their path.
+  static boolean isMetrics(String path) {
+    return path.startsWith("/q/metrics");
+  }
+
   boolean supports(HttpMethod method) {
     return methods.contains(method.name());
   }

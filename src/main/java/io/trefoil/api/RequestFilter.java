@@ -16,6 +16,8 @@ import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.ScrapeLimit;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -68,6 +70,7 @@ public class RequestFilter {
   private final RootPage rootPage;
   private final UnreadAnswers unreadAnswers;
   private final Authenticator tokens;
+  private final ScrapeLimit scrapes;
 
   /// Connections on which a malformed request came.
   private final Set<HttpConnection> closing =
@@ -78,7 +81,12 @@ public class RequestFilter {
   /// @param config says whether Quarkus itself checks the origin of requests
   @Inject
   RequestFilter(
-      NodeFacade node, VertxHttpConfig config, UnreadAnswers unreadAnswers, Authenticator tokens) {
+      NodeFacade node,
+      VertxHttpConfig config,
+      UnreadAnswers unreadAnswers,
+      Authenticator tokens,
+      ScrapeLimit scrapes) {
+    this.scrapes = scrapes;
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
     this.headers = new AnswerHeaders(node);
@@ -172,7 +180,6 @@ public class RequestFilter {
     if (target.path().equals(ROOT)) {
       rootPage.answer(http.request());
     } else {
-
       unreadAnswers.await(http.request(), () -> route(http));
     }
   }
@@ -186,7 +193,14 @@ public class RequestFilter {
       ProblemAnswers.refuse(http.response(), refusal.problem());
       return;
     }
-    http.next();
+    if (ApiEndpoint.isMetrics(http.normalizedPath())) {
+      scrapes
+          .admit(ClientNetwork.of(http.request().remoteAddress()))
+          .subscribe()
+          .with(_ -> http.next(), http::fail);
+    } else {
+      http.next();
+    }
   }
 
   /// Requests that the client has already sent after this one are ignored.

@@ -62,7 +62,8 @@ final class Admission {
   /// 0 without a rate limit.
   private final long nanosPerOperation;
 
-  private final Refusals tooFast = new Refusals("operations-per-second");
+  private final Refusals tooFast;
+  private final String rateText;
   private final Refusals tooMany = new Refusals("operations-at-once");
 
   /// In the order of their last use.
@@ -81,6 +82,15 @@ final class Admission {
   private int underWay;
 
   Admission(Vertx vertx, OptionalInt atOnce, OptionalInt perSecond) {
+    this(vertx, atOnce, perSecond, "operations-per-second", "trefoil.limits.operations-per-second");
+  }
+
+  /// @param rateName names the rate in log and metrics
+  /// @param rateText names it to a client that is refused
+  Admission(
+      Vertx vertx, OptionalInt atOnce, OptionalInt perSecond, String rateName, String rateText) {
+    this.tooFast = new Refusals(rateName);
+    this.rateText = rateText;
     this.vertx = vertx;
     this.limit = atOnce.orElse(PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
     this.nanosPerOperation = perSecond.isPresent() ? 1_000_000_000 / perSecond.getAsInt() : 0;
@@ -185,7 +195,7 @@ final class Admission {
     tooFast.count(client.name);
     var refusal =
         ProblemException.overloaded(
-            "This client asks too fast (trefoil.limits.operations-per-second). Nothing was done.");
+            "This client asks too fast (%s). Nothing was done.".formatted(rateText));
     return after(PATIENCE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PATIENCE_MILLIS))
         .chain(() -> Uni.createFrom().failure(refusal));
   }

@@ -209,7 +209,8 @@ public class KeyService {
       Caller caller, int number, Optional<Key> after, int most, long timeoutMillis) {
     caller.require(Need.of(Role.OPERATOR));
     Budget.Hold hold = listings.take(caller.client(), 1);
-    return node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis)
+    return atRate(
+            caller, () -> node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis))
         .onTermination()
         .invoke(hold::close);
   }
@@ -218,7 +219,7 @@ public class KeyService {
   public Uni<KeyView> explain(Caller caller, Key key) {
     caller.require(Need.of(Role.READER, key.text()));
     Budget.Hold hold = explanations.take(caller.client(), 1);
-    return node.explain(key).onTermination().invoke(hold::close);
+    return atRate(caller, () -> node.explain(key)).onTermination().invoke(hold::close);
   }
 
   /// A watch that is not started yet. It must be closed.
@@ -232,6 +233,11 @@ public class KeyService {
         };
     caller.require(Need.of(Role.READER, named));
     return new KeyWatch(this, caller, keys, values, watches.take(caller.client(), 1));
+  }
+
+  /// Begins work that counts as one operation against the caller's rate.
+  <T> Uni<T> atRate(Caller caller, Supplier<Uni<T>> work) {
+    return admission.atRate(admission.client(caller.client()), 1, _ -> work.get());
   }
 
   /// Makes an answer of unknown size, unless the client has left too much unread.

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.view.WatchNews;
@@ -9,9 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The watch of one caller. It can pause while its client reads, and fails when the caller loses
 /// its rights. Used on the event loop of the client's connection.
+///
+/// Its first start counts against the caller's rate. So does each value that changed before,
+/// because a client can ask for these again and again.
 public final class KeyWatch implements AutoCloseable {
 
   /// How often a watch without news checks the rights.
@@ -26,6 +31,15 @@ public final class KeyWatch implements AutoCloseable {
 
   /// What ends the current run. Each run has its own list; the news of an earlier one are dropped.
   private List<Runnable> run = List.of();
+
+  private boolean isStarted;
+  private boolean isCaughtUp;
+
+  /// The values of earlier changes in this run, and how many were counted. After a pause the node
+  /// tells them again.
+  private int replayed;
+
+  private int counted;
 
   KeyWatch(KeyService service, Caller caller, WatchedKeys keys, boolean values, Budget.Hold place) {
     this.service = service;
@@ -47,6 +61,7 @@ public final class KeyWatch implements AutoCloseable {
       Consumer<Problem> failed) {
     List<Runnable> own = new ArrayList<>();
     run = own;
+    replayed = 0;
     Consumer<Runnable> guard =
         step -> {
           try {
@@ -61,10 +76,18 @@ public final class KeyWatch implements AutoCloseable {
         };
     long timer = service.vertx.setPeriodic(CHECK_MILLIS, _ -> guard.accept(() -> {}));
     own.add(() -> service.vertx.cancelTimer(timer));
-    Consumer<WatchNews> guarded = news -> guard.accept(() -> watcher.accept(news));
-    service
-        .node
-        .watch(keys, position, values, timeoutMillis, guarded)
+    Consumer<WatchNews> guarded =
+        news ->
+            guard.accept(
+                () -> {
+                  count(news);
+                  watcher.accept(news);
+                });
+    Supplier<Uni<Long>> begin =
+        () -> service.node.watch(keys, position, values, timeoutMillis, guarded);
+    Uni<Long> begun = isStarted ? begin.get() : service.atRate(caller, begin);
+    isStarted = true;
+    begun
         .subscribe()
         .with(
             number -> {
@@ -74,7 +97,26 @@ public final class KeyWatch implements AutoCloseable {
                 service.node.unwatch(number);
               }
             },
-            _ -> guarded.accept(new WatchNews.Failed(new Outcome.Reason.NotReady())));
+            failure ->
+                guard.accept(
+                    () -> {
+                      if (failure instanceof ProblemException refusal) {
+                        throw refusal;
+                      }
+                      watcher.accept(new WatchNews.Failed(new Outcome.Reason.NotReady()));
+                    }));
+  }
+
+  private void count(WatchNews news) {
+    isCaughtUp |= news instanceof WatchNews.CaughtUp;
+    if (!isCaughtUp && news instanceof WatchNews.Changed changed) {
+      replayed += changed.records().size();
+      if (replayed > counted) {
+        Admission admission = service.admission;
+        admission.count(admission.client(caller.client()), replayed - counted, System.nanoTime());
+        counted = replayed;
+      }
+    }
   }
 
   /// Whose watch it is.

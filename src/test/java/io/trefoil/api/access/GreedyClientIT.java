@@ -1,11 +1,13 @@
 package io.trefoil.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.RunningCluster;
 import io.trefoil.runtime.access.TokenTable;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,7 +23,9 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -32,6 +36,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +112,43 @@ class GreedyClientIT {
   void stalledUploadsHarmNobodyElse(String method, String path) throws Exception {
     String head = head(method, path, "shop") + "Content-Length: " + MIB + "\r\n\r\n";
     attack(head + " ".repeat(MIB - 1), 60, false, "uploads");
+  }
+
+  /// The limit is 100 a second. A busy machine only makes it take longer.
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/cluster/keys/small",
+    "/v1/cluster/partitions/1/keys",
+    "/v1/watch?key=small&wait=1s"
+  })
+  void requestsBesideReadsAndWritesHaveARateToo(String path) throws Exception {
+    long begun = System.nanoTime();
+    try (var clients = Executors.newFixedThreadPool(8)) {
+      Callable<String> request = () -> ask("GET", path, 0);
+      for (var answer : clients.invokeAll(Collections.nCopies(300, request))) {
+        answer.get();
+      }
+    }
+    assertTrue(System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(2_800));
+  }
+
+  @Test
+  void valuesThatAWatchRepeatsCountAgainstTheRate() throws Exception {
+    String poll = "/v1/watch?prefix=watched/&values=true&wait=30s";
+    String position = new JsonObject(ask("GET", poll, 0)).getString("position");
+    for (int i = 0; i < 50; i++) {
+      ask("PUT", "/v1/kv/watched/" + i, 1);
+    }
+
+    long begun = System.nanoTime();
+    int values = 0;
+    while (values < 400) {
+      var answer = new JsonObject(ask("GET", poll + "&since=" + position, 0));
+      assertTrue(answer.getBoolean("resumed"));
+      values += answer.getJsonArray("changes").size();
+    }
+
+    assertTrue(System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(2_800));
   }
 
   private static String head(String method, String path, String token) {

@@ -306,6 +306,26 @@ class TokensTest extends ApiTest {
     as("reader").get("/v1/kv/k").then().statusCode(404);
   }
 
+  @Test
+  void aFloodOfRequestsForMetricsIsRefused() {
+    URI metrics = URI.create("http://localhost:" + RestAssured.port + "/q/metrics");
+    HttpRequest scrape = HttpRequest.newBuilder(metrics).build();
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      Awaitility.await()
+          .atMost(WaitLimit.LONGEST)
+          .until(
+              () -> {
+                var answers =
+                    Collections.nCopies(100, scrape).stream()
+                        .map(each -> http.sendAsync(each, BodyHandlers.discarding()))
+                        .toList();
+                return answers.stream().anyMatch(each -> each.join().statusCode() == 429);
+              });
+    }
+    request().get("/q/health/live").then().statusCode(200);
+    given().get("/q/metrics").then().body(containsString("scrapes-per-second"));
+  }
+
   /// The node asks for the body when it has accepted the token.
   @ParameterizedTest
   @CsvSource(

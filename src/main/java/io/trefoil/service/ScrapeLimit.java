@@ -1,0 +1,33 @@
+package io.trefoil.service;
+
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.OptionalInt;
+
+/// Limits how often one address reads the metrics. That needs no token, and takes milliseconds on
+/// the worker threads that also answer health probes.
+@Singleton
+public final class ScrapeLimit {
+
+  private static final int PER_SECOND = 20;
+
+  private final Admission admission;
+
+  @Inject
+  ScrapeLimit(Vertx vertx) {
+    this.admission =
+        new Admission(
+            vertx,
+            OptionalInt.empty(),
+            OptionalInt.of(PER_SECOND),
+            "scrapes-per-second",
+            "metrics can be read %d times a second".formatted(PER_SECOND));
+  }
+
+  /// Ends when a [ClientNetwork] may read the metrics, or fails with the problem of a refusal.
+  public Uni<Void> admit(String network) {
+    return admission.atRate(admission.client(network), 1, _ -> Uni.createFrom().voidItem());
+  }
+}
