@@ -125,12 +125,13 @@ class OperatorCallsTest {
       assertEquals(Kind.REFUSED, second.kind());
       assertTrue(second.reason().contains("c is away"), second.reason());
 
-      cluster.stop("c");
-      assertEquals(Kind.REFUSED, answerToStop(cluster, b, "a").kind());
+      cluster.announceDeparture("c");
       await()
           .alias("a node that stops tells the others")
           .until(
               () -> member(cluster, "b", "c").state(), Optional.of(MemberState.RESTARTING)::equals);
+      cluster.stop("c");
+      assertEquals(Kind.REFUSED, answerToStop(cluster, b, "a").kind());
       cluster.start("c");
       cluster.awaitReady("c");
       assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("a", PATIENCE_MILLIS)));
