@@ -58,7 +58,7 @@ public final class Authenticator {
 
   /// The caller with a token of the file; empty if the token is unknown.
   public Optional<Caller> withToken(String token, Caller.Origin origin) {
-    return find(tokens -> tokens.find(token), origin);
+    return find(Caller.Realm.TOKEN_FILE, tokens -> tokens.find(token), origin);
   }
 
   /// A caller without a token; empty if it may do nothing.
@@ -67,8 +67,8 @@ public final class Authenticator {
   public Optional<Caller> withoutToken(boolean isFromThisMachine, Caller.Origin origin) {
     ClientRights rights = isFromThisMachine ? ClientRights.ALL : ClientRights.WITHOUT_TOKEN;
     return isNeeded()
-        ? find(TokenTable::withoutToken, origin)
-        : Optional.of(new Caller(rights, origin, () -> true, log));
+        ? find(Caller.Realm.ANONYMOUS, TokenTable::withoutToken, origin)
+        : Optional.of(new Caller(Caller.Realm.ANONYMOUS, rights, origin, () -> true, log));
   }
 
   /// The caller that an identity provider has identified.
@@ -78,17 +78,20 @@ public final class Authenticator {
     Long expiry = identity.getAttribute("quarkus.identity.expire-time");
     long now = System.currentTimeMillis();
     long end = expiry != null && expiry * 1_000 > now ? expiry * 1_000 : now + TRUSTED_MILLIS;
-    return new Caller(rights, origin, () -> System.currentTimeMillis() < end, log);
+    return new Caller(
+        Caller.Realm.PROVIDER, rights, origin, () -> System.currentTimeMillis() < end, log);
   }
 
   /// The token is looked up again only after the file has changed.
   private Optional<Caller> find(
-      Function<TokenTable, Optional<ClientRights>> lookUp, Caller.Origin origin) {
+      Caller.Realm realm,
+      Function<TokenTable, Optional<ClientRights>> lookUp,
+      Caller.Origin origin) {
     TokenTable seen = table.get();
     Optional<ClientRights> rights = lookUp.apply(seen);
     BooleanSupplier isCurrent =
         () -> table.get() == seen || lookUp.apply(table.get()).equals(rights);
-    return rights.map(known -> new Caller(known, origin, isCurrent, log));
+    return rights.map(known -> new Caller(realm, known, origin, isCurrent, log));
   }
 
   /// Whether the node has tokens, or an identity provider.

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Need;
 import io.vertx.core.net.SocketAddress;
@@ -14,13 +15,23 @@ public final class Caller {
   private final BooleanSupplier isCurrent;
   private final AccessLog log;
   private final String client;
+  private final Realm realm;
+
+  /// Who gave a caller its name. The same name in two realms is two callers.
+  enum Realm {
+    ANONYMOUS,
+    TOKEN_FILE,
+    PROVIDER
+  }
 
   /// Where a request comes from.
   ///
   /// @param action describes the request for the log
   public record Origin(SocketAddress address, Supplier<String> action) {}
 
-  Caller(ClientRights rights, Origin origin, BooleanSupplier isCurrent, AccessLog log) {
+  Caller(
+      Realm realm, ClientRights rights, Origin origin, BooleanSupplier isCurrent, AccessLog log) {
+    this.realm = realm;
     this.rights = rights;
     this.origin = origin;
     this.isCurrent = isCurrent;
@@ -37,6 +48,18 @@ public final class Caller {
   /// same [ClientNetwork].
   public String client() {
     return client;
+  }
+
+  /// The request with an Idempotency-Key that only callers of this name share. All callers without
+  /// a token share theirs, since a retry may come from another address.
+  Request scoped(Request request) {
+    if (request.idempotency() == 0 || realm == Realm.ANONYMOUS) {
+      return request;
+    }
+    // A client's own key has no line break, so it cannot imitate this text.
+    long hash = IdempotencyKeys.hash(realm + "\n" + name() + "\n" + request.idempotency());
+    return new Request(
+        request.operation(), request.ack(), hash, request.ttlMillis(), request.timeoutMillis());
   }
 
   Origin origin() {

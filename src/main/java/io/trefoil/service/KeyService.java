@@ -16,7 +16,6 @@ import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
-import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -60,18 +59,17 @@ public class KeyService {
   final int answerBytes;
 
   private final int valueBytes;
-  private final Adder adder;
+
   private final Budget watches;
   private final Budget listings = Budget.ofCount("listings", NodeFacade.MOST_LISTINGS);
   private final Budget explanations = Budget.ofCount("explanations", MOST_EXPLAINED);
 
   @Inject
-  KeyService(
-      NodeFacade node, Vertx vertx, Adder adder, ClientMemory memory, TrefoilSettings settings) {
+  KeyService(NodeFacade node, Vertx vertx, ClientMemory memory, TrefoilSettings settings) {
     LimitSettings limits = settings.limits();
     this.node = node;
     this.vertx = vertx;
-    this.adder = adder;
+
     this.memory = memory;
     this.answerBytes = limits.batchBytes();
     this.valueBytes = limits.valueBytes();
@@ -102,7 +100,7 @@ public class KeyService {
     var demand = new Demand(1, valueBytes(client, request));
     LongFunction<Uni<Outcome>> start =
         left ->
-            node.execute(request.within(left))
+            node.execute(caller.scoped(request).within(left))
                 .invoke(
                     outcome -> {
                       observe(client, outcome);
@@ -115,21 +113,6 @@ public class KeyService {
         1,
         waited ->
             admission.inTurn(client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
-  }
-
-  /// Adds to the number that a key holds.
-  public Uni<Adder.Sum> add(Caller caller, Key key, long amount, long timeoutMillis) {
-    caller.require(Need.of(Role.WRITER, key.text()));
-    Admission.Client client = admission.client(caller.client());
-    LongFunction<Uni<Adder.Sum>> start = left -> adder.add(key, amount, left);
-    return admission
-        .atRate(
-            client,
-            1,
-            waited -> admission.inTurn(client, Demand.ONE, timeoutMillis - waited, start, null))
-        .onItem()
-        .ifNull()
-        .failWith(() -> OutcomeProblems.notDone(new Outcome.Reason.Overloaded()));
   }
 
   /// One operation of a batch. Exactly one of its consumers is called.
@@ -145,7 +128,8 @@ public class KeyService {
     for (Item item : items) {
       try {
         caller.require(needOf(item.request));
-        (isRead(item.request) ? reads : writes).add(item);
+        (isRead(item.request) ? reads : writes)
+            .add(new Item(caller.scoped(item.request), item.executed, item.refused));
       } catch (ProblemException refusal) {
         item.refused.accept(refusal.problem());
       }

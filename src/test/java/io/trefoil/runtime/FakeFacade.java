@@ -10,10 +10,9 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.WatchedKeys;
-import io.trefoil.core.operation.Operation.Delete;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Inspect;
-import io.trefoil.core.operation.Operation.Put;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
@@ -331,17 +330,26 @@ public class FakeFacade extends NodeFacade {
     Optional<Record> current = Optional.ofNullable(records.get(request.operation().key()));
     return switch (request.operation()) {
       case Get _ -> new Found(current);
-      case Put put when put.condition().holdsFor(current, MILLIS) -> {
-        long expiresAtMillis = request.ttlMillis() == 0 ? 0 : MILLIS + request.ttlMillis();
-        records.put(put.key(), new Record(draw(), Optional.of(put.value()), expiresAtMillis));
-        yield new Done(records.get(put.key()).version(), 2);
-      }
-      case Delete delete when delete.condition().holdsFor(current, MILLIS) -> {
-        records.remove(delete.key());
-        yield new Done(draw(), 3);
-      }
-      case Put _, Delete _ -> new Refused(current);
+      case Operation.Change change when change.condition().holdsFor(current, MILLIS) ->
+          store(
+              change.key(),
+              change.apply(current, request.ttlMillis() == 0 ? 0 : MILLIS + request.ttlMillis()));
+      case Operation.Change _ -> new Refused(current.map(Record::version));
       case Inspect _ -> throw new IllegalArgumentException("no client asks for this");
+    };
+  }
+
+  private Outcome store(Key key, Operation.Update update) {
+    return switch (update) {
+      case Operation.Update.Impossible(var cause) -> new Outcome.Invalid(cause);
+      case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
+        if (value.isEmpty()) {
+          records.remove(key);
+          yield new Done(draw(), 3);
+        }
+        records.put(key, new Record(draw(), value, expiresAtMillis));
+        yield new Done(records.get(key).version(), 2, reply);
+      }
     };
   }
 

@@ -50,9 +50,9 @@ public final class Conditions {
     return new Condition.Absent();
   }
 
-  /// The condition of a DELETE.
-  public static Condition ofDelete(MultiMap headers) {
-    refuse(headers, IF_NONE_MATCH, "DELETE supports only If-Match");
+  /// The condition of a change that needs a value: a DELETE, or a new expiry.
+  public static Condition ofExisting(MultiMap headers) {
+    refuse(headers, IF_NONE_MATCH, "DELETE and expire support only If-Match");
     return headers.contains(IF_MATCH) ? ifMatch(headers) : new Condition.Present();
   }
 

@@ -3,14 +3,13 @@ package io.trefoil.api.http;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Request.Ack;
+import io.trefoil.service.IdempotencyKeys;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.commons.codec.digest.DigestUtils;
 
 /// The options of an operation, from the headers of its request. An unknown header that begins with
 /// `Trefoil-` is refused, not ignored.
@@ -24,7 +23,10 @@ public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long tim
   private static final String ACK = "Trefoil-Ack";
   private static final String TIMEOUT = "Trefoil-Timeout";
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-  private static final String TTL = "Trefoil-TTL";
+
+  /// The header with the time to live.
+  public static final String TTL = "Trefoil-TTL";
+
   private static final List<String> KNOWN = List.of(ACK, TIMEOUT, TTL);
   private static final String PREFIX = "trefoil-";
   private static final long BATCH_TIMEOUT_MILLIS = 8_000;
@@ -120,9 +122,6 @@ public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long tim
           "The header %s has %d characters; it must have 1 to %d printable ASCII characters."
               .formatted(IDEMPOTENCY_KEY, text.length(), LONGEST_IDEMPOTENCY_KEY));
     }
-    // All nodes must compute the same hash, and clients must not be able to construct two keys with
-    // the same one.
-    long hash = ByteBuffer.wrap(DigestUtils.sha256(text)).getLong();
-    return hash == 0 ? 1 : hash;
+    return IdempotencyKeys.hash(text);
   }
 }

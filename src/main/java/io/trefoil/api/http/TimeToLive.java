@@ -33,6 +33,13 @@ public final class TimeToLive {
     return millis;
   }
 
+  /// As [#parseMillis], but the text may also be `never`, which is 0.
+  public static long parseMillisOrNever(String name, String text, Duration most) {
+    return text.equals("never")
+        ? 0
+        : parseMillis(name + ", which may also be 'never',", text, most);
+  }
+
   private static long unitMillis(String unit) {
     return switch (unit) {
       case "ms" -> 1;

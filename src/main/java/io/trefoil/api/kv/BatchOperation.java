@@ -18,13 +18,14 @@ import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
 /// One operation of a batch. It has the methods, conditions and answers of a request of its own.
 ///
-/// @param method GET, POST, PUT or DELETE
+/// @param method what it does
 /// @param condition the condition of a write
 /// @param isConditional whether the client gave it
 /// @param request what the node is asked
@@ -35,9 +36,15 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
   private static final String IF_MATCH = "ifMatch";
   private static final String IF_NONE_MATCH = "ifNoneMatch";
   private static final String TTL = "ttl";
+  private static final String ADD = "add";
+  private static final String EXPIRE = "expire";
   private static final String IDEMPOTENCY_KEY = "idempotencyKey";
   private static final List<String> READ_FIELDS = List.of(METHOD, KEY);
   private static final List<String> DELETE_FIELDS = List.of(METHOD, KEY, IF_MATCH, IDEMPOTENCY_KEY);
+  private static final List<String> ADD_FIELDS =
+      List.of(METHOD, KEY, ADD, TTL, IDEMPOTENCY_KEY, IF_MATCH, IF_NONE_MATCH);
+  private static final List<String> EXPIRE_FIELDS =
+      List.of(METHOD, KEY, EXPIRE, IF_MATCH, IDEMPOTENCY_KEY);
   private static final List<String> POST_FIELDS =
       List.of(
           METHOD,
@@ -64,7 +71,11 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     GET,
     POST,
     PUT,
-    DELETE
+    DELETE,
+    /// A POST with the field add.
+    ADD,
+    /// A POST with the field expire.
+    EXPIRE
   }
 
   /// Reads an operation.
@@ -73,13 +84,15 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
   /// @throws ProblemException naming the field that is wrong
   static BatchOperation parse(JsonObject json, RequestOptions options, LimitSettings limits) {
     JsonBody fields = new JsonBody(json);
-    Method method = methodOf(fields);
+    Method method = methodOf(json);
     fields.requireKnown(
         switch (method) {
           case GET -> READ_FIELDS;
           case POST -> POST_FIELDS;
           case PUT -> PUT_FIELDS;
           case DELETE -> DELETE_FIELDS;
+          case ADD -> ADD_FIELDS;
+          case EXPIRE -> EXPIRE_FIELDS;
         });
     Key key = KeyEncoding.key(() -> fields.optionalText(KEY).orElse(""));
     Condition condition = conditionOf(method, fields);
@@ -88,12 +101,15 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
           case GET -> new Operation.Get(key, Consistency.LINEARIZABLE);
           case POST, PUT -> new Operation.Put(key, valueOf(fields, limits), condition);
           case DELETE -> new Operation.Delete(key, condition);
+          case ADD ->
+              new Operation.Add(
+                  key,
+                  KeyValueRoute.amountOf("The field add", json.getValue(ADD).toString()),
+                  limits.valueBytes(),
+                  condition);
+          case EXPIRE -> new Operation.Expire(key, condition);
         };
-    long ttlMillis =
-        fields
-            .optionalText(TTL)
-            .map(text -> TimeToLive.parseMillis("The field ttl", text, limits.ttl()))
-            .orElse(0L);
+    long ttlMillis = ttlOf(fields, limits.ttl());
     long idempotency =
         fields.optionalText(IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L);
     Request request =
@@ -102,15 +118,31 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     return new BatchOperation(method, condition, isConditional, request);
   }
 
-  private static Method methodOf(JsonBody fields) {
-    String text = fields.optionalText(METHOD).orElse("");
-    for (Method method : Method.values()) {
-      if (method.name().equals(text)) {
-        return method;
-      }
+  private static long ttlOf(JsonBody fields, Duration most) {
+    Optional<String> expire = fields.optionalText(EXPIRE);
+    if (expire.isPresent()) {
+      return TimeToLive.parseMillisOrNever("The field expire", expire.get(), most);
     }
-    throw ProblemException.badRequest(
-        "The field method is '%s'; it must be GET, POST, PUT or DELETE.".formatted(text));
+    return fields
+        .optionalText(TTL)
+        .map(text -> TimeToLive.parseMillis("The field ttl", text, most))
+        .orElse(0L);
+  }
+
+  private static Method methodOf(JsonObject json) {
+    String text = new JsonBody(json).optionalText(METHOD).orElse("");
+    return switch (text) {
+      case "GET", "PUT", "DELETE" -> Method.valueOf(text);
+      case "POST" -> {
+        if (json.getValue(ADD) != null) {
+          yield Method.ADD;
+        }
+        yield json.getValue(EXPIRE) != null ? Method.EXPIRE : Method.POST;
+      }
+      default ->
+          throw ProblemException.badRequest(
+              "The field method is '%s'; it must be GET, POST, PUT or DELETE.".formatted(text));
+    };
   }
 
   private static Condition conditionOf(Method method, JsonBody fields) {
@@ -123,11 +155,11 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     return switch (method) {
       case GET -> new Condition.Always();
       case POST -> new Condition.Absent();
-      case PUT ->
+      case PUT, ADD ->
           noneMatch.isPresent()
               ? new Condition.Absent()
               : match.map(BatchOperation::matching).orElse(new Condition.Always());
-      case DELETE -> match.map(BatchOperation::matching).orElse(new Condition.Present());
+      case DELETE, EXPIRE -> match.map(BatchOperation::matching).orElse(new Condition.Present());
     };
   }
 
@@ -187,7 +219,13 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
               .put("status", 204)
               .put(
                   "acknowledgements",
-                  WriteAnswers.deleted(isConditional, outcome).acknowledgements());
+                  WriteAnswers.changed(isConditional, outcome).acknowledgements());
+      case ADD -> {
+        Outcome.Done done = WriteAnswers.written(outcome);
+        yield done(200, done)
+            .put(ValueJson.TEXT, Long.toString(Operation.Add.number(done.reply().orElseThrow())));
+      }
+      case EXPIRE -> done(204, WriteAnswers.changed(isConditional, outcome));
     };
   }
 

@@ -10,10 +10,12 @@ import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.http.TimeToLive;
 import io.trefoil.api.http.ValueBody;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Delete;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
@@ -48,7 +50,8 @@ public class KeyValueRoute {
   private static final String CONSISTENCY = "consistency";
   private static final List<String> READ_PARAMETERS = List.of(KeyEncoding.PARAMETER, CONSISTENCY);
   private static final String ADD = "add";
-  private static final List<String> POST_PARAMETERS = List.of(KeyEncoding.PARAMETER, ADD);
+  private static final String EXPIRE = "expire";
+  private static final List<String> POST_PARAMETERS = List.of(KeyEncoding.PARAMETER, ADD, EXPIRE);
   private static final List<String> WRITE_PARAMETERS = List.of(KeyEncoding.PARAMETER);
 
   private final KeyService service;
@@ -84,7 +87,7 @@ public class KeyValueRoute {
   /// The body of the answer. Its status and its headers are set by then.
   private Uni<Buffer> answer(RoutingContext http) {
     return switch (http.request().method().name()) {
-      case "POST" -> create(http);
+      case "POST" -> post(http);
       case "PUT" -> write(http);
       case "DELETE" -> delete(http);
       default -> get(http);
@@ -105,14 +108,24 @@ public class KeyValueRoute {
         .map(new ReadAnswers(http, consistency, held)::of);
   }
 
-  /// Creates a key, or adds to its number.
-  private Uni<Buffer> create(RoutingContext context) {
+  /// Creates a key, adds to its number, or changes its expiry.
+  private Uni<Buffer> post(RoutingContext context) {
     HttpServerRequest http = context.request();
     RequestTarget target = RequestTarget.of(http.uri());
     var parameters = QueryParameters.parse(target.query(), POST_PARAMETERS);
     Key key = KeyEncoding.parse(target, ROOT, parameters);
-    if (parameters.values().containsKey(ADD)) {
-      return add(context, key, parameters.values().get(ADD));
+    String amount = parameters.values().get(ADD);
+    String ttl = parameters.values().get(EXPIRE);
+    if (ttl != null && (amount != null || http.headers().contains(RequestOptions.TTL))) {
+      throw ProblemException.badRequest(
+          "The query parameter expire goes neither with add nor with the header Trefoil-TTL."
+              + " An addition that creates its key takes the expiry from that header.");
+    }
+    if (amount != null) {
+      return add(context, key, amount);
+    }
+    if (ttl != null) {
+      return expire(context, key, ttl);
     }
     Condition condition = Conditions.ofPost(http.headers());
     return put(context, key, condition)
@@ -121,21 +134,39 @@ public class KeyValueRoute {
 
   private Uni<Buffer> add(RoutingContext context, Key key, String amount) {
     HttpServerRequest http = context.request();
-    RequestOptions options = RequestOptions.of(http.headers());
-    if (!amount.matches("-?[0-9]{1,18}")) {
-      throw ProblemException.badRequest(
-          "The query parameter add is '%s'; it must be a whole number with 18 digits at most."
-              .formatted(amount));
-    }
-    if (options.idempotency() != 0
-        || options.ack() != Request.Ack.QUORUM
-        || Conditions.isIn(http.headers())) {
-      throw ProblemException.badRequest(
-          "An addition has no Idempotency-Key, no Trefoil-Ack and no condition.");
-    }
+    var add =
+        new Operation.Add(
+            key,
+            amountOf("The query parameter add", amount),
+            valueBytes,
+            Conditions.ofPut(http.headers()));
     return service
-        .add(Callers.of(context), key, Long.parseLong(amount), options.timeoutMillis())
+        .execute(Callers.of(context), RequestOptions.ofWrite(http.headers(), mostTtl).request(add))
         .map(new WriteAnswers(http.response())::ofAddition);
+  }
+
+  /// Reads what to add.
+  ///
+  /// @param name the parameter or field, for the error text
+  static long amountOf(String name, String text) {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException _) {
+      throw ProblemException.badRequest(
+          "%s is '%s'; it must be a whole number of 64 bits.".formatted(name, text));
+    }
+  }
+
+  private Uni<Buffer> expire(RoutingContext context, Key key, String ttl) {
+    HttpServerRequest http = context.request();
+    long millis = TimeToLive.parseMillisOrNever("The query parameter expire", ttl, mostTtl);
+    var expire = new Operation.Expire(key, Conditions.ofExisting(http.headers()));
+    boolean conditional = http.headers().contains(Conditions.IF_MATCH);
+    return service
+        .execute(
+            Callers.of(context),
+            RequestOptions.of(http.headers()).request(expire).expiringAfter(millis))
+        .map(outcome -> new WriteAnswers(http.response()).ofExpiry(conditional, outcome));
   }
 
   /// Writes a key, under the condition in the headers.
@@ -151,7 +182,7 @@ public class KeyValueRoute {
   private Uni<Buffer> delete(RoutingContext context) {
     HttpServerRequest http = context.request();
     Key key = keyToWrite(http);
-    Condition condition = Conditions.ofDelete(http.headers());
+    Condition condition = Conditions.ofExisting(http.headers());
     boolean conditional = http.headers().contains(Conditions.IF_MATCH);
     Request request = RequestOptions.of(http.headers()).request(new Delete(key, condition));
     return service

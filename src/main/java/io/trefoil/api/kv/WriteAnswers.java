@@ -6,7 +6,6 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.service.Adder;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -48,14 +47,25 @@ record WriteAnswers(HttpServerResponse response) {
   /// @param conditional whether the headers have a condition
   /// @throws ProblemException unless it was done
   Buffer ofDelete(boolean conditional, Outcome outcome) {
-    return withoutBody(204, deleted(conditional, outcome));
+    return withoutBody(204, changed(conditional, outcome));
   }
 
   /// The answer to an addition: the new number.
-  Buffer ofAddition(Adder.Sum sum) {
-    sum.version().ifPresent(known -> response.putHeader(HttpHeaders.ETAG, EntityTags.write(known)));
+  ///
+  /// @throws ProblemException unless it was done
+  Buffer ofAddition(Outcome outcome) {
+    Outcome.Done done = written(outcome);
+    withVersion(200, done);
     response.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_PLAIN);
-    return Buffer.buffer(Long.toString(sum.number()));
+    return Buffer.buffer(done.reply().orElseThrow().bytes());
+  }
+
+  /// The answer to a change of the expiry.
+  ///
+  /// @param conditional whether the headers have a condition
+  /// @throws ProblemException unless it was done
+  Buffer ofExpiry(boolean conditional, Outcome outcome) {
+    return withVersion(204, changed(conditional, outcome));
   }
 
   /// How a create by POST was done.
@@ -65,18 +75,18 @@ record WriteAnswers(HttpServerResponse response) {
     return done(outcome, WriteAnswers::exists);
   }
 
-  /// How a PUT was done.
+  /// How a PUT or an addition was done.
   ///
   /// @throws ProblemException unless it was done
   static Outcome.Done written(Outcome outcome) {
     return done(outcome, WriteAnswers::preconditionFailed);
   }
 
-  /// How a DELETE was done.
+  /// How a change that needs a value was done: a DELETE, or a new expiry.
   ///
   /// @param conditional whether it had a condition
   /// @throws ProblemException unless it was done
-  static Outcome.Done deleted(boolean conditional, Outcome outcome) {
+  static Outcome.Done changed(boolean conditional, Outcome outcome) {
     return done(outcome, conditional ? WriteAnswers::preconditionFailed : WriteAnswers::notFound);
   }
 
@@ -85,8 +95,7 @@ record WriteAnswers(HttpServerResponse response) {
       case Outcome.Done done -> done;
       case Outcome.Refused(Optional<Version> current) ->
           throw new ProblemException(refused.apply(current).current(current));
-      case Outcome.Invalid(var cause) ->
-          throw new ProblemException(Problem.of(ProblemKind.PRECONDITION_FAILED, cause.name()));
+      case Outcome.Invalid(var cause) -> throw OutcomeProblems.invalid(cause);
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.unknown(reason);
       case Outcome.Found _, Outcome.Inspected _ ->
@@ -119,6 +128,6 @@ record WriteAnswers(HttpServerResponse response) {
   }
 
   private static Problem notFound(Optional<Version> current) {
-    return Problem.of(ProblemKind.NOT_FOUND, "The key has no value to delete.");
+    return Problem.of(ProblemKind.NOT_FOUND, "The key has no value; nothing was changed.");
   }
 }

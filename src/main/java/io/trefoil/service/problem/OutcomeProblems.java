@@ -1,5 +1,6 @@
 package io.trefoil.service.problem;
 
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome.Reason;
 import java.util.List;
@@ -20,6 +21,35 @@ public final class OutcomeProblems {
           case Reason.DiskFull _ -> ProblemKind.DISK_FULL;
         };
     return exception(kind, reason, " Nothing was done.");
+  }
+
+  /// The change cannot be applied to what the key holds.
+  public static ProblemException invalid(ChangeResult.Cause cause) {
+    return switch (cause) {
+      case NOT_A_NUMBER ->
+          unchanged(
+              ProblemKind.NOT_A_NUMBER,
+              "The key's value is not a whole decimal number of 64 bits.");
+      case OVERFLOW ->
+          unchanged(ProblemKind.NUMBER_OVERFLOW, "The sum would have more than 64 bits.");
+      case TOO_LARGE ->
+          unchanged(
+              ProblemKind.VALUE_TOO_LARGE,
+              "The new value would be larger than trefoil.limits.value-bytes allows.");
+      case IDEMPOTENCY_KEY_REUSED ->
+          unchanged(
+              ProblemKind.IDEMPOTENCY_KEY_REUSED,
+              "The Idempotency-Key was used for this key with another method, condition, value or"
+                  + " time to live; give each request its own.");
+      case RESERVED_KEY ->
+          unchanged(
+              ProblemKind.BAD_KEY,
+              "Keys that begin with trefoil/outcomes/ belong to the store itself.");
+    };
+  }
+
+  private static ProblemException unchanged(ProblemKind kind, String why) {
+    return new ProblemException(Problem.of(kind, why + " Nothing was changed."));
   }
 
   /// It is unknown whether the write was done.
@@ -49,8 +79,7 @@ public final class OutcomeProblems {
     return switch (reason) {
       case Reason.NoQuorum(List<NodeId> missing) ->
           "%d of the key's replicas did not answer in time.".formatted(missing.size());
-      case Reason.Contended _ ->
-          "Other operations on the key, or a clock that is far off, prevented this one.";
+      case Reason.Contended _ -> "Nodes disagree on who changes the key, or a clock is far off.";
       case Reason.NotReady _ -> "This node has no cluster map or no lease yet, or is stopping.";
       case Reason.Late _ ->
           "This node stood still, and the time for the request may have ended meanwhile.";

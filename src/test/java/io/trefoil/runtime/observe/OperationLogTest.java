@@ -79,7 +79,7 @@ class OperationLogTest {
     assertEquals("success", OperationLog.label(new Outcome.Found(Optional.of(RECORD))));
     assertEquals("fail", OperationLog.label(new Outcome.Found(Optional.empty())));
     assertEquals("success", OperationLog.label(new Outcome.Done(VERSION, 2)));
-    assertEquals("fail", OperationLog.label(new Outcome.Refused(Optional.of(RECORD))));
+    assertEquals("fail", OperationLog.label(new Outcome.Refused(Optional.of(VERSION))));
     assertEquals("fail", OperationLog.label(new Outcome.NotDone(overloaded)));
     assertEquals("unknown", OperationLog.label(new Outcome.Unknown(overloaded)));
     assertEquals("success", OperationLog.label(new Outcome.Inspected(List.of())));

@@ -110,16 +110,15 @@ class OperationTracingTest {
   }
 
   @Test
-  void aLateAnswerEndsItsSpanLateAndAMissingAnswerIsAnError() {
+  void anAnswerEndsItsSpanAndAMissingAnswerIsAnError() {
     operationTracing.operationBegan(1, READ, Context.root());
     ask(1, ALDER);
     ask(1, BIRCH);
     ask(1, BIRCH);
-    operationTracing.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
     assertEquals(List.of(), named("voter read"));
     operationTracing.announced(new Event.VoterAnswered(1, 1, ALDER, false));
     assertEquals(Set.of("a"), voters("voter read"));
-    operationTracing.announced(new Event.OperationClosed(1));
+    operationTracing.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
 
     SpanData lost =
         named("voter read").stream()
@@ -139,7 +138,7 @@ class OperationTracingTest {
     assertEquals(StatusCode.ERROR, only("trefoil read").getStatus().getStatusCode());
     ask(7, ALDER);
     operationTracing.announced(new Event.VoterAnswered(7, 1, ALDER, true));
-    operationTracing.announced(new Event.OperationClosed(7));
+
     assertEquals(1, spans.getFinishedSpanItems().size());
   }
 
