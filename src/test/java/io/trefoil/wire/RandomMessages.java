@@ -11,12 +11,13 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.IdempotencyLog;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
@@ -24,8 +25,7 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.OperationHistory;
-import io.trefoil.core.register.protocol.OperationInfo;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -61,7 +61,7 @@ public final class RandomMessages {
   public Message next() {
     last =
         switch (last) {
-          case Message.OfRegister(RegisterMessage.Delegated _) ->
+          case Message.OfRegister(RegisterMessage.Declined _) ->
               new Message.OfMembership(new MembershipMessage.Nack(values.bits()));
           case Message.OfRegister(var register) -> new Message.OfRegister(after(register));
           case Message.OfMembership(MembershipMessage.Reconcile _) ->
@@ -168,7 +168,7 @@ public final class RandomMessages {
 
   private StoredRegister register() {
     Ballot accepted = values.ballot();
-    Register register = Register.accepting(accepted, values.record(), values.log(accepted));
+    Register register = Register.accepting(accepted, values.record(), values.ledger(accepted));
     return new StoredRegister(
         values.key(), register.promising(accepted.max(values.ballotOrZero())));
   }
@@ -184,17 +184,10 @@ public final class RandomMessages {
           new RegisterMessage.Reported(
               roundId(), values.ballotOrZero(), values.maybe(values::record));
       case RegisterMessage.Reported _ ->
-          new RegisterMessage.Prepare(roundId(), location(), values.ballot(), operationInfo());
+          new RegisterMessage.Prepare(roundId(), location(), values.ballot(), values.coin());
       case RegisterMessage.Prepare _ -> promised();
       case RegisterMessage.Promised _ ->
-          new RegisterMessage.Accept(
-              roundId(),
-              location(),
-              values.ballot(),
-              values.record(),
-              values.outcomes(),
-              values.oneOf(RegisterMessage.AcceptMode.values()),
-              kind());
+          new RegisterMessage.Accept(roundId(), location(), proposal());
       case RegisterMessage.Accept _ -> new RegisterMessage.Outbid(roundId(), values.ballotOrZero());
       case RegisterMessage.Outbid _ -> new RegisterMessage.TooFarAhead(roundId(), values.bits());
       case RegisterMessage.TooFarAhead _ ->
@@ -203,30 +196,59 @@ public final class RandomMessages {
           new RegisterMessage.Settle(
               values.oneOf(RegisterMessage.Holders.values()), List.of(settled(), settled()));
       case RegisterMessage.Settle _ ->
-          new RegisterMessage.Delegate(
-              roundId(), values.count(1), values.request(), values.count(0));
-      case RegisterMessage.Delegate _ -> new RegisterMessage.Delegated(roundId(), values.outcome());
-      case RegisterMessage.Delegated _ -> new RegisterMessage.Accepted(roundId());
+          new RegisterMessage.Archive(roundId(), location(), List.of(outcome(), outcome()));
+      case RegisterMessage.Archive _ ->
+          new RegisterMessage.Recall(roundId(), location(), List.of(values.bits(), values.bits()));
+      case RegisterMessage.Recall _ ->
+          new RegisterMessage.Recalled(roundId(), values.some(3, this::outcome));
+      case RegisterMessage.Recalled _ -> submit();
+      case RegisterMessage.Submit _ -> applied();
+      case RegisterMessage.Applied _ ->
+          new RegisterMessage.Declined(values.bits(), values.millis(0));
+      case RegisterMessage.Declined _ -> new RegisterMessage.Accepted(roundId());
     };
   }
 
   private RegisterMessage.Promised promised() {
     Ballot accepted = values.ballotOrZero();
     Optional<Record> record = values.maybe(values::record);
-    return new RegisterMessage.Promised(
-        roundId(),
-        accepted,
-        record,
-        record.map(_ -> values.log(accepted)).orElse(IdempotencyLog.EMPTY),
-        new OperationHistory(values.maybe(values::ballot), values.count(0)));
+    return new RegisterMessage.Promised(roundId(), accepted, record, values.ledger(accepted));
   }
 
   private RegisterMessage.Settled settled() {
     return new RegisterMessage.Settled(values.key(), values.partition(), values.ballot());
   }
 
-  private OperationInfo operationInfo() {
-    return new OperationInfo(kind(), values.condition(), values.version());
+  private Proposal proposal() {
+    Ballot ballot = values.ballot();
+    List<Proposal.Served> served = values.some(3, () -> new Proposal.Served(kind(), values.coin()));
+    return new Proposal(ballot, values.record(), values.ledger(ballot), served, values.coin());
+  }
+
+  private StoredOutcome outcome() {
+    return values.outcome(Ballot.ZERO);
+  }
+
+  private RegisterMessage.Submit submit() {
+    Key key = values.key();
+    return new RegisterMessage.Submit(
+        key,
+        values.bits(),
+        values.millis(0),
+        values.size(1),
+        values.millis(0),
+        values.some(3, () -> values.change(key)),
+        values.coin());
+  }
+
+  private RegisterMessage.Applied applied() {
+    Ballot ballot = values.ballotOrZero();
+    return new RegisterMessage.Applied(
+        values.bits(),
+        ballot,
+        values.size(0),
+        values.some(3, () -> values.result(ballot)),
+        values.maybe(values::record));
   }
 
   private OperationKind kind() {

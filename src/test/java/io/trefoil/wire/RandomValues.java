@@ -9,20 +9,19 @@ import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.IdempotencyLog;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
-import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Outcome.Reason;
-import io.trefoil.core.operation.ReplicaState;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
@@ -124,7 +123,7 @@ public final class RandomValues {
   }
 
   Ballot ballot() {
-    return new Ballot(count(1), time(), new NodeId(bits()), bits());
+    return new Ballot(count(1), time(), new NodeId(bits()), bits(), count(0));
   }
 
   Ballot ballotOrZero() {
@@ -146,26 +145,35 @@ public final class RandomValues {
         version(), maybe(() -> value(300)), oneOf(0L, count(1)), maybe(this::version));
   }
 
-  /// A log that can lie beside a record accepted under this ballot.
-  IdempotencyLog log(Ballot accepted) {
-    Ballot drawn = ballot();
-    Ballot earlier = drawn.above(accepted) ? accepted : drawn;
-    return accepted.equals(Ballot.ZERO)
-        ? IdempotencyLog.EMPTY
-        : oneOf(IdempotencyLog.EMPTY, new IdempotencyLog(oneOf(accepted, earlier), outcomes()));
+  /// A time or a duration in milliseconds.
+  long millis(long from) {
+    return oneOf(from, from + below(1_000), new HybridTimestamp(-1).millis());
   }
 
-  List<IdempotencyLog.Entry> outcomes() {
-    return some(
-        3,
-        () ->
-            new IdempotencyLog.Entry(
-                random.nextLong() | 1,
-                version(),
-                maybe(() -> new IdempotencyLog.Refusal(maybe(this::version)))));
+  /// A ledger that can lie beside a record accepted under this ballot.
+  Ledger ledger(Ballot accepted) {
+    List<Receipt> receipts =
+        some(3, () -> new Receipt(node(), bits(), millis(0), some(3, () -> result(accepted))));
+    return oneOf(
+        Ledger.EMPTY, new Ledger(receipts, millis(0), some(3, () -> outcome(accepted)), millis(0)));
   }
 
-  Condition condition() {
+  StoredOutcome outcome(Ballot near) {
+    return new StoredOutcome(bits() | 1, bits(), millis(1), result(near));
+  }
+
+  /// Its version is often of the term of this ballot, which has a shorter form.
+  ChangeResult result(Ballot near) {
+    Version version =
+        near.equals(Ballot.ZERO) || coin() ? version() : new Version(near.withStep(count(0)));
+    return switch (below(3)) {
+      case 0 -> new ChangeResult.Written(version, maybe(() -> value(20)));
+      case 1 -> new ChangeResult.Refused(maybe(() -> version));
+      default -> new ChangeResult.Invalid(oneOf(ChangeResult.Cause.values()));
+    };
+  }
+
+  private Condition condition() {
     return switch (below(4)) {
       case 0 -> new Condition.Always();
       case 1 -> new Condition.Absent();
@@ -180,47 +188,18 @@ public final class RandomValues {
 
   /// A version as a client may write it into If-Match.
   private Version madeUp() {
-    return new Version(new Ballot(bits(), time(), new NodeId(bits()), bits()));
+    return new Version(new Ballot(bits(), time(), new NodeId(bits()), bits(), bits()));
   }
 
-  private Operation operation() {
-    return switch (below(4)) {
-      case 0 -> new Operation.Get(key(), oneOf(Consistency.values()));
-      case 1 -> new Operation.Put(key(), value(300), condition());
-      case 2 -> new Operation.Delete(key(), condition());
-      default -> new Operation.Inspect(key());
-    };
-  }
-
-  Request request() {
-    return new Request(operation(), oneOf(Request.Ack.values()), bits(), count(1));
-  }
-
-  Outcome outcome() {
-    return switch (below(6)) {
-      case 0 -> new Outcome.Found(maybe(this::record));
-      case 1 -> new Outcome.Done(version(), size(0));
-      case 2 -> new Outcome.Refused(maybe(this::record));
-      case 3 -> new Outcome.NotDone(reason());
-      case 4 -> new Outcome.Inspected(some(3, this::holding));
-      default -> new Outcome.Unknown(reason());
-    };
-  }
-
-  private ReplicaState holding() {
-    return new ReplicaState(node(), ballotOrZero(), maybe(this::record));
-  }
-
-  private Reason reason() {
-    return switch (below(7)) {
-      case 0 -> new Reason.NoQuorum(some(3, this::node));
-      case 1 -> new Reason.Contended();
-      case 2 -> new Reason.NotReady();
-      case 3 -> new Reason.Overloaded();
-      case 4 -> new Reason.DiskFull(some(3, this::node));
-      case 5 -> new Reason.Late();
-      default -> new Reason.Forgotten();
-    };
+  Request change(Key key) {
+    Operation change =
+        switch (below(4)) {
+          case 0 -> new Operation.Put(key, value(300), condition());
+          case 1 -> new Operation.Delete(key, condition());
+          case 2 -> new Operation.Expire(key, condition());
+          default -> new Operation.Add(key, bits(), size(0), condition());
+        };
+    return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1));
   }
 
   MapBallot mapBallot() {

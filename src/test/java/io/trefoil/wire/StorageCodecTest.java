@@ -36,7 +36,7 @@ class StorageCodecTest {
       var register =
           values
               .maybe(values::record)
-              .map(record -> Register.accepting(accepted, record, values.log(accepted)))
+              .map(record -> Register.accepting(accepted, record, values.ledger(accepted)))
               .orElse(Register.EMPTY)
               .promising(values.ballotOrZero().max(accepted));
 
@@ -56,15 +56,9 @@ class StorageCodecTest {
   }
 
   @Test
-  void aLogWithoutItsBallotIsUnreadable() {
+  void aRecordWithoutItsLedgerIsUnreadable() {
     Version version = new Version(new Ballot(1, HybridTimestamp.ofMillis(9), new NodeId(1), 2));
-    var record =
-        ModelProto.Record.newBuilder()
-            .setVersion(ModelCodec.encode(version.ballot()))
-            .addLog(
-                ModelProto.IdempotencyEntry.newBuilder()
-                    .setIdempotency(7)
-                    .setVersion(ModelCodec.encode(version.ballot())));
+    var record = ModelProto.Record.newBuilder().setVersion(ModelCodec.encode(version.ballot()));
     byte[] message =
         StorageProto.StoredRegister.newBuilder()
             .setAccepted(ModelCodec.encode(HIGH))

@@ -64,14 +64,9 @@ class LargeValuesTest {
   }
 
   @Test
-  void aDelegatedWriteIsSentOnce() {
-    var create = new Operation.Put(KEY, LARGE, new Condition.Absent());
-    network.ask(3, create);
-    network.skip(5);
-    network.ask(1, new Operation.Delete(KEY, new Condition.Always()));
-    network.deliver(packet -> from(packet) != 3);
-
-    assertEquals(1, lose(RegisterMessage.Delegate.class, 900));
+  void aLargeBatchIsSentOnceWhileItMayBeOnItsWay() {
+    network.ask(3, put(KEY));
+    assertEquals(1, lose(RegisterMessage.Submit.class, 900));
   }
 
   @Test

@@ -19,7 +19,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
-import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.ring.ReplicaSet;
 import java.nio.charset.StandardCharsets;
@@ -158,36 +157,6 @@ class MovingVotersTest {
     network.site(4).crash();
     network.run(4_000, _ -> false);
     assertTrue(network.site(0).register(KEY).record().isPresent());
-  }
-
-  /// The promise was repeated while the disk was slow, and the node left the partition and came
-  /// back in the meantime. A negative time could not be sent.
-  @Test
-  void aLatePromiseStatesHowFarBackItsNodeRemembersWhenItIsSent() {
-    RegisterNetwork network = written();
-    network.site(2).diskHangs = true;
-    network.ask(0, new Operation.Put(KEY, Value.of(new byte[0]), new Condition.Present()));
-    Packet<RegisterMessage> prepare =
-        network.packets.stream()
-            .filter(f -> to(f) == 2 && f.message() instanceof Prepare)
-            .findFirst()
-            .orElseThrow();
-    network.deliver(prepare);
-    network.deliver(prepare);
-    network.skip(50);
-    network.site(2).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3).moving(4, ids(0, 1, 2)));
-    network.skip(50);
-    network.site(2).diskHangs = false;
-    network.site(2).sync();
-
-    List<Long> spans =
-        network.packets.stream()
-            .map(Packet::message)
-            .filter(Promised.class::isInstance)
-            .map(message -> ((Promised) message).history().spanMillis())
-            .toList();
-    assertEquals(
-        List.of(Long.MAX_VALUE, 50L), spans, "made before it left, and after it came back");
   }
 
   @Test

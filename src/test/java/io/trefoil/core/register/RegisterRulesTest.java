@@ -1,7 +1,6 @@
 package io.trefoil.core.register;
 
 import static io.trefoil.core.register.RegisterNetwork.to;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -166,7 +165,7 @@ class RegisterRulesTest {
     assertEquals("a", text(ask(get(new OtherVersion(KEY, displaced).place()), 0, 1, 3)));
   }
 
-  @RuleTest({Rule.RESOLVE_BEFORE_RETRY, Rule.RESOLVE_BY_MEMORY})
+  @RuleTest(Rule.KEEP_RECEIPTS)
   void aWriteWhoseAnswersAreLostIsDoneOnce() {
     Held lost = hold(put("a"), 3, 0, 1, 2);
     arrive(lost, 0, 1, 2);
@@ -177,7 +176,7 @@ class RegisterRulesTest {
   }
 
   /// The update finds a value, so the first write has happened before it.
-  @RuleTest(Rule.BUILD_ON_CHOSEN)
+  @RuleTest(Rule.KEEP_RECEIPTS)
   void aHalfDoneWriteThatWasUpdatedIsDoneOnce() {
     Held half = hold(put("a"), 3, 0, 1, 2);
     arrive(half, 0);
@@ -185,27 +184,6 @@ class RegisterRulesTest {
     write(put("c"), 0, 1, 2);
     await(half.number(), 3, 1, 2);
     assertEquals("c", read(0, 1, 2));
-  }
-
-  /// The conditional write comes before the other one, or is refused.
-  @RuleTest(Rule.BLIND_ABOVE_PROMISE)
-  void aConditionalWriteReplacesNoValueThatItHasNotSeen() {
-    Version seen = write(put("a"), 0, 1, 2);
-    Held plain = hold(put("b"), 3, 0, 1, 2);
-    Held conditional = hold(replace(seen, "c"), 4, 0, 1, 2);
-    Outcome told =
-        assertDoesNotThrow(() -> release(plain, 3, 0, 1, 2), "no voter breaks its promise");
-    assertInstanceOf(Outcome.Done.class, told);
-    release(conditional, 4, 0, 1, 2);
-    assertEquals("b", read(0, 1, 2));
-  }
-
-  @RuleTest(Rule.KEEP_OUTCOMES)
-  void aRepeatedWriteReplacesNoLaterValue() {
-    write(once(put("a")), 3, 0, 1, 2);
-    write(put("b"), 0, 1, 2);
-    write(once(put("a")), 4, 0, 1, 2);
-    assertEquals("b", read(0, 1, 2));
   }
 
   @RuleTest(Rule.REMEMBER_REFUSALS)

@@ -7,14 +7,14 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RoundId;
@@ -66,8 +66,7 @@ class ReplicaTest {
             1);
     Record record = Record.of(new Version(ballot), Value.of(new byte[1]));
     var accept =
-        new Accept(
-            ROUND, location, ballot, record, List.of(), AcceptMode.BLIND, OperationKind.WRITE);
+        new Accept(ROUND, location, new Proposal(ballot, record, Ledger.EMPTY, List.of(), false));
     network.packets.clear();
     network.deliver(new Packet<>(network.site(3).peer(), network.site(node).peer(), 0, accept));
     return network.packets.stream().map(Packet::message).toList();

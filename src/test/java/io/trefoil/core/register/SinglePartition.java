@@ -15,9 +15,4 @@ interface SinglePartition extends OnePartition {
   default Peer peer(NodeId node) {
     return host(node).peer();
   }
-
-  @Override
-  default long runOf(NodeId node) {
-    return host(node).runs;
-  }
 }

@@ -53,7 +53,7 @@ class TurmoilTest {
   /// Without this rule many histories break, whatever the seeds are.
   @Test
   void theCheckNoticesAWriteThatIsDoneTwice() {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.RESOLVE_BEFORE_RETRY));
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.KEEP_RECEIPTS));
     assertTrue(
         LongStream.range(0, 20_000)
             .mapToObj(seed -> new Turmoil(seed, others, false).run())

@@ -413,11 +413,6 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public long runOf(NodeId node) {
-      return site((int) node.bits()).runs;
-    }
-
-    @Override
     public boolean isReachable(NodeId node) {
       return site((int) node.bits()).machine.isPresent();
     }

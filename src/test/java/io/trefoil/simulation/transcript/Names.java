@@ -63,12 +63,17 @@ final class Names {
     return millis + "." + (at.bits() & 0xffff);
   }
 
-  /// Epoch, time in milliseconds with its counter, and node. The draw is left out, because it means
-  /// nothing to readers.
+  /// Epoch, time in milliseconds with its counter, node, and step. The draw is left out, because it
+  /// means nothing to readers.
   String ballot(Ballot ballot) {
     return ballot.equals(Ballot.ZERO)
         ? "nothing"
-        : ballot.epoch() + "/" + stamp(ballot.at()) + "/" + node(ballot.node());
+        : ballot.epoch() + "/" + stamp(ballot.at()) + "/" + node(ballot.node()) + step(ballot);
+  }
+
+  /// A step is written like a time.
+  private static String step(Ballot ballot) {
+    return ballot.step() == 0 ? "" : "+" + new HybridTimestamp(ballot.step());
   }
 
   String version(Version version) {

@@ -1,9 +1,9 @@
 package io.trefoil.simulation.transcript;
 
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.Receipt;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.OperationHistory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import java.util.stream.Collectors;
 
@@ -14,28 +14,21 @@ record RegisterWords(Names names) {
     return switch (message) {
       case RegisterMessage.Read m -> "Read " + location(m.location());
       case RegisterMessage.Prepare m ->
-          "Prepare "
-              + names.ballot(m.ballot())
-              + " for "
-              + location(m.location())
-              + ", to "
-              + m.operationInfo().kind().label();
+          "Prepare " + names.ballot(m.ballot()) + " for " + location(m.location());
       case RegisterMessage.Accept m ->
           "Accept "
-              + names.ballot(m.ballot())
+              + names.ballot(m.proposal().ballot())
               + " for "
               + location(m.location())
-              + ", "
-              + m.acceptMode().name().toLowerCase()
               + ": "
-              + names.record(m.record());
-      case RegisterMessage.Delegate m ->
-          "Delegate "
-              + m.request().operation().kind().label()
-              + " "
-              + m.request().operation().key()
-              + ", "
-              + left(m.request());
+              + names.record(m.proposal().record())
+              + receipts(m.proposal().ledger());
+      case RegisterMessage.Archive m ->
+          "Archive " + m.outcomes().size() + " outcomes of " + location(m.location());
+      case RegisterMessage.Recall m ->
+          "Recall " + m.idempotencies().size() + " outcomes of " + location(m.location());
+      case RegisterMessage.Recalled m -> "Recalled " + m.outcomes().size() + " outcomes";
+      case RegisterMessage.Submit m -> submit(m);
       case RegisterMessage.Settle m ->
           m.settled().stream()
               .map(s -> s.key() + " at " + names.ballot(s.ballot()))
@@ -47,12 +40,13 @@ record RegisterWords(Names names) {
               + names.ballot(m.accepted())
               + ", "
               + names.record(m.record())
-              + history(m.history());
+              + receipts(m.ledger());
       case RegisterMessage.Accepted _ -> "Accepted";
       case RegisterMessage.Outbid m -> "Outbid by " + names.ballot(m.highest());
       case RegisterMessage.TooFarAhead _ -> "TooFarAhead";
       case RegisterMessage.WrongEpoch m -> "WrongEpoch, here it is " + m.epoch();
-      case RegisterMessage.Delegated m -> "Delegated: " + outcome(m.outcome());
+      case RegisterMessage.Applied m -> applied(m);
+      case RegisterMessage.Declined _ -> "Declined";
     };
   }
 
@@ -61,9 +55,16 @@ record RegisterWords(Names names) {
       case Outcome.Found(var record) -> "found " + names.record(record);
       case Outcome.Inspected(var replicaStates) ->
           "inspected " + replicaStates.size() + " replicas";
-      case Outcome.Done(var version, int acknowledgements) ->
-          "done, version " + names.version(version) + ", " + acknowledgements + " acknowledged";
-      case Outcome.Refused(var current) -> "refused, there is " + names.record(current);
+      case Outcome.Done(var version, int acknowledgements, var reply) ->
+          "done, version "
+              + names.version(version)
+              + ", "
+              + acknowledgements
+              + " acknowledged"
+              + reply.map(value -> ", " + Names.value(value)).orElse("");
+      case Outcome.Refused(var current) ->
+          "refused, there is " + current.map(names::version).orElse("no value");
+      case Outcome.Invalid(var cause) -> "invalid, " + cause;
       case Outcome.NotDone(var reason) -> "not done, " + reason(reason);
       case Outcome.Unknown(var reason) -> "unknown, " + reason(reason);
     };
@@ -85,17 +86,28 @@ record RegisterWords(Names names) {
     return location.key().text() + " in epoch " + location.epoch();
   }
 
-  private static String left(Request request) {
-    return request.timeoutMillis() + " ms left";
+  private static String submit(RegisterMessage.Submit batch) {
+    return "Submit for "
+        + batch.key()
+        + ":"
+        + batch.changes().stream()
+            .map(change -> " " + change.operation().kind().label() + ",")
+            .collect(Collectors.joining())
+        + (batch.hasReads() ? " reads, " : " ")
+        + batch.timeoutMillis()
+        + " ms left";
   }
 
-  private String history(OperationHistory history) {
-    String span =
-        history.spanMillis() == Long.MAX_VALUE
-            ? "forgot nothing"
-            : "remembers " + history.spanMillis() + " ms";
-    return "; "
-        + span
-        + history.accepted().map(at -> ", accepted this version at " + names.ballot(at)).orElse("");
+  private String applied(RegisterMessage.Applied applied) {
+    return "Applied in "
+        + names.ballot(applied.ballot())
+        + ", results: "
+        + applied.results().size()
+        + applied.found().map(record -> ", found " + names.record(record)).orElse("");
+  }
+
+  private String receipts(Ledger ledger) {
+    var coordinators = ledger.receipts().stream().map(Receipt::coordinator).toList();
+    return coordinators.isEmpty() ? "" : "; receipts for " + names.nodes(coordinators);
   }
 }

@@ -132,6 +132,7 @@ final class TranscriptRunner {
           case "put" -> new Operation.Put(key, value(rest[2]), new Condition.Always());
           case "create" -> new Operation.Put(key, value(rest[2]), new Condition.Absent());
           case "update" -> new Operation.Put(key, value(rest[2]), new Condition.Present());
+          case "add" -> new Operation.Add(key, Long.parseLong(rest[2]), 20, new Condition.Always());
           case "delete" -> new Operation.Delete(key, new Condition.Present());
           default -> throw new AssertionError("there is no command " + verb);
         };

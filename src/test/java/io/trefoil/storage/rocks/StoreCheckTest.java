@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.IdempotencyLog;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -73,8 +73,8 @@ class StoreCheckTest {
   void whatBreaksAnInvariantIsNamed() throws Exception {
     Ballot high = new Ballot(1, HybridTimestamp.ofMillis(9), Samples.NODE, 9);
     Register backwards =
-        new Register(Ballot.ZERO, high, Samples.register(1).record(), IdempotencyLog.EMPTY);
-    Register hollow = new Register(high, high, Optional.empty(), IdempotencyLog.EMPTY);
+        new Register(Ballot.ZERO, high, Samples.register(1).record(), Ledger.EMPTY);
+    Register hollow = new Register(high, high, Optional.empty(), Ledger.EMPTY);
     commit(
         Samples.write(new Adopted(Samples.map(3))),
         Samples.write(1, "elsewhere", 1),

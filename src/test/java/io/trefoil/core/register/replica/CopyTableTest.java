@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.IdempotencyLog;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -110,17 +109,15 @@ class CopyTableTest {
   }
 
   @Test
-  void aVoterOfTheFirstEpochErasesNothingAndHasMissedNothing() {
+  void aVoterOfTheFirstEpochErasesNothing() {
     assertEquals(List.of(), adopt(FIRST).erased());
     assertEquals(List.of(), adopt(FIRST).kept());
-    assertEquals(Long.MAX_VALUE, copies.memoryMillis(0, at(NOW + 5)));
   }
 
   @Test
-  void aReturningVoterKeepsItsCopyAndRemembersOnlyTheTimeSinceItsReturn() {
+  void aReturningVoterKeepsItsCopy() {
     adopt(FIRST);
     assertEquals(List.of(), adopt(REUNITED).erased());
-    assertEquals(5, copies.memoryMillis(0, at(NOW + 5)));
   }
 
   @Test
@@ -143,11 +140,7 @@ class CopyTableTest {
 
   private RegisterWrite.Copied adopt(ReplicaSet next) {
     voters = next;
-    return copies.adopt(at(NOW));
-  }
-
-  private static Now at(long millis) {
-    return new Now(millis * 1_000_000, millis);
+    return copies.adopt();
   }
 
   private boolean isUnknown(Record ours, Record theirs) {
@@ -165,7 +158,7 @@ class CopyTableTest {
 
   private static Register accepted(long draw, Record record) {
     Ballot ballot = version(draw).ballot();
-    return new Register(ballot, ballot, Optional.of(record), IdempotencyLog.EMPTY);
+    return new Register(ballot, ballot, Optional.of(record), Ledger.EMPTY);
   }
 
   private static Record value(long draw, long expiresAtMillis) {

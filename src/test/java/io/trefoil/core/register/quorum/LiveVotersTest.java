@@ -1,4 +1,4 @@
-package io.trefoil.core.register.coordinator;
+package io.trefoil.core.register.quorum;
 
 import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
