@@ -13,16 +13,16 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.node.Message;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.transport.message.TransportStats.Direction;
 import io.trefoil.transport.message.TransportStats.SocketKind;
@@ -312,10 +312,11 @@ class SealedTransportTest {
         new Accept(
             new RoundId(1, 1),
             new KeyLocation(new Key("key"), 3, 1),
-            ballot,
-            Record.of(new Version(ballot), Value.of(new byte[valueBytes])),
-            List.of(),
-            AcceptMode.BLIND,
-            OperationKind.WRITE));
+            new Proposal(
+                ballot,
+                Record.of(new Version(ballot), Value.of(new byte[valueBytes])),
+                Ledger.EMPTY,
+                List.of(),
+                false)));
   }
 }

@@ -17,6 +17,7 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -24,10 +25,9 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.AcceptMode;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.transport.message.TransportSettings;
 import io.trefoil.transport.message.TransportStats;
@@ -573,10 +573,11 @@ class TransportTest {
         new Accept(
             new RoundId(1, 1),
             new KeyLocation(new Key("key"), 3, 1),
-            BALLOT,
-            Record.of(new Version(BALLOT), Value.of(bytes)),
-            List.of(),
-            AcceptMode.BLIND,
-            OperationKind.WRITE));
+            new Proposal(
+                BALLOT,
+                Record.of(new Version(BALLOT), Value.of(bytes)),
+                Ledger.EMPTY,
+                List.of(),
+                false)));
   }
 }

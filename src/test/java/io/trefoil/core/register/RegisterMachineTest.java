@@ -24,11 +24,8 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.OperationInfo;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;
 import io.trefoil.core.register.protocol.RegisterSettings;
@@ -171,7 +168,7 @@ class RegisterMachineTest {
     long second = network.ask(1, create("b"));
     network.settle();
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome(second));
-    assertEquals(done(first).version(), refused.current().orElseThrow().version());
+    assertEquals(done(first).version(), refused.current().orElseThrow());
     assertEquals(Optional.of("a"), read(2));
   }
 
@@ -212,7 +209,7 @@ class RegisterMachineTest {
     long stale = network.ask(2, cas("c", first));
     network.settle();
     Outcome.Refused refused = assertInstanceOf(Outcome.Refused.class, outcome(stale));
-    assertEquals(second, refused.current().orElseThrow().version());
+    assertEquals(second, refused.current().orElseThrow());
     assertEquals(Optional.of("b"), read(3));
   }
 
@@ -228,124 +225,6 @@ class RegisterMachineTest {
     assertEquals(Optional.of("b"), found(get));
     network.packets.clear();
     assertEquals(Optional.of("b"), read(2), "once seen, it stays");
-  }
-
-  @Test
-  void aLostBlindWriteThatSurvivesSomewhereIsFinished() {
-    write(0, put("a"));
-    long put = network.ask(3, put("b"));
-    network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
-    network.packets.clear();
-    raisePromise(1);
-    raisePromise(2);
-    network.run(500);
-    Version version = done(put).version();
-    assertEquals(version, network.site(1).register(KEY).record().orElseThrow().version());
-    assertEquals(Optional.of("b"), read(1));
-  }
-
-  @Test
-  void aLostBlindWriteThatNobodyRemembersIsEvaluatedAgain() {
-    write(0, put("a"));
-    long put = network.ask(3, put("b"));
-    network.packets.clear();
-    network.run(500);
-    done(put);
-    assertEquals(Optional.of("b"), read(1));
-  }
-
-  @Test
-  void aLostBlindWriteThatAQuorumHeldBeforeItWasOverwrittenIsDone() {
-    long lost = network.ask(3, put("a"));
-    network.deliver(f -> f.message() instanceof Accept && to(f) <= 1);
-    network.packets.removeIf(f -> f.message() instanceof Accepted || f.message() instanceof Accept);
-    network.pass(1);
-    write(0, put("b"));
-    network.run(500);
-    assertEquals(2, done(lost).acknowledgements());
-    assertEquals(Optional.of("b"), read(2), "it is not written again");
-  }
-
-  @Test
-  void aLostBlindWriteThatOneVoterHeldBeforeItWasOverwrittenIsEvaluatedAgain() {
-    long lost = network.ask(3, put("a"));
-    network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
-    network.packets.removeIf(f -> f.message() instanceof Accepted || f.message() instanceof Accept);
-    network.pass(1);
-    write(0, put("b"));
-    network.run(500);
-    done(lost);
-    assertEquals(Optional.of("a"), read(2), "two others testify that it had not happened");
-  }
-
-  @Test
-  void aLostBlindWriteOfWhichTheDecisiveVoterIsAwayIsUnknown() {
-    long lost = network.ask(3, put("a"));
-    network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
-    network.packets.clear();
-    network.pass(1);
-    network.hide(2);
-    long put = network.ask(0, put("b"));
-    network.deliver(f -> to(f) <= 1 && from(f) <= 1);
-    done(put);
-    network.run(2_500, f -> to(f) != 2 && from(f) != 2);
-    assertEquals(new Outcome.Unknown(new Reason.Forgotten()), outcome(lost));
-  }
-
-  @Test
-  void aPutIsPreparedOnlyIfItsKeyIsHotAndAVoterIsAway() {
-    network.hide(2);
-    assertFalse(isPrepared(put("a")));
-    raisePromise(0);
-    raisePromise(1);
-    assertFalse(isPrepared(put("refused at first")));
-
-    assertTrue(isPrepared(put("b")));
-    network.show(2);
-    assertFalse(isPrepared(put("c")));
-  }
-
-  @Test
-  void aKeyIsNoLongerHotAfterManyOthers() {
-    network.hide(2);
-    for (int number = 0; number <= 1_024; number++) {
-      var put =
-          new Operation.Put(new Key("k" + number), Value.of(new byte[1]), new Condition.Always());
-      long early = network.ask(3, put);
-      network.skip(1);
-      network.ask(1, put);
-      network.deliver(f -> to(f) != 2 && from(f) != 3);
-      network.run(5, f -> to(f) != 2);
-      done(early);
-    }
-    Value value = Value.of(new byte[1]);
-    assertTrue(isPrepared(new Operation.Put(new Key("k1"), value, new Condition.Always())));
-    assertFalse(isPrepared(new Operation.Put(new Key("k0"), value, new Condition.Always())));
-  }
-
-  /// Runs a put at node 3, and tells whether it began with a prepare.
-  private boolean isPrepared(Operation put) {
-    network.packets.clear();
-    long asked = network.ask(3, put);
-    boolean isPrepared = count(Prepare.class) > 0;
-    network.run(100, f -> to(f) != 2);
-    done(asked);
-    return isPrepared;
-  }
-
-  @Test
-  void aReplicaThatRestartedCannotTestifyThatAWriteNeverHappened() {
-    write(0, put("a"));
-    long lost = network.ask(3, put("b"));
-    network.packets.clear();
-    network.site(0).start();
-    network.site(1).start();
-    network.site(2).start();
-    raisePromise(0);
-    raisePromise(1);
-    raisePromise(2);
-    network.run(500);
-    assertEquals(new Outcome.Unknown(new Reason.Forgotten()), outcome(lost));
   }
 
   @Test
@@ -367,59 +246,6 @@ class RegisterMachineTest {
     long put = network.ask(0, put("a"));
     network.run(2_500, f -> to(f) == 0 && from(f) == 0);
     assertInstanceOf(Outcome.Unknown.class, outcome(put));
-  }
-
-  @Test
-  void anOutbidReadIsHandedToTheFirstLiveVoter() {
-    network.ask(0, put("a"));
-    network.deliver(f -> to(f) == 0 && from(f) == 0);
-    network.packets.clear();
-    long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
-    network.deliver(f -> !(f.message() instanceof Prepare));
-    raisePromise(0);
-    raisePromise(1);
-    raisePromise(2);
-    network.deliver(f -> !(f.message() instanceof Delegate));
-    assertEquals(List.of(0), network.packets.stream().map(RegisterNetwork::to).toList());
-    network.run(500);
-    assertInstanceOf(Outcome.Found.class, outcome(read));
-  }
-
-  @Test
-  void anOutbidChangeIsHandedToTheFirstLiveVoter() {
-    write(0, put("a"));
-    long update = outbidUpdate("b");
-    assertEquals(List.of(0), network.packets.stream().map(RegisterNetwork::to).toList());
-    network.run(500);
-    done(update);
-    assertEquals(Optional.of("b"), read(1));
-  }
-
-  @Test
-  void aChangeThatWasHandedOverIsNeverRunTwice() {
-    write(0, put("a"));
-    long update = outbidUpdate("b");
-    Packet<RegisterMessage> handOver = network.packets.getFirst();
-    network.run(500);
-    done(update);
-    write(1, put("c"));
-    network.deliver(handOver);
-    network.run(500);
-    assertEquals(Optional.of("c"), read(2));
-    network.site(0).start();
-    network.deliver(handOver);
-    network.run(500);
-    assertEquals(Optional.of("c"), read(2), "another run does not know what the last one ran");
-  }
-
-  @Test
-  void aChangeThatWasHandedOverIsUnknownIfTheVoterDies() {
-    write(0, put("a"));
-    long update = outbidUpdate("b");
-    network.packets.removeIf(f -> f.message() instanceof Delegate);
-    network.hide(0);
-    network.run(2_500, f -> to(f) != 0 && from(f) != 0);
-    assertInstanceOf(Outcome.Unknown.class, outcome(update));
   }
 
   @Test
@@ -591,40 +417,6 @@ class RegisterMachineTest {
     write(3, put("c"));
   }
 
-  @Test
-  void aDelegatedOperationThatComesTooLateIsNotRun() {
-    Request request = Request.of(put("a"));
-    long deadline = network.now().wallMillis() + 100;
-    Packet<RegisterMessage> delegate =
-        new Packet<>(
-            network.site(3).peer(),
-            network.site(0).peer(),
-            0,
-            new RegisterMessage.Delegate(new RoundId(999, 1), 1, request, deadline));
-    network.run(200);
-    network.deliver(delegate);
-    network.run(100);
-    assertEquals(Optional.empty(), network.site(0).register(KEY).record());
-  }
-
-  /// The message took most of the client's time. What is left of it is over before the voters can
-  /// be reached.
-  @Test
-  void aDelegatedOperationEndsWithItsClientsTimeHoweverLateItCame() {
-    long deadline = network.now().wallMillis() + 1_000;
-    network.pass(900);
-    network.deliver(
-        new Packet<>(
-            network.site(3).peer(),
-            network.site(0).peer(),
-            0,
-            new RegisterMessage.Delegate(
-                new RoundId(999, 1), 1, Request.of(put("a")).within(1_000), deadline)));
-    network.run(200, _ -> false);
-    network.run(1_000);
-    assertEquals(Optional.empty(), network.site(0).register(KEY).record());
-  }
-
   /// The third voter is away.
   @Test
   void aWriteThatWaitsForAllVotersKeepsNoOtherWaiting() {
@@ -639,20 +431,6 @@ class RegisterMachineTest {
     done(patient);
   }
 
-  /// Its disk may be an earlier copy. Then its run had the same number before, and the process of
-  /// that time may have run the operation. So it must not say that nobody will.
-  @Test
-  void aNodeThatTheCouncilHasNotConfirmedDoesNotAnswerADelegation() {
-    network.site(0).mayCoordinate = false;
-    network.deliver(
-        new Packet<>(
-            network.site(3).peer(),
-            network.site(0).peer(),
-            0,
-            new RegisterMessage.Delegate(new RoundId(999, 1), 1, Request.of(put("a")), 5_000)));
-    assertEquals(0, count(RegisterMessage.Delegated.class));
-  }
-
   /// The first one waits for voters. The second one waits for the first, and may ask the voters
   /// only at the very end.
   @Test
@@ -664,33 +442,6 @@ class RegisterMachineTest {
     Outcome.NotDone missing = assertInstanceOf(Outcome.NotDone.class, outcome(first));
     assertInstanceOf(Reason.NoQuorum.class, missing.reason());
     assertEquals(new Outcome.NotDone(new Reason.Contended()), outcome(second));
-  }
-
-  /// The first one keeps it waiting until it has time for its prepare, but not for its accept.
-  @Test
-  void aChangeDoesNotBeginWhenItsTimeIsNearlyOver() {
-    write(0, put("a"));
-    network.ask(3, update("b"));
-    network.run(10, _ -> false);
-    long second = network.ask(3, update("c"));
-    network.run(1_980, _ -> false);
-    network.run(100, f -> !(f.message() instanceof Accept));
-    assertEquals(new Outcome.NotDone(new Reason.Contended()), outcome(second));
-  }
-
-  /// The other coordinator waits for the third voter until its deadline. Its answer takes 20 ms.
-  @Test
-  void aDelegatedWriteThatWaitsForAllVotersIsAnsweredInTime() {
-    write(0, put("a"));
-    long update = outbid(new Request(update("b"), Request.Ack.ALL, 0, 2_000));
-    network.hide(2);
-    for (int step = 0; step < 500 && count(RegisterMessage.Delegated.class) == 0; step++) {
-      network.pass(5);
-      network.deliver(f -> to(f) != 2 && !(f.message() instanceof RegisterMessage.Delegated));
-    }
-    network.pass(20);
-    network.deliver(f -> to(f) != 2);
-    assertEquals(2, done(update).acknowledgements());
   }
 
   @Test
@@ -838,20 +589,6 @@ class RegisterMachineTest {
     assertEquals(1, seen.replicaStates().stream().map(h -> h.accepted()).distinct().count());
   }
 
-  /// An update at node 3 that all voters have outbid.
-  private long outbidUpdate(String value) {
-    return outbid(Request.of(update(value)));
-  }
-
-  private long outbid(Request request) {
-    long change = network.ask(3, request);
-    raisePromise(0);
-    raisePromise(1);
-    raisePromise(2);
-    network.deliver(f -> !(f.message() instanceof Delegate));
-    return change;
-  }
-
   /// Makes a voter promise another coordinator's ballot from some way ahead.
   private void raisePromise(int node) {
     Packet<RegisterMessage> prepare =
@@ -868,10 +605,7 @@ class RegisterMachineTest {
                         RegisterNetwork.WALL_MILLIS + 300),
                     RegisterNetwork.id(2),
                     12345),
-                new OperationInfo(
-                    OperationKind.REPAIR,
-                    new Condition.Always(),
-                    new Version(io.trefoil.core.model.Ballot.ZERO))));
+                false));
     network.deliver(prepare);
   }
 
