@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class DataDirectory implements AutoCloseable {
 
   /// The format that this release reads and writes.
-  static final int FORMAT = 4;
+  static final int FORMAT = 5;
 
   private static final String PREFIX = "trefoil ";
 
@@ -166,6 +166,8 @@ public final class DataDirectory implements AutoCloseable {
                 + line.substring(PREFIX.length())
                 + ", which this release cannot read: it reads format "
                 + FORMAT
+                + ". Run 'trefoil backup' with the release that wrote it, and 'trefoil restore'"
+                + " into a new cluster"
             : "has a damaged format file, which reads '" + line + "'");
   }
 

@@ -7,7 +7,7 @@ import io.trefoil.transport.message.AddressCache;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketListener;
 import io.trefoil.transport.message.PacketReceiver;
-import io.trefoil.transport.message.SealMismatchLog;
+import io.trefoil.transport.message.PeerMismatchLog;
 import io.trefoil.transport.message.TransportCounters;
 import io.trefoil.transport.message.TransportSettings;
 import io.trefoil.transport.message.TransportStats;
@@ -75,7 +75,7 @@ public final class Transport implements PeerNetwork {
     this.vertx = context.owner();
     this.settings = settings;
     this.packetReceiver =
-        new PacketReceiver(settings, transportCounters, new SealMismatchLog(LOG::warn));
+        new PacketReceiver(settings, transportCounters, new PeerMismatchLog(LOG::warn));
     this.incoming =
         new IncomingStreams(
             packetReceiver, transportCounters, settings.memoryBytes(), settings.streams());

@@ -19,19 +19,19 @@ public final class PacketReceiver {
   private final NodeId self;
   private final TransportCounters transportCounters;
   private final PacketOpener packetOpener;
-  private final SealMismatchLog sealMismatchLog;
+  private final PeerMismatchLog mismatchLog;
   private Optional<PacketListener> packetListener = Optional.empty();
 
   /// A receiver that drops all packets until [#deliverTo] is called.
   public PacketReceiver(
       TransportSettings settings,
       TransportCounters transportCounters,
-      SealMismatchLog sealMismatchLog) {
+      PeerMismatchLog mismatchLog) {
     this.cluster = settings.cluster();
     this.self = settings.self();
     this.transportCounters = transportCounters;
     this.packetOpener = new PacketOpener(settings.keys());
-    this.sealMismatchLog = sealMismatchLog;
+    this.mismatchLog = mismatchLog;
   }
 
   /// Sets the listener that gets the messages.
@@ -81,8 +81,8 @@ public final class PacketReceiver {
   ///
   /// @param host the host that it came from
   public void reject(String reason, String host) {
-    if (PacketOpener.isKeyMismatch(reason)) {
-      sealMismatchLog.add(reason, host, System.nanoTime());
+    if (PacketOpener.isKeyMismatch(reason) || reason.equals(PacketCodec.OTHER_VERSION)) {
+      mismatchLog.add(reason, host, System.nanoTime());
     }
     reject(reason);
   }

@@ -27,7 +27,10 @@ import java.util.Optional;
 public final class PacketCodec {
 
   /// The protocol version that is written and read.
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
+
+  /// The reason for which a packet of another version is rejected.
+  public static final String OTHER_VERSION = "version";
 
   /// How many bytes of a packet are not messages, at most. This always includes the bytes for
   /// encryption, so that encryption does not change which messages share a packet.
@@ -162,7 +165,7 @@ public final class PacketCodec {
   private static void checkFrame(byte[] bytes) throws UndecodableException {
     unless(bytes.length >= FRAME_BYTES, "short");
     unless(bytes[0] == MAGIC_1 && bytes[1] == MAGIC_2, "magic");
-    unless(bytes[2] == VERSION, "version");
+    unless(bytes[2] == VERSION, OTHER_VERSION);
     unless(bytes.length <= WireLimits.SEALED_PACKET_BYTES, "too-large");
   }
 

@@ -239,7 +239,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 5})
+  @ValueSource(ints = {4, 6})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -251,7 +251,11 @@ class RocksStoreTest extends StoreContract {
         refusal
             .getMessage()
             .endsWith(
-                "has format " + format + ", which this release cannot read: it reads format 4."),
+                "has format "
+                    + format
+                    + ", which this release cannot read: it reads format 5."
+                    + " Run 'trefoil backup' with the release that wrote it, and"
+                    + " 'trefoil restore' into a new cluster."),
         refusal.getMessage());
   }
 

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SealMismatchLogTest {
+class PeerMismatchLogTest {
 
   private final List<String> log = new ArrayList<>();
-  private final SealMismatchLog unopened = new SealMismatchLog(log::add);
+  private final PeerMismatchLog unopened = new PeerMismatchLog(log::add);
 
   @Test
   void theFirstIsToldAtOnceAndTheRestOnceAMinute() {
@@ -25,12 +25,20 @@ class SealMismatchLogTest {
                 + " [10.0.0.7]; compare trefoil.peer.keys there with this node's"),
         log);
 
-    unopened.add("forged", "10.0.0.7", now + SealMismatchLog.QUIET_NANOS);
+    unopened.add("forged", "10.0.0.7", now + PeerMismatchLog.QUIET_NANOS);
 
     assertEquals(2, log.size());
     assertTrue(
         log.getLast().contains("{forged=1, not-sealed=9}, from [10.0.0.0, 10.0.0.1"),
         log.getLast());
     assertTrue(log.getLast().contains(" and perhaps others;"), log.getLast());
+  }
+
+  @Test
+  void anotherVersionIsToldWithTheWayToMoveTheData() {
+    unopened.add("version", "10.0.0.7", 0);
+
+    assertTrue(
+        log.getFirst().matches(".*protocol version.*10.0.0.7.*backup.*restore.*"), log::toString);
   }
 }

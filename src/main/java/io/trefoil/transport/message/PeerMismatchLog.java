@@ -1,5 +1,6 @@
 package io.trefoil.transport.message;
 
+import io.trefoil.wire.packet.PacketCodec;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -7,9 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Logs that packets come from nodes with other keys, so that an operator notices a wrong key: at
-/// the first such packet, then once a minute at most.
-public final class SealMismatchLog {
+/// Logs that packets come from nodes with other keys or another protocol version, so that an
+/// operator notices: at the first such packet, then once a minute at most.
+public final class PeerMismatchLog {
 
   /// The shortest time between two log lines.
   static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +27,7 @@ public final class SealMismatchLog {
   /// A log without rejected packets so far.
   ///
   /// @param log takes the log lines
-  public SealMismatchLog(Consumer<String> log) {
+  public PeerMismatchLog(Consumer<String> log) {
     this.log = log;
   }
 
@@ -50,11 +51,16 @@ public final class SealMismatchLog {
   }
 
   private String sentence() {
+    String senders =
+        counts + ", from " + hosts + (hosts.size() < HOSTS ? "" : " and perhaps others");
+    if (counts.containsKey(PacketCodec.OTHER_VERSION)) {
+      return "Packets of peers were rejected because their release has another protocol version: "
+          + senders
+          + "; such nodes cannot form one cluster, so move the data with 'trefoil backup' and"
+          + " 'trefoil restore'";
+    }
     return "Packets of peers were rejected because their keys differ: "
-        + counts
-        + ", from "
-        + hosts
-        + (hosts.size() < HOSTS ? "" : " and perhaps others")
+        + senders
         + "; compare trefoil.peer.keys there with this node's";
   }
 }
