@@ -19,9 +19,11 @@ import io.trefoil.cli.console.CompletionCommand;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.TokenCommand;
+import io.trefoil.cli.keys.AddCommand;
 import io.trefoil.cli.keys.BatchCommand;
 import io.trefoil.cli.keys.CountCommand;
 import io.trefoil.cli.keys.DeleteCommand;
+import io.trefoil.cli.keys.ExpireCommand;
 import io.trefoil.cli.keys.GetCommand;
 import io.trefoil.cli.keys.ListCommand;
 import io.trefoil.cli.keys.PutCommand;
@@ -124,6 +126,8 @@ public final class CommandRunner {
         new CommandGroup(new PutCommand(console)),
         new CommandGroup(new GetCommand(console)),
         new CommandGroup(new DeleteCommand(console)),
+        new CommandGroup(new AddCommand(console)),
+        new CommandGroup(new ExpireCommand(console)),
         new CommandGroup(new ListCommand(console)),
         new CommandGroup(new CountCommand(console)),
         new CommandGroup(new BatchCommand(console)),

@@ -109,6 +109,53 @@ class ManyKeysTest {
     assertEquals(1, run("get", "saved/short"));
   }
 
+  @Test
+  void aCounterIsChangedAndItsExpiryRemoved() throws IOException {
+    String key = "counted//oddly";
+    done("add", key, "--ttl", "1h");
+    done("add", key, "-5", "--idempotency-key=a");
+    done("add", key, "-5", "--idempotency-key=a");
+    assertEquals("-4\n", captured.out());
+    done("get", key, "--json");
+    JsonNode before = json(captured.out());
+    assertTrue(before.path("expires").isTextual());
+
+    String ifMatch = "--if-match=" + before.path("etag").asText();
+    done("expire", key, "never", ifMatch);
+    assertEquals(1, run("expire", key, "1h", ifMatch));
+
+    done("get", key, "--json");
+    assertEquals("-4", json(captured.out()).path("value").asText());
+    assertTrue(json(captured.out()).path("expires").isNull());
+    assertEquals(1, run("expire", "counted/none", "1h"));
+    assertEquals(2, run("expire", key, "soon"));
+  }
+
+  @Test
+  void archivedOutcomesAreRememberedButAreNoKeys() throws IOException {
+    done("put", "archived", "0");
+    done("count");
+    String keys = captured.out();
+    String add = "{\"method\":\"POST\",\"key\":\"archived\",\"add\":1,\"idempotencyKey\":\"%d\"}";
+    Path file =
+        Files.write(
+            folder.resolve("adds"), IntStream.range(0, 300).mapToObj(add::formatted).toList());
+
+    for (int run = 0; run < 2; run++) {
+      done("batch", file.toString());
+      assertEquals(
+          IntStream.rangeClosed(1, 300).mapToObj("done archived: %d"::formatted).toList(),
+          captured.out().lines().toList());
+    }
+
+    done("count");
+    assertEquals(keys, captured.out());
+    done("list", "trefoil/outcomes/");
+    assertEquals("", captured.out());
+    done("backup", folder.resolve("saved").toString(), "--json");
+    assertEquals(keys.strip(), json(captured.out()).path("records").asText(), captured.out());
+  }
+
   private void load(List<String> lines) throws IOException {
     Path records = Files.write(folder.resolve("records.tsv"), lines);
     done("load", records.toString());

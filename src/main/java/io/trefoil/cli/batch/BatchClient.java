@@ -11,16 +11,17 @@ import io.trefoil.cli.client.OutcomeKind;
 import io.trefoil.cli.client.RequestProblem;
 import io.trefoil.cli.client.StoreClient;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
-/// Carries out many independent operations in one request. Those that were not done are sent again,
-/// to another node. Safe for many threads.
+/// Carries out many operations in one request. Those that were not done are sent again, to another
+/// node, unless that would change the order of a key. Safe for many threads.
 public final class BatchClient {
 
   /// How many operations a request should have at most.
@@ -56,6 +57,7 @@ public final class BatchClient {
 
     private final Map<Integer, ObjectNode> open = new LinkedHashMap<>();
     private final Map<Integer, KeyResult> results = new LinkedHashMap<>();
+    private final List<ObjectNode> operations;
     private final boolean isRead;
     private int attempts;
 
@@ -64,6 +66,7 @@ public final class BatchClient {
         open.put(i, operations.get(i));
         results.put(i, null);
       }
+      this.operations = operations;
       this.isRead = areReads(operations);
     }
 
@@ -114,24 +117,40 @@ public final class BatchClient {
     }
 
     private Answer take(Answer.Done done, Iterator<JsonNode> outcomes, List<Integer> sent) {
-      List<RequestProblem> repeatable = new ArrayList<>();
+
+      Map<Integer, RequestProblem> problems = new HashMap<>();
       for (int i : sent) {
         JsonNode outcome = outcomes.next();
         if (outcome.has("type")) {
           RequestProblem problem = RequestProblem.of(done.endpoint(), open.get(i), outcome);
           failed(i, problem);
-          if (retryingClient.mayRepeat(problem)) {
-            repeatable.add(problem);
-          }
+          problems.put(i, problem);
         } else {
           open.remove(i);
           results.put(i, new KeyResult.Done(done.endpoint(), outcome, attempts - 1));
         }
       }
-      return repeatable.stream()
+      open.keySet().removeIf(this::isOvertaken);
+      return open.keySet().stream()
+          .map(problems::get)
           .max(Comparator.comparing(RequestProblem::outcome))
           .<Answer>map(Answer.Failed::new)
           .orElse(done);
+    }
+
+    /// Whether a later operation of the same key may have had its turn. Two reads have no order.
+    private boolean isOvertaken(int i) {
+      ObjectNode operation = operations.get(i);
+      return IntStream.range(i + 1, operations.size())
+          .filter(
+              later ->
+                  !(results.get(later) instanceof KeyResult.Failed(var problem, _)
+                      && problem.outcome() == OutcomeKind.NONE))
+          .mapToObj(operations::get)
+          .anyMatch(
+              later ->
+                  later.path("key").equals(operation.path("key"))
+                      && !areReads(List.of(operation, later)));
     }
 
     /// If an earlier attempt may have done the operation, that is still so when this one did not.

@@ -22,6 +22,11 @@ public final class KeyPath {
         : resource + "?key=" + parameter(key.text());
   }
 
+  /// The same with one more query parameter.
+  public static String of(String resource, Key key, String name, String value) {
+    return of(resource, key) + (fitsPath(key) ? "?" : "&") + name + "=" + parameter(value);
+  }
+
   /// A text as the value of a query parameter.
   public static String parameter(String text) {
     return encode(text, "");

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
     header = "Carry out the operations of a file, many in one request.",
     description =
         "Each line is a JSON document with method, key and more (docs/reference/http.md). The"
-            + " operations are independent: they take effect in any order. The outcomes are printed"
+            + " operations on one key take effect in their order. The outcomes are printed"
             + " in the order of the lines, one per line.",
     footer = {
       "  trefoil batch changes.ndjson",
@@ -152,9 +152,10 @@ public final class BatchCommand implements Callable<Integer> {
       String key = OneLine.of(line.get().path("key").asText());
       switch (results.next()) {
         case KeyResult.Done done -> {
-          boolean isRead = done.outcome().has("contentType");
+          boolean hasValue = done.outcome().has("value") || done.outcome().has("base64");
           print(
-              done.outcome(), "done " + key + (isRead ? ": " + OneLine.value(done.outcome()) : ""));
+              done.outcome(),
+              "done " + key + (hasValue ? ": " + OneLine.value(done.outcome()) : ""));
         }
         case KeyResult.Failed(RequestProblem problem, _) -> {
           worst = worse(worst, exitCode(problem));

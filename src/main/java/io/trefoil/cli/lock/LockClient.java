@@ -58,7 +58,9 @@ final class LockClient {
   Optional<Held> acquire(long deadlineNanos) throws InterruptedException {
     while (true) {
       String position = pollNow();
-      Optional<Held> held = tryAcquire();
+      // A refused write costs the nodes as much as the holder's renewal, so waiters only read.
+      Optional<Answer.Done> holder = read(lock);
+      Optional<Held> held = holder.isEmpty() ? tryAcquire() : Optional.empty();
       if (held.isPresent()) {
         return held;
       }
@@ -66,7 +68,7 @@ final class LockClient {
       if (!left.isPositive()) {
         return Optional.empty();
       }
-      awaitChange(position, shorter(left, untilExpiry()));
+      awaitChange(position, shorter(left, untilExpiry(holder)));
     }
   }
 
@@ -121,8 +123,8 @@ final class LockClient {
     var _ = send(HttpCall.delete(KeyPath.of(ROOT, lock)).with("If-Match", etag));
   }
 
-  private Duration untilExpiry() throws InterruptedException {
-    return read(lock)
+  private static Duration untilExpiry(Optional<Answer.Done> holder) {
+    return holder
         .map(done -> done.header("Trefoil-Expires"))
         .filter(expires -> !expires.isEmpty())
         .map(expires -> untilExpiry(Instant.parse(expires), Instant.now()))

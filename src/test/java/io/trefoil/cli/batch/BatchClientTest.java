@@ -51,6 +51,19 @@ class BatchClientTest {
   }
 
   @Test
+  void anOperationIsNotSentAgainAfterALaterOneOfItsKey() throws InterruptedException {
+    String notDone = problem(429, "overloaded", "none");
+    store.next(outcomes(notDone, DONE, notDone, notDone));
+
+    List<KeyResult> results =
+        batches(Duration.ZERO).run(List.of(put("a"), put("a"), put("b"), put("b")), 0);
+
+    assertEquals(OutcomeKind.NONE, failure(results.get(0)));
+    assertInstanceOf(KeyResult.Done.class, results.get(2));
+    assertEquals(List.of("/v1/kv/b"), List.copyOf(store.values().keySet()));
+  }
+
+  @Test
   void readsThatDoNotFitIntoOneAnswerAreSentAgain() throws InterruptedException {
     String full = problem(429, "overloaded", "none");
     store.next(outcomes(DONE, full, full));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,12 +43,25 @@ class LockReleaseTest {
   void aLockWhoseCounterCannotBeWrittenIsFreed() {
     store.next(new Reply(200, "application/json", POSITION));
     store.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
+    store.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
     store.next(new Reply(201, "text/plain", ""));
     store.next(Reply.problem(403, "forbidden", "none", "Not for you."));
 
     assertEquals(2, new TestConsole().run("lock", "job", "-e", store.endpoint(), "--", "true"));
 
     assertEquals(1, deletions());
+  }
+
+  @Test
+  void aWaiterDoesNotWriteToALockThatIsHeld() {
+    store.next(new Reply(200, "application/json", POSITION));
+    store.values().put("/v1/kv/locks/job", new byte[] {1});
+
+    assertEquals(
+        1, new TestConsole().run("lock", "job", "--wait=0", "-e", store.endpoint(), "--", "true"));
+
+    assertEquals(
+        List.of(), store.requests().stream().filter(each -> !each.startsWith("GET")).toList());
   }
 
   @Test

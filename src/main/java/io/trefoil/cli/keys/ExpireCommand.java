@@ -1,0 +1,72 @@
+package io.trefoil.cli.keys;
+
+import io.trefoil.cli.client.Answer;
+import io.trefoil.cli.client.EndpointOptions;
+import io.trefoil.cli.client.EntityTag;
+import io.trefoil.cli.client.HttpCall;
+import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.core.model.Key;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `trefoil expire`: changes when the value of one key expires.
+@Command(
+    name = "expire",
+    header = "Change or remove the expiry of one key.",
+    description =
+        "The value stays, and gets a new ETag. If the key has no value, the exit code is 1.",
+    footer = {
+      "  trefoil expire session/17 30m     # it expires half an hour from now",
+      "  trefoil expire session/17 never"
+    })
+public final class ExpireCommand implements Callable<Integer> {
+
+  @Mixin private EndpointOptions nodes;
+  @Mixin private OutputOptions output;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "KEY",
+      converter = KeyConverter.class,
+      description = "The key, 1 to 512 bytes of UTF-8.")
+  private Key key;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "TIME",
+      description = "How long the value lives from now on, such as 30s, 12h or 7d; or 'never'.")
+  private String ttl;
+
+  @Option(
+      names = "--if-match",
+      paramLabel = "ETAG",
+      description = "Change it only if the key has this version.")
+  private String ifMatch;
+
+  private final Console console;
+
+  public ExpireCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    HttpCall call = HttpCall.post(KeyPath.of("/v1/kv", key, "expire", ttl), "");
+    HttpCall request = ifMatch == null ? call : call.with("If-Match", EntityTag.quoted(ifMatch));
+    Answer.Done done = nodes.sendOperation(request);
+    if (output.json()) {
+      console.json(done.summary(key));
+    } else {
+      console.print(
+          "changed " + OneLine.of(key.text()) + ", ETag " + EntityTag.bare(done.header("ETag")));
+    }
+    return ExitCode.OK.code();
+  }
+}
