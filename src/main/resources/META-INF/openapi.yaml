@@ -79,16 +79,23 @@ paths:
     post:
       operationId: createValue
       tags: [Keys and values]
-      summary: Create a key, or add to its number
+      summary: Create a key, add to its number, or change its expiry
       description: |
         Writes the value if the key has none. An existing value is not changed. With `add`, adds to the
-        whole number that is the key's value; no value counts as 0.
+        whole number that is the key's value; no value counts as 0. The expiry stays, and `Trefoil-TTL`
+        counts only for a new key. With `expire`, changes only the expiry. These two take `If-Match`.
       parameters:
         - name: add
           in: query
           description: The whole number to add. There is no body then.
           schema: {type: integer}
           example: 1
+        - name: expire
+          in: query
+          description: How long the value lives from now on, as in `Trefoil-TTL`, or `never`. There is no body then.
+          schema: {type: string, pattern: '^([0-9]{1,11}(ms|s|m|h|d)|never)$'}
+          example: 30s
+        - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Ack'
         - $ref: '#/components/parameters/TimeToLive'
@@ -97,6 +104,7 @@ paths:
         '200':
           description: The number was added. The answer is the sum.
           headers:
+            Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             text/plain:
@@ -113,26 +121,49 @@ paths:
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+        '204':
+          description: The expiry was changed.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/CrossSite'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '408': {$ref: '#/components/responses/TooSlow'}
         '409':
-          description: The key already has a value. The header ETag names its version.
+          description: The key already has a value, whose version is in the header ETag. Or the addition is not possible.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/problem+json:
               schema: {$ref: '#/components/schemas/Problem'}
-              example:
-                type: urn:trefoil:problem:already-exists
-                title: The key already has a value
-                status: 409
-                detail: The key already has a value; it was not changed.
-                outcome: refused
-                version: 1.19a8c6f3b2d0000.5f1c9e0a77b3d214.1000000000003
+              examples:
+                already-exists:
+                  value:
+                    type: urn:trefoil:problem:already-exists
+                    title: The key already has a value
+                    status: 409
+                    detail: The key already has a value; it was not changed.
+                    outcome: refused
+                    version: 1.19a8c6f3b2d0000.5f1c9e0a77b3d214.1000000000003.1
+                not-a-number:
+                  value:
+                    type: urn:trefoil:problem:not-a-number
+                    title: The key's value is not a number
+                    status: 409
+                    detail: The key's value is not a whole decimal number of 64 bits. Nothing was changed.
+                    outcome: refused
+                number-overflow:
+                  value:
+                    type: urn:trefoil:problem:number-overflow
+                    title: The sum is out of range
+                    status: 409
+                    detail: The sum would have more than 64 bits. Nothing was changed.
+                    outcome: refused
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Encoded'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
@@ -176,6 +207,7 @@ paths:
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Encoded'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
@@ -199,6 +231,7 @@ paths:
         '403': {$ref: '#/components/responses/CrossSite'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/kv:
@@ -256,14 +289,14 @@ paths:
                 keys:
                   value:
                     keys:
-                      - {key: greetings/en, version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003}
+                      - {key: greetings/en, version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1}
                     next: greetings/en
                 count:
                   value: {count: 120000}
             application/x-ndjson:
               schema: {type: string}
               example: |
-                {"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003"}
+                {"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"}
                 {"next":null}
         '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/Overloaded'}
@@ -320,7 +353,7 @@ paths:
               schema: {type: string}
               example: |
                 event:put
-                data:{"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003"}
+                data:{"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"}
                 id:1.5f1c9e0a77b3d214-1-13
 
                 event:end
@@ -332,7 +365,7 @@ paths:
                 changes:
                   - event: put
                     key: greetings/en
-                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003
+                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
                 position: 1.5f1c9e0a77b3d214-1-14
         '400': {$ref: '#/components/responses/BadRequest'}
         '429': {$ref: '#/components/responses/Overloaded'}
@@ -343,7 +376,7 @@ paths:
       tags: [Keys and values]
       summary: Carry out many operations
       description: |
-        The operations are independent: each has its own outcome, and they take effect in any order. The
+        Operations on one key take effect in their order, those on different keys in any order. The
         answer has one outcome for each, in the order of the request. The status is 200 even if some
         operations failed. With the media type `application/x-ndjson`, the body has one operation a line,
         and the answer one outcome a line.
@@ -363,7 +396,7 @@ paths:
               example:
                 outcomes:
                   - status: 204
-                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003
+                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
                     acknowledgements: 2
                   - type: urn:trefoil:problem:not-found
                     title: The key has no value
@@ -373,8 +406,8 @@ paths:
             application/x-ndjson:
               schema: {type: string}
               example: |
-                {"status":204,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003","acknowledgements":2}
-                {"status":200,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000004","value":"bonjour"}
+                {"status":204,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1","acknowledgements":2}
+                {"status":200,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000004.1","value":"bonjour"}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/CrossSite'}
         '408': {$ref: '#/components/responses/TooSlow'}
@@ -695,7 +728,7 @@ paths:
                     alive: true
                     answered: true
                     accepted: 1/1795375800123.0/5f1c9e0a77b3d214/1000000000003
-                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003
+                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
                     complete: true
                     deleted: false
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -750,19 +783,20 @@ components:
       in: header
       description: '`*` for any value, or a list of entity tags. One of them must be the current one.'
       schema: {type: string}
-      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003"'
+      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IfNoneMatch:
       name: If-None-Match
       in: header
       description: Entity tags of values that the client already has.
       schema: {type: string}
-      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003"'
+      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IdempotencyKey:
       name: Idempotency-Key
       in: header
       description: |
         Writes of a key with the same idempotency key within a minute are the same operation. So a write
-        with an unknown outcome can be sent again to any node, and is not done twice.
+        with an unknown outcome can be sent again to any node, and is not done twice. A different
+        request gets 422. Callers with different names do not share idempotency keys.
       schema: {type: string, minLength: 1, maxLength: 64}
       example: 8e03978e-40d5-43e8-bc93-6894a57f9324
     Ack:
@@ -832,7 +866,7 @@ components:
     ETag:
       description: The version of the value. Each write makes a new one.
       schema: {type: string}
-      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003"'
+      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     LastModified:
       description: When the value was written, by the clock of the coordinator.
       schema: {type: string}
@@ -1052,6 +1086,19 @@ components:
             status: 408
             detail: The value did not arrive within 30 s; nothing was stored.
             outcome: none
+    IdempotencyKeyReused:
+      description: The Idempotency-Key was used for another request. Nothing was changed.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example:
+            type: urn:trefoil:problem:idempotency-key-reused
+            title: The Idempotency-Key belongs to another request
+            status: 422
+            detail: >-
+              The Idempotency-Key was used for this key with another method, condition, value or time to
+              live; give each request its own. Nothing was changed.
+            outcome: refused
     TooLarge:
       description: The value is larger than the limit of the store. Nothing was changed.
       content:
@@ -1124,11 +1171,10 @@ components:
             contended:
               value:
                 type: urn:trefoil:problem:contended
-                title: Other operations on the key prevented this one
+                title: Several nodes competed for the key
                 status: 503
                 detail: >-
-                  Other operations on the key, or a clock that is far off, prevented this one. Nothing was
-                  done.
+                  Nodes disagree on who changes the key, or a clock is far off. Nothing was done.
                 outcome: none
             not-ready:
               value:
@@ -1239,6 +1285,8 @@ components:
         base64: {type: string, description: 'The new value, as base64, in place of `value`.'}
         contentType: {type: string, description: The media type of the value.}
         ttl: {type: string, description: 'How long the value lives, as in `Trefoil-TTL`.'}
+        add: {type: integer, format: int64, description: 'With POST, the number to add.'}
+        expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
         ifMatch: {type: string, description: '`*`, or the version that the key must have.'}
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}
         idempotencyKey: {type: string, description: 'As the header `Idempotency-Key`.'}
@@ -1261,7 +1309,7 @@ components:
         version: {type: string, description: The version that was written or read.}
         acknowledgements: {type: integer, description: How many replicas had acknowledged a write.}
         expires: {type: string, format: date-time, description: When a value that was read expires.}
-        value: {type: string, description: 'The value that was read, if it is text.'}
+        value: {type: string, description: 'The value that was read, if it is text; or the sum of an addition.'}
         base64: {type: string, description: 'The value that was read, if it is not text.'}
         contentType: {type: string, description: The media type of the value.}
     Cluster:

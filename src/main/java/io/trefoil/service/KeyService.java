@@ -2,6 +2,7 @@ package io.trefoil.service;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
@@ -27,8 +28,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +50,10 @@ public class KeyService {
   public static final int MOST_EXPLAINED = 64;
 
   private static final Outcome OVERLOADED = new Outcome.NotDone(new Outcome.Reason.Overloaded());
+  private static final Problem TIME_IS_OVER =
+      Problem.of(
+          ProblemKind.OVERLOADED,
+          "The time of the batch was over before this operation's turn. Nothing was done.");
   private static final Duration MEMORY_PATIENCE = Duration.ofSeconds(5);
 
   final NodeFacade node;
@@ -118,18 +125,16 @@ public class KeyService {
   /// One operation of a batch. Exactly one of its consumers is called.
   public record Item(Request request, Consumer<Outcome> executed, Consumer<Problem> refused) {}
 
-  /// Executes independent operations. One that is not allowed fails alone.
+  /// Executes operations, those of one key in their order. One that is not allowed fails alone.
   ///
   /// @param answer makes the answer, while the values that were read still have their memory
   public <T> Uni<T> batch(Caller caller, List<Item> items, Supplier<Uni<T>> answer) {
     caller.requireCurrent();
-    List<Item> reads = new ArrayList<>();
-    List<Item> writes = new ArrayList<>();
+    List<Item> allowed = new ArrayList<>(items.size());
     for (Item item : items) {
       try {
         caller.require(needOf(item.request));
-        (isRead(item.request) ? reads : writes)
-            .add(new Item(caller.scoped(item.request), item.executed, item.refused));
+        allowed.add(new Item(caller.scoped(item.request), item.executed, item.refused));
       } catch (ProblemException refusal) {
         item.refused.accept(refusal.problem());
       }
@@ -138,18 +143,66 @@ public class KeyService {
     return admission.atRate(
         client,
         Math.max(1, items.size()),
-        waited -> {
-          if (reads.isEmpty()) {
-            return run(client, writes, waited).chain(answer::get);
-          }
-          return withMemory(
-              caller,
-              share ->
-                  Uni.join()
-                      .all(run(client, writes, waited), read(client, reads, waited, share))
-                      .andFailFast()
-                      .chain(answer::get));
-        });
+        waited ->
+            allowed.stream().noneMatch(item -> isRead(item.request))
+                ? run(client, allowed, waited).chain(answer::get)
+                : withMemory(
+                    caller,
+                    share -> runInStages(client, allowed, waited, share).chain(answer::get)));
+  }
+
+  /// The node keeps the order of a key's changes, but not that of a read among them. So a key moves
+  /// to the next stage whenever it turns from changes to reads, or back.
+  private static List<List<Item>> stages(List<Item> items) {
+    record Place(int stage, boolean isRead) {}
+    Map<Key, Place> places = new HashMap<>();
+    List<List<Item>> stages = new ArrayList<>();
+    for (Item item : items) {
+      Place place =
+          places.merge(
+              item.request.operation().key(),
+              new Place(0, isRead(item.request)),
+              (last, next) ->
+                  last.isRead == next.isRead ? last : new Place(last.stage + 1, next.isRead));
+      if (place.stage == stages.size()) {
+        stages.add(new ArrayList<>());
+      }
+      stages.get(place.stage).add(item);
+    }
+    return stages;
+  }
+
+  /// Each stage has the time that the earlier ones have left.
+  private Uni<?> runInStages(
+      Admission.Client client, List<Item> items, long waited, ReadMemory.Share share) {
+    List<List<Item>> stages = stages(items);
+    long sinceNanos = System.nanoTime();
+    return Multi.createFrom()
+        .range(0, stages.size())
+        .onItem()
+        .transformToUniAndConcatenate(
+            stage -> {
+              long used = stage == 0 ? 0 : (System.nanoTime() - sinceNanos) / 1_000_000;
+              return runStage(client, stages.get(stage), waited + used, share);
+            })
+        .onItem()
+        .ignoreAsUni();
+  }
+
+  private Uni<?> runStage(
+      Admission.Client client, List<Item> stage, long waited, ReadMemory.Share share) {
+    List<Item> reads = new ArrayList<>();
+    List<Item> changes = new ArrayList<>();
+    for (Item item : stage) {
+      if (waited < item.request.timeoutMillis()) {
+        (isRead(item.request) ? reads : changes).add(item);
+      } else {
+        item.refused.accept(TIME_IS_OVER);
+      }
+    }
+    return Uni.join()
+        .all(run(client, changes, waited), read(client, reads, waited, share))
+        .andFailFast();
   }
 
   /// Reads keys, a few at a time, until the answer is full. The rest is left to another request.

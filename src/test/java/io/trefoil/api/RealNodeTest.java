@@ -5,6 +5,7 @@ import static io.trefoil.api.RealNode.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.startsWith;
@@ -16,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
+import io.restassured.specification.RequestSpecification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +84,7 @@ class RealNodeTest {
     request().get("/v1/kv/clicks").then().body(equalTo("20")).contentType("text/plain");
     request().post("/v1/kv/clicks?add=one").then().statusCode(400);
     request().body("x").put("/v1/kv/clicks").then().statusCode(204);
-    request().post("/v1/kv/clicks?add=1").then().statusCode(412);
+    request().post("/v1/kv/clicks?add=1").then().statusCode(409);
   }
 
   @ParameterizedTest
@@ -237,7 +240,6 @@ class RealNodeTest {
     return done;
   }
 
-  /// More than the node begins at once, because each deletion needs the old value.
   @Test
   void theOutcomesOfALargeBatchAreInTheOrderOfItsOperations() {
     String large = "x".repeat(1_000_000);
@@ -260,5 +262,66 @@ class RealNodeTest {
     for (int i = 0; i < 100; i++) {
       assertEquals(i % 10 == 0 ? 204 : 404, statuses.get(i), "operation " + i);
     }
+  }
+
+  @Test
+  void anAdditionSetsTheExpiryOnlyWhenItCreatesTheKey() {
+    request().header("Trefoil-TTL", "1h").post("/v1/kv/window?add=1").then().body(equalTo("1"));
+    String expires = request().get("/v1/kv/window").header("Trefoil-Expires");
+    assertTrue(Instant.parse(expires).isAfter(Instant.now()));
+
+    request().header("Trefoil-TTL", "2h").post("/v1/kv/window?add=1");
+    request().post("/v1/kv/window?add=1");
+
+    request().get("/v1/kv/window").then().body(equalTo("3")).header("Trefoil-Expires", expires);
+  }
+
+  @Test
+  void anIdempotencyKeyIsRefusedForAnotherRequest() {
+    Supplier<RequestSpecification> named = () -> request().header("Idempotency-Key", "one");
+    named.get().body("1").put("/v1/kv/reused").then().statusCode(204);
+
+    for (Response other :
+        List.of(
+            named.get().delete("/v1/kv/reused"),
+            named.get().body("2").put("/v1/kv/reused"),
+            named.get().header("If-Match", "*").body("1").put("/v1/kv/reused"),
+            named.get().header("Trefoil-TTL", "1h").body("1").put("/v1/kv/reused"),
+            named.get().post("/v1/kv/reused?add=1"))) {
+      other.then().statusCode(422).body("type", endsWith(":idempotency-key-reused"));
+    }
+    request().get("/v1/kv/reused").then().body(equalTo("1"));
+  }
+
+  @Test
+  void aBatchKeepsTheOrderOfAKeyAndBadInputFailsAlone() {
+    String lines =
+        """
+        {"method": "GET", "key": "ordered"}
+        {"method": "PUT", "key": "ordered", "value": "word"}
+        {"method": "POST", "key": "ordered", "add": 1}
+        {"method": "DELETE", "key": "ordered"}
+        {"method": "POST", "key": "ordered", "expire": "1h"}
+        {"method": "POST", "key": "ordered", "add": 5}
+        {"method": "POST", "key": "ordered", "add": 9223372036854775807}
+        {"method": "POST", "key": "ordered", "add": 1.5}
+        {"method": "POST", "key": "ordered", "expire": "1h"}
+        {"method": "GET", "key": "ordered"}
+        {"method": "POST", "key": "ordered", "add": -1}
+        {"method": "PUT", "key": "trefoil/outcomes/a", "value": "1"}
+        """;
+
+    request()
+        .body(JsonObject.of("operations", lines.lines().map(JsonObject::new).toList()).encode())
+        .post("/v1/kv:batch")
+        .then()
+        .body(
+            "outcomes.status", contains(404, 204, 409, 204, 404, 200, 409, 400, 204, 200, 200, 400))
+        .body("outcomes[2].type", endsWith(":not-a-number"))
+        .body("outcomes[6].type", endsWith(":number-overflow"))
+        .body("outcomes[9].value", equalTo("5"))
+        .body("outcomes[9].expires", endsWith("Z"))
+        .body("outcomes[10].value", equalTo("4"))
+        .body("outcomes[11].type", endsWith(":bad-key"));
   }
 }

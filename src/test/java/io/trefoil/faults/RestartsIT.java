@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.processes.cluster.AddingClients;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
+import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.PauseLog;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -25,11 +29,12 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// With packaged processes: three nodes are restarted one after the other, one is frozen, and two
-/// are lost for good. Each test continues where the last one ended. `-Dtrefoil.rounds=2` freezes
-/// for 30 s instead of 12.
+/// With packaged processes: three nodes are restarted one after the other, one is frozen, proposers
+/// fail, and two are lost for good. Each test continues where the last one ended.
+/// `-Dtrefoil.rounds=2` freezes for 30 s instead of 12.
 @ParameterizedClass(name = "with {0} loops")
 @ValueSource(ints = {1, 2})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -131,8 +136,50 @@ class RestartsIT {
     assertEquals(List.of(), clients.readAllThrough(cluster.endpoints(2)));
   }
 
+  /// The recipe of docs/guides/locks.md.
   @Test
   @Order(3)
+  void aRateLimitLetsExactlyAHundredRequestsPass() {
+    try (var adding = new AddingClients(cluster.endpoints(1, 2, 3), "rate/alice")) {
+      adding.awaitProgress();
+
+      assertEquals(100, adding.stop().stream().filter(sum -> sum <= 100).count());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"STOP", "KILL"})
+  @Order(4)
+  void theLossOfAProposerFailsNoAdditionAndTheSumIsExact(String signal) throws IOException {
+    String key = "sum-" + signal;
+    assertEquals(0, Patient.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
+    int proposer =
+        cluster.number(new ObjectMapper().readTree(captured.out()).at("/replicas/0/name").asText());
+    String others = cluster.endpoints(proposer % 3 + 1, (proposer + 1) % 3 + 1);
+
+    try (var adding = new AddingClients(others, key)) {
+      adding.awaitProgress();
+      cluster.signal(proposer, signal);
+      adding.awaitProgress();
+      if (signal.equals("STOP")) {
+        cluster.signal(proposer, "CONT");
+      } else {
+        cluster.process(proposer).onExit().join();
+        cluster.restart(proposer);
+      }
+      observer.awaitReady(proposer, true);
+      adding.awaitProgress();
+
+      List<Long> sums = adding.stop();
+      assertEquals(LongStream.rangeClosed(1, sums.size()).boxed().toList(), sums);
+      assertEquals(0, Patient.run(captured, "get", key, "-e", cluster.endpoints(proposer)));
+      assertEquals(Integer.toString(sums.size()), captured.out());
+    }
+    observer.awaitStable(ALL);
+  }
+
+  @Test
+  @Order(5)
   void aCouncilWithoutAMajorityIsForcedByNamingTheLostAndTheRequestIsLogged() throws IOException {
     String[] force = {
       "council", "force", "--give-up=node-2,node-3", "--yes", "--json", "-e", cluster.endpoints(1)

@@ -43,7 +43,7 @@ class TracingIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"grpc", "http/protobuf"})
-  void aRequestIsOneTraceFromItsCallerToTheVoters(String protocol) throws Exception {
+  void aRequestIsOneTraceFromItsCallerToTheProposer(String protocol) throws Exception {
     Vertx vertx = Vertx.vertx();
     try (SingleNode node =
         new SingleNode(
@@ -64,7 +64,7 @@ class TracingIT {
     Span operation = child(hex(server.getSpanId().toByteArray()));
     assertEquals("trefoil write", operation.getName());
     Span question = child(hex(operation.getSpanId().toByteArray()));
-    assertEquals("voter accept", question.getName());
+    assertEquals("voter submit", question.getName());
     assertTrue(spans.stream().noneMatch(span -> span.getName().contains("/q/")), spans::toString);
   }
 

@@ -19,7 +19,9 @@ class ClientNetworkTest {
 
   private static String clientAt(String address, String name) {
     var origin = new Caller.Origin(SocketAddress.inetSocketAddress(50_000, address), () -> "");
-    return new Caller(new ClientRights(name, List.of()), origin, () -> true, null).client();
+    return new Caller(
+            Caller.Realm.TOKEN_FILE, new ClientRights(name, List.of()), origin, () -> true, null)
+        .client();
   }
 
   @Test

@@ -24,8 +24,8 @@ public final class Conditions {
     return headers.contains(IF_MATCH) || headers.contains(IF_NONE_MATCH);
   }
 
-  /// The condition of a PUT: `If-Match: *` updates, `If-Match: "..."` compares and sets,
-  /// `If-None-Match: *` creates.
+  /// The condition of a PUT or an addition: `If-Match: *` updates, `If-Match: "..."` compares and
+  /// sets, `If-None-Match: *` creates.
   public static Condition ofPut(MultiMap headers) {
     boolean match = headers.contains(IF_MATCH);
     if (!headers.contains(IF_NONE_MATCH)) {
@@ -37,13 +37,13 @@ public final class Conditions {
     }
     if (!tags(headers, IF_NONE_MATCH).any()) {
       throw ProblemException.badRequest(
-          "In a PUT, the header If-None-Match can only be *, which creates a key that has no"
+          "In a write, the header If-None-Match can only be *, which creates a key that has no"
               + " value.");
     }
     return new Condition.Absent();
   }
 
-  /// The condition of a POST, which only creates keys.
+  /// The condition of a POST that creates a key.
   public static Condition ofPost(MultiMap headers) {
     refuse(headers, IF_MATCH, "POST only creates; to write under a condition, use PUT");
     refuse(headers, IF_NONE_MATCH, "POST only creates, and needs no condition");

@@ -40,8 +40,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Carries out many independent operations in one request, as docs/reference/http.md describes. A
-/// wrong one fails alone.
+/// Carries out many operations in one request, as docs/reference/http.md describes. A wrong one
+/// fails alone.
 @Singleton
 @Path(BatchResource.ROOT)
 public class BatchResource {

@@ -104,7 +104,7 @@ final class CallHandler {
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.ListKeys list -> list(list, answer);
       case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->
-          new BatchExecution(host, requests, parent, answer::accept).begin();
+          host.executeAll(requests, parent, answer::accept);
       case NodeCall.Watch watch -> answer.accept(watches.add(watch));
       case NodeCall.Unwatch(long number) -> {
         watches.remove(number);

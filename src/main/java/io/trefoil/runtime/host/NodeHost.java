@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
@@ -110,6 +111,29 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     openRequests.put(number, new OpenRequest(request, client, nanos()));
     hostContext.listener().operationBegan(number, request, parent);
     handle(new Input.Asked<>(number, request));
+  }
+
+  /// Gives the node requests in their order and in one turn, so that they share packets and syncs.
+  ///
+  /// @param client takes the outcomes, in the same order
+  void executeAll(List<Request> requests, Context parent, Consumer<Outcome[]> client) {
+    var outcomes = new Outcome[requests.size()];
+    var open = new AtomicInteger(outcomes.length);
+    if (requests.isEmpty()) {
+      client.accept(outcomes);
+    }
+    for (int i = 0; i < outcomes.length; i++) {
+      int place = i;
+      execute(
+          requests.get(i),
+          parent,
+          outcome -> {
+            outcomes[place] = outcome;
+            if (open.decrementAndGet() == 0) {
+              client.accept(outcomes);
+            }
+          });
+    }
   }
 
   /// Runs a task on the event loop once the sockets were read, which another loop may do.

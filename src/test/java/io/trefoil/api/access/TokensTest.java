@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -83,11 +84,32 @@ class TokensTest extends ApiTest {
         .until(() -> as(added).get("/v1/kv/k").statusCode() == 404);
   }
 
+  @Test
+  void idempotencyKeysBelongToTheNameOfTheToken() throws IOException {
+    as("writer").header("Idempotency-Key", "a").put("/v1/kv/once");
+    as("operator").header("Idempotency-Key", "a").put("/v1/kv/once");
+    long first = node.requests().getFirst().idempotency();
+    assertNotEquals(first, node.requests().getLast().idempotency());
+
+    Files.writeString(FILE, LINES.replace(TokenTable.hash("writer"), TokenTable.hash("new")));
+    await("new");
+    as("new")
+        .body(
+            "{\"operations\":[{\"method\":\"DELETE\",\"key\":\"once\",\"idempotencyKey\":\"a\"}]}")
+        .post("/v1/kv:batch");
+    assertEquals(first, node.requests().getLast().idempotency());
+
+    Files.writeString(FILE, LINES);
+    await("writer");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "reader,   GET,    /v1/kv/k,                                404",
     "reader,   PUT,    /v1/kv/k,                                403",
     "reader,   POST,   /v1/kv/k,                                403",
+    "reader,   POST,   /v1/kv/k?add=1,                          403",
+    "reader,   POST,   /v1/kv/k?expire=1s,                      403",
     "reader,   DELETE, /v1/kv/k,                                403",
     "reader,   GET,    /v1/kv,                                  200",
     "reader,   GET,    /v1/cluster,                             200",

@@ -10,7 +10,9 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.runtime.CommandResult;
@@ -76,8 +78,8 @@ class DescribedStatusesTest extends ApiTest {
     node.show(PREVIEW);
     node.show(new KeysView(16, Optional.empty(), List.of(), Optional.empty()));
     boolean isPost = operation.method().equals("POST");
-    boolean isAddition = isPost && (status == 200 || status == 412);
-    String tag = put("k", status == 412 ? "word" : "1");
+
+    String tag = put("k", "1");
     RequestSpecification request = request().redirects().follow(false);
     String path =
         operation
@@ -88,7 +90,7 @@ class DescribedStatusesTest extends ApiTest {
     String query =
         switch (operation.path()) {
           case "/v1/watch" -> "?key=k&wait=1s";
-          case "/v1/kv/{key}" -> isAddition ? "?add=1" : "";
+          case "/v1/kv/{key}" -> isPost ? queryOfPost(status) : "";
           default -> "";
         };
     switch (operation.path()) {
@@ -115,13 +117,10 @@ class DescribedStatusesTest extends ApiTest {
         node.next(new CommandResult(CommandResult.Kind.REFUSED, "it is needed"));
         node.show(preview(Optional.of("it is needed")));
       }
-      case 412 -> {
-        if (!isPost) {
-          request.header("If-Match", "\"7.1.a.999\"");
-        }
-      }
+      case 412 -> request.header("If-Match", "\"7.1.a.999\"");
       case 413 -> request.body(new byte[9 << 20]);
       case 415 -> request.header("Content-Encoding", "gzip");
+      case 422 -> node.next(new Outcome.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED));
       case 429 -> node.next(new NotDone(new Reason.Overloaded()));
       case 503 -> {
         node.next(new NotDone(new Reason.NotReady()));
@@ -134,5 +133,13 @@ class DescribedStatusesTest extends ApiTest {
       }
     }
     return request.request(Method.valueOf(operation.method()), path + query);
+  }
+
+  private static String queryOfPost(int status) {
+    return switch (status) {
+      case 200, 412 -> "?add=1";
+      case 204, 404 -> "?expire=1h";
+      default -> "";
+    };
   }
 }

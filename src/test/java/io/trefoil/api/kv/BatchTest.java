@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.ValidatableResponse;
+import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.vertx.core.json.JsonArray;
@@ -46,6 +47,24 @@ class BatchTest extends ApiTest {
         .body("outcomes[5].outcome", equalTo("refused"));
     request().get("/v1/kv/old").then().body(equalTo("2"));
     assertEquals(1, request().get("/v1/kv/bytes").asByteArray().length);
+  }
+
+  @Test
+  void everyReadSeesExactlyTheChangesBeforeIt() {
+    JsonObject[] many =
+        IntStream.range(0, 1_000)
+            .mapToObj(
+                i -> i % 2 == 0 ? operation("POST", "a").put("add", 1) : operation("GET", "a"))
+            .toArray(JsonObject[]::new);
+
+    request()
+        .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
+        .body(JsonObject.of("operations", List.of(many)).encode())
+        .post("/v1/kv:batch")
+        .then()
+        .body(
+            "outcomes.value",
+            equalTo(IntStream.range(0, 1_000).mapToObj(i -> "" + (i / 2 + 1)).toList()));
   }
 
   @Test

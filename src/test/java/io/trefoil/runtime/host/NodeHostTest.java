@@ -18,7 +18,6 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -34,10 +33,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -155,58 +152,36 @@ class NodeHostTest {
     assertEquals(List.of("ended read"), watched);
   }
 
-  /// Only so many operations that need the old value are open at once. The others wait, and the
-  /// client's time goes on.
   @Test
-  void aBatchBeginsNothingAfterItsTime() {
-    Request delete = Request.of(new Operation.Delete(APPLE, new Condition.Always())).within(20);
+  void theOutcomesOfABatchAreInTheOrderOfItsRequests() {
+    Outcome first = new NotDone(new Reason.Late());
+    Outcome second = new NotDone(new Reason.Overloaded());
     List<Outcome> all = new CopyOnWriteArrayList<>();
-    int most = 17;
-    onLoop(
-        () ->
-            new BatchExecution(
-                    host,
-                    Collections.nCopies(most, delete),
-                    io.opentelemetry.context.Context.root(),
-                    each -> all.addAll(List.of(each)))
-                .begin());
-    // The batch's time counts from when the loop begins it.
-    CountDownLatch begun = new CountDownLatch(1);
-    onLoop(begun::countDown);
-    await().until(() -> begun.getCount() == 0);
-    TestCluster.wait(vertx.timer(30).mapEmpty());
     onLoop(
         () -> {
-          for (int number = 1; number <= inputs.size(); number++) {
-            wanted.add(new Effect.Reply<>(number, new Outcome.Unknown(new Reason.Contended())));
-          }
+          host.executeAll(
+              List.of(READ, READ),
+              io.opentelemetry.context.Context.root(),
+              each -> all.addAll(List.of(each)));
+          wanted.add(new Effect.Reply<>(2, second));
+          wanted.add(new Effect.Reply<>(1, first));
           host.deliver(new Notice.Started());
         });
 
-    await().until(() -> all.size() == most);
-    assertEquals(new NotDone(new Reason.Late()), all.getLast());
+    await().until(() -> !all.isEmpty());
+    assertEquals(List.of(first, second), all);
   }
 
-  /// The operation that waits begins when another one ends, which is while the node is busy.
   @Test
-  void aBatchWaitsUntilTheNodeIsNotBusy() {
-    Request delete = Request.of(new Operation.Delete(APPLE, new Condition.Always())).within(60_000);
-    List<Outcome> all = new CopyOnWriteArrayList<>();
-    onLoop(
-        () ->
-            new BatchExecution(
-                    host,
-                    Collections.nCopies(17, delete),
-                    io.opentelemetry.context.Context.root(),
-                    each -> all.addAll(List.of(each)))
-                .begin());
+  void anOperationThatIsAskedWhileTheNodeIsBusyWaits() {
     onLoop(
         () -> {
-          wanted.add(new Effect.Reply<>(1, new Outcome.Unknown(new Reason.Contended())));
+          host.execute(READ, _ -> host.execute(READ, outcomes::add));
+          wanted.add(new Effect.Reply<>(1, new NotDone(new Reason.Late())));
           host.deliver(new Notice.Started());
         });
 
-    await().until(() -> inputs.contains("asked 17"));
+    await().until(() -> inputs.contains("asked 2"));
     assertEquals(List.of(), broken);
   }
 

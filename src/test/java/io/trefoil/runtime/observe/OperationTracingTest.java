@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,50 +53,44 @@ class OperationTracingTest {
   @TempDir Path folder;
 
   @Test
-  void aWriteHasOneSpanForEachOfItsVoters() throws Exception {
+  void aWriteHasASpanForItsProposer() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.traceWith(tracer);
       cluster.startAll();
-      cluster.writeToAll(
-          "b", new Operation.Put(APPLE, Value.of(new byte[] {1}), new Condition.Always()));
-      await().until(() -> named("voter accept").size() == 3);
+      cluster.ask("b", new Operation.Put(APPLE, Value.of(new byte[] {1}), new Condition.Always()));
+      await().until(() -> !named("trefoil write").isEmpty());
 
       SpanData whole = only("trefoil write");
       assertEquals("success", text(whole, "trefoil.outcome"));
       assertEquals("b", text(whole, "trefoil.node"));
       assertEquals("apple", text(whole, "trefoil.key"));
-      assertEquals(Set.of("a", "b", "c"), voters("voter accept"));
-      for (SpanData question : named("voter accept")) {
+      // On a busy machine more than one is asked.
+      assertEquals(
+          1,
+          named("voter submit").stream()
+              .map(span -> span.getAttributes().get(AttributeKey.booleanKey("trefoil.granted")))
+              .filter(Boolean.TRUE::equals)
+              .count());
+      for (SpanData question : named("voter submit")) {
         assertEquals(whole.getSpanId(), question.getParentSpanId());
         assertEquals(whole.getTraceId(), question.getTraceId());
         assertEquals(SpanKind.CLIENT, question.getKind());
-        assertEquals(
-            true, question.getAttributes().get(AttributeKey.booleanKey("trefoil.granted")));
+
         assertTrue(question.getStartEpochNanos() >= whole.getStartEpochNanos());
       }
     }
   }
 
   @Test
-  void aConditionalWriteAsksForPromisesFirst() throws Exception {
+  void aReadHasASpanForEachVoterThatItAsks() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.traceWith(tracer);
       cluster.startAll();
-      // A voter that is suspected is not asked for a promise.
-      await().until(() -> votersThatPrepareACreate(cluster), Set.of("a", "b", "c")::equals);
-      assertEquals(3, named("voter accept").size());
-      assertEquals("success", text(only("trefoil create"), "trefoil.outcome"));
-    }
-  }
+      cluster.ask("a", READ.operation());
 
-  private Set<String> votersThatPrepareACreate(TestCluster cluster) {
-    spans.reset();
-    Key key = new Key(UUID.randomUUID().toString());
-    cluster.writeToAll(
-        "a", new Operation.Put(key, Value.of(new byte[] {1}), new Condition.Absent()));
-    // The node answers this after the turn in which it has ended the last spans.
-    cluster.get(cluster.facade("a").cluster());
-    return voters("voter prepare");
+      await().until(() -> !named("trefoil read").isEmpty());
+      assertTrue(voters("voter read").size() >= 2, () -> spans.getFinishedSpanItems().toString());
+    }
   }
 
   @Test

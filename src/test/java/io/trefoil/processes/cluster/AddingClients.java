@@ -1,0 +1,75 @@
+package io.trefoil.processes.cluster;
+
+import static org.awaitility.Awaitility.await;
+
+import io.trefoil.WaitLimit;
+import io.trefoil.cli.client.Answer;
+import io.trefoil.cli.client.HttpCall;
+import io.trefoil.cli.client.StoreClient;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// Thirty clients that add 1 to one key without a pause. They have no Idempotency-Key, and no
+/// request may fail, unless its own node stood still and did not begin it.
+public final class AddingClients implements AutoCloseable {
+
+  private static final int CLIENTS = 30;
+
+  private final StoreClient store;
+  private final Queue<Long> sums = new ConcurrentLinkedQueue<>();
+  private final List<CompletableFuture<Void>> clients = new ArrayList<>();
+  private volatile boolean isStopped;
+
+  /// Starts the clients.
+  ///
+  /// @param endpoints separated by commas; each client stays with one of them
+  public AddingClients(String endpoints, String key) {
+    List<URI> nodes = List.of(endpoints.split(",")).stream().map(URI::create).toList();
+    store =
+        new StoreClient(nodes, WaitLimit.LONGEST, List.of(WaitLimit.HEADER, WaitLimit.DEADLINE));
+    HttpCall call = HttpCall.post("/v1/kv/" + key + "?add=1", "").with("Trefoil-TTL", "1d");
+    for (int i = 0; i < CLIENTS; i++) {
+      URI node = nodes.get(i % nodes.size());
+      clients.add(CompletableFuture.runAsync(() -> add(node, call), Thread::startVirtualThread));
+    }
+  }
+
+  private void add(URI node, HttpCall call) {
+    try {
+      while (!isStopped) {
+        Answer answer = store.send(node, call);
+        if (!(answer instanceof Answer.Failed(var problem) && problem.name().equals("not-ready"))) {
+          sums.add(Long.valueOf(new String(answer.orThrow().body(), StandardCharsets.US_ASCII)));
+        }
+      }
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// Waits for 300 more additions, or until a client has failed.
+  public void awaitProgress() {
+    int goal = sums.size() + 300;
+    await()
+        .atMost(WaitLimit.LONGEST)
+        .until(() -> sums.size() >= goal || clients.stream().anyMatch(CompletableFuture::isDone));
+  }
+
+  /// Stops the clients, and returns all their sums, sorted. Throws if one of them has failed.
+  public List<Long> stop() {
+    isStopped = true;
+    clients.forEach(CompletableFuture::join);
+    return sums.stream().sorted().toList();
+  }
+
+  @Override
+  public void close() {
+    isStopped = true;
+    store.close();
+  }
+}

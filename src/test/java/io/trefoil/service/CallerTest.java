@@ -1,0 +1,53 @@
+package io.trefoil.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.service.Caller.Realm;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CallerTest {
+
+  @Test
+  void namesAndRealmsDoNotShareIdempotencyKeys() {
+    List<Long> hashes =
+        List.of(
+            scoped(Realm.TOKEN_FILE, "shop", "10.0.0.1", 7),
+            scoped(Realm.TOKEN_FILE, "shop", "10.0.0.1", 8),
+            scoped(Realm.TOKEN_FILE, "bank", "10.0.0.1", 7),
+            scoped(Realm.PROVIDER, "shop", "10.0.0.1", 7),
+            scoped(Realm.TOKEN_FILE, "anyone", "10.0.0.1", 7),
+            scoped(Realm.ANONYMOUS, "anyone", "10.0.0.1", 7));
+
+    assertEquals(hashes, hashes.stream().distinct().toList());
+  }
+
+  @Test
+  void aRetryMayComeFromAnotherAddress() {
+    assertEquals(
+        scoped(Realm.TOKEN_FILE, "shop", "10.0.0.1", 7),
+        scoped(Realm.TOKEN_FILE, "shop", "10.0.0.2", 7));
+    assertEquals(
+        scoped(Realm.ANONYMOUS, "anyone", "127.0.0.1", 7),
+        scoped(Realm.ANONYMOUS, "", "10.0.0.2", 7));
+  }
+
+  @Test
+  void aRequestWithoutAnIdempotencyKeyGetsNone() {
+    assertEquals(0, scoped(Realm.TOKEN_FILE, "shop", "10.0.0.1", 0));
+  }
+
+  private static long scoped(Realm realm, String name, String address, long idempotency) {
+    var origin = new Caller.Origin(SocketAddress.inetSocketAddress(50_000, address), () -> "");
+    var delete = new Operation.Delete(new Key("a"), new Condition.Present());
+    return new Caller(realm, new ClientRights(name, List.of()), origin, () -> true, null)
+        .scoped(new Request(delete, Request.Ack.QUORUM, idempotency, 1))
+        .idempotency();
+  }
+}
