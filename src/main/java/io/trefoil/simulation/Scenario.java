@@ -2,6 +2,7 @@ package io.trefoil.simulation;
 
 import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.workload.Bulk;
+import io.trefoil.simulation.workload.BusyKeys;
 import io.trefoil.simulation.workload.Counter;
 import io.trefoil.simulation.workload.ForkedSets;
 import io.trefoil.simulation.workload.GrowingSet;
@@ -79,9 +80,9 @@ public enum Scenario {
   WATCHES_UNDER_FIRE(FaultMix.EVERYTHING, Scenario::watchedRegisters),
   /// Clients take one lock again and again. Some freeze while they hold it.
   LOCKS(FaultMix.FREEZES, _ -> new Locks(5, 8)),
-  /// Clients do all of this. Nodes change their addresses, links flap, disks lose parts of their
-  /// content, strangers send false messages, and some nodes are of the next release: every fault
-  /// there is.
+  /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
+  /// disks lose parts of their content, strangers send false messages, and some nodes are of the
+  /// next release: every fault there is.
   MAYHEM(FaultMix.MAYHEM, Scenario::allKinds),
   /// Many keys are created, read, updated and deleted, without faults.
   BULK(FaultMix.CALM, _ -> new Bulk(10, 500, Duration.ZERO)),
@@ -94,9 +95,15 @@ public enum Scenario {
   /// Six clients add elements to one set by compare-and-set, without faults.
   SET(FaultMix.CALM, _ -> new GrowingSet(6, 20)),
   /// The same, with all faults that leave the map as it is.
-  SET_UNDER_FIRE(FaultMix.EVERYTHING, _ -> new GrowingSet(6, 10));
+  SET_UNDER_FIRE(FaultMix.EVERYTHING, _ -> new GrowingSet(6, 10)),
+  /// A crowd of up to 64 clients shares one key, without faults.
+  BUSY_KEYS(FaultMix.CALM, random -> busyKeys(random, Scenario.LARGE_CROWD)),
+  /// The same, with a smaller crowd and all faults that leave the map as it is.
+  BUSY_KEYS_UNDER_FIRE(FaultMix.EVERYTHING, random -> busyKeys(random, Scenario.SMALL_CROWD));
 
   private static final int MAX_CLIENTS = 9;
+  private static final int SMALL_CROWD = 12;
+  private static final int LARGE_CROWD = 64;
   private static final int MAX_KEYS_AT_ONCE = 4;
   private static final int KEYS = 20;
   private static final int OPERATIONS = 40;
@@ -196,14 +203,22 @@ public enum Scenario {
   }
 
   private static Workload allKinds(RandomGenerator random) {
-    return longRegisters(random, SOME_RETRIED, SOME, SOME);
+    return new BusyKeys(
+        longRegisters(random, SOME_RETRIED, SOME, SOME), random.nextInt(2, SMALL_CROWD + 1));
+  }
+
+  private static Workload busyKeys(RandomGenerator random, int largestCrowd) {
+    var few =
+        new RegisterMix.Shape(
+            1, 1, KEYS, LONG_OPERATIONS, Duration.ofNanos(MAX_PAUSE_NANOS), false, SOME_RETRIED);
+    return new BusyKeys(new RegisterMix(few.with(0, SOME)), random.nextInt(2, largestCrowd + 1));
   }
 
   private static Workload persistentRegisters(RandomGenerator random) {
     return longRegisters(random, ALL_RETRIED, 0, 0);
   }
 
-  private static Workload longRegisters(
+  private static RegisterMix longRegisters(
       RandomGenerator random, int insisting, double listed, double expiring) {
     int clients = random.nextInt(2, MAX_CLIENTS);
     return new RegisterMix(

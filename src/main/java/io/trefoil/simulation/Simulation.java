@@ -4,6 +4,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.node.Node;
 import io.trefoil.simulation.fault.ClockErrors;
+import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.fault.FaultPlan;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.hardware.VirtualClock;
@@ -153,6 +154,7 @@ public final class Simulation {
             settings.nodes(),
             settings.duration())
         .begin(world, this::happens);
+    clients.expectSuccess(settings.scenario().mix() == FaultMix.CALM);
     workload.start(clients);
     mirrors.forEach(Mirror::connect);
     long end = world.nanos() + settings.duration().toNanos();
@@ -190,12 +192,18 @@ public final class Simulation {
     if (changesMaps() && !killOne()) {
       return false;
     }
-    workload.finish(clients);
     boolean recovers =
-        await(ANSWERED_WITHIN, () -> clients.open() == 0, "operations end")
-            && (!changesMaps() || !dataLossGuard.areEnough() || awaitStable());
+        finishWorkload() && (!changesMaps() || !dataLossGuard.areEnough() || awaitStable());
     world.startAll();
     return recovers;
+  }
+
+  private boolean finishWorkload() {
+    clients.expectSuccess(true);
+    workload.finish(clients);
+    boolean haveEnded = await(ANSWERED_WITHIN, () -> clients.open() == 0, "operations end");
+    clients.expectSuccess(false);
+    return haveEnded;
   }
 
   /// Kills any one node, if the cluster can do without it. As soon as the others notice that, they

@@ -67,11 +67,10 @@ class BeyondScenariosTest {
   @MethodSource("seeds")
   void aCreateOverAnExistingKeyIsRefusedAndKeepsTheOldValue(long seed) {
     Cluster cluster = Cluster.ready(seed);
-    write(cluster, "old", new Condition.Absent());
+    var old = (Outcome.Done) ask(cluster, Cluster.put(KEY, "old", new Condition.Absent()));
     var create = Cluster.put(KEY, "new", new Condition.Absent());
     Outcome refused = cluster.ask(cluster.anyRunning(), create);
-    assertEquals(
-        value("old"), ((Outcome.Refused) refused).current().orElseThrow().value(), "it is told");
+    assertEquals(new Outcome.Refused(Optional.of(old.version())), refused, "it is told");
     assertEquals(value("old"), read(cluster));
     cluster.assertClean();
   }

@@ -39,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
       "  trefoil simulate --seed 7",
       "  trefoil simulate --seeds 1..100 --nodes 7 --scenario splits",
       "  trefoil simulate --seeds 1..20 --duration 60s --json",
-      "  trefoil simulate --seeds 0..20 --scenario lossy --without RESOLVE_BY_MEMORY",
+      "  trefoil simulate --seeds 0..20 --scenario lossy --without KEEP_RECEIPTS",
       "  trefoil simulate --scenario create --seed 7 --log dbg.log"
     })
 public final class SimulateCommand implements Callable<Integer> {

@@ -1,6 +1,9 @@
 package io.trefoil.simulation.history;
 
+import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import java.util.ArrayList;
@@ -32,6 +35,41 @@ public record ClientCall(
   /// The outcome; empty if there was no answer.
   public Optional<Outcome> outcome() {
     return returned.map(Return::outcome);
+  }
+
+  /// Whether its answer tells of the key at some time between request and answer.
+  boolean isCertain() {
+    return switch (outcome().orElse(null)) {
+      case Outcome.Found _ ->
+          !(operation instanceof Operation.Get get && get.consistency() == Consistency.ONE);
+      case Outcome.Done _, Outcome.Refused _ -> true;
+      case Outcome.Invalid(var cause) ->
+          cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
+      case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
+      case null -> false;
+    };
+  }
+
+  /// Whether it is a change that may take effect at any time after its request, or never.
+  boolean isUnknown() {
+    return operation instanceof Operation.Change
+        && (returned.isEmpty() || returned.get().outcome() instanceof Outcome.Unknown);
+  }
+
+  /// The version in its answer.
+  Optional<Version> version() {
+    return outcome().flatMap(ClientCall::versionIn);
+  }
+
+  /// The version that an outcome tells its client; empty if it tells none.
+  public static Optional<Version> versionIn(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Found(var record) -> record.map(Record::version);
+      case Outcome.Refused(var current) -> current;
+      case Outcome.Done done -> Optional.of(done.version());
+      case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+          Optional.empty();
+    };
   }
 
   /// The same call with its answer.

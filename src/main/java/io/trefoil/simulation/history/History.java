@@ -64,7 +64,9 @@ public final class History {
   /// @param call the number from [#invoke]
   /// @param nanos virtual time
   public void answer(int call, Outcome outcome, long nanos) {
-    if (outcome instanceof Outcome.Done || outcome instanceof Outcome.Refused) {
+    if (outcome instanceof Outcome.Done
+        || outcome instanceof Outcome.Refused
+        || outcome instanceof Outcome.Invalid) {
       if (calls.get(call).returned().isEmpty()) {
         complete(call, outcome, nanos);
       } else {

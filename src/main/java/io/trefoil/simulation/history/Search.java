@@ -1,167 +1,159 @@
 package io.trefoil.simulation.history;
 
-import java.util.ArrayDeque;
+import io.trefoil.core.model.Version;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
-/// Searches an order of one key's operations that explains all answers. Each operation takes effect
-/// at one time between its request and its answer. Those with an unknown outcome do so at any later
-/// time, or never.
+/// Searches an order of one key's calls that explains all answers. Each certain call takes effect
+/// at one time between its request and its answer. A change with an unknown outcome does so at any
+/// later time, or never.
 ///
-/// The search goes depth first through configurations (the operations that took effect, and the
-/// key's content), and visits none twice: Wing and Gong, Testing and Verifying Concurrent Objects,
-/// 1993, with the cache of Lowe, Testing for Linearizability, 2017. Two shortcuts make it fast and
-/// keep it exact:
-/// - An operation that changes nothing and is possible now is taken now, without alternatives. Any
-///   order that takes it later is still valid if it is moved to the front.
-/// - An operation with an unknown outcome is tried only if it makes another one possible that was
-///   not possible before. Any other order is valid without it too.
+/// The search goes through configurations (the calls that took effect, and the key's state), and
+/// visits none twice: Wing and Gong, Testing and Verifying Concurrent Objects, 1993, with the cache
+/// of Lowe, Testing for Linearizability, 2017. It continues the order with the most certain calls,
+/// and among those the one with the fewest unknown ones. Three shortcuts keep it exact:
+/// - A call that changes nothing and is possible now is taken now, without alternatives. Any order
+///   that takes it later is still valid if it is moved to the front.
+/// - An order ends when it has passed a version or a value that an open call shows.
+/// - An order ends if another has got to the same place with only some of its unknown changes.
+///
+/// So concurrent calls cost little. But each add with an unknown outcome can double the work.
 final class Search {
 
-  private final List<SearchStep> steps;
-  private final BitSet done = new BitSet();
-  private final Set<Configuration> seen = new LinkedHashSet<>();
-  private final Deque<Frame> path = new ArrayDeque<>();
-  private int firstOpen;
-  private int remaining;
-  private List<SearchStep> longest = List.of();
+  private final List<ClientCall> certain;
+  private final List<ClientCall> unknown;
+  private final KeyModel model;
+  private final Identities identities;
 
-  /// A search over the operations of one key.
+  /// The sets of unknown changes with which each place was reached.
+  private final Map<Place, List<BitSet>> seen = new LinkedHashMap<>();
+
+  private final Queue<Order> orders =
+      new PriorityQueue<>(
+          Comparator.<Order>comparingInt(order -> -order.place.done.cardinality())
+              .thenComparingInt(order -> order.used.cardinality()));
+  private Order longest =
+      new Order(new Place(new BitSet(), KeyState.NEVER_WRITTEN), new BitSet(), null, null);
+
+  /// @param done the certain calls that took effect
+  private record Place(BitSet done, KeyState state) {}
+
+  /// An order and one more call. Both are null in the empty order.
   ///
-  /// @param steps in the order of their requests
-  Search(List<SearchStep> steps) {
-    this.steps = steps;
-    this.remaining = (int) steps.stream().filter(s -> !s.isOptional()).count();
-  }
+  /// @param used the unknown changes that took effect
+  private record Order(Place place, BitSet used, Order before, ClientCall last) {}
 
-  private record Configuration(BitSet done, int state) {}
-
-  private static final class Frame {
-    final int state;
-    final int[] candidates;
-    int next;
-    int chosen = -1;
-
-    Frame(int state, int[] candidates) {
-      this.state = state;
-      this.candidates = candidates;
-    }
+  /// @param calls those on one key, in the order of their requests
+  Search(List<ClientCall> calls, KeyModel model, Identities identities) {
+    this.certain = calls.stream().filter(ClientCall::isCertain).toList();
+    this.unknown = calls.stream().filter(ClientCall::isUnknown).toList();
+    this.model = model;
+    this.identities = identities;
   }
 
   /// Whether there is such an order.
   boolean succeeds() {
-    path.push(new Frame(0, candidates(0)));
-    while (!path.isEmpty()) {
-      if (remaining == 0) {
+    for (Order order = longest; order != null; order = orders.poll()) {
+      int length = order.place.done.cardinality();
+      if (length == certain.size()) {
         return true;
       }
-      Frame frame = path.peek();
-      undo(frame);
-      if (frame.next == frame.candidates.length) {
-        path.pop();
-      } else {
-        advance(frame, frame.candidates[frame.next++]);
-      }
+      longest = length > longest.place.done.cardinality() ? order : longest;
+      new Frontier(order).extend();
     }
     return false;
   }
 
-  /// The longest order found, if there is none of all operations.
-  List<SearchStep> longest() {
-    return longest;
+  /// The longest order found, if there is none of all calls.
+  List<ClientCall> longest() {
+    var calls = new ArrayList<ClientCall>();
+    for (Order order = longest; order.before != null; order = order.before) {
+      calls.add(order.last);
+    }
+    return calls.reversed();
   }
 
-  private void advance(Frame frame, int index) {
-    SearchStep step = steps.get(index);
-    int state = step.from(frame.state);
-    done.set(index);
-    if (!seen.add(new Configuration((BitSet) done.clone(), state))) {
-      done.clear(index);
-      return;
-    }
-    frame.chosen = index;
-    if (!step.isOptional()) {
-      remaining--;
-    }
-    path.push(new Frame(state, candidates(state)));
-    noteLength();
-  }
+  /// The calls that may follow an order: no open one had returned before they were invoked.
+  private final class Frontier {
 
-  private void undo(Frame frame) {
-    if (frame.chosen >= 0) {
-      done.clear(frame.chosen);
-      firstOpen = Math.min(firstOpen, frame.chosen);
-      if (!steps.get(frame.chosen).isOptional()) {
-        remaining++;
+    private final Order order;
+    private final BitSet done;
+    private final KeyState state;
+    private final List<Integer> open = new ArrayList<>();
+    private final Optional<Version> lowest;
+    private long firstReturn = Long.MAX_VALUE;
+
+    Frontier(Order order) {
+      this.order = order;
+      this.done = order.place.done;
+      this.state = order.place.state;
+      for (int i = done.nextClearBit(0); isInvoked(certain, i); i = done.nextClearBit(i + 1)) {
+        open.add(i);
+        firstReturn = Math.min(firstReturn, certain.get(i).returned().orElseThrow().at().order());
       }
-      frame.chosen = -1;
+      lowest =
+          open.stream().flatMap(i -> certain.get(i).version().stream()).min(Version::compareTo);
     }
-  }
 
-  /// The operations that may take effect next: they fit, and none that is still to come had
-  /// returned before they were invoked.
-  private int[] candidates(int state) {
-    int end = frontier();
-    for (int i = firstOpen; i < end; i++) {
-      if (!done.get(i) && steps.get(i).changesNothing(state)) {
-        return new int[] {i};
-      }
+    private boolean isInvoked(List<ClientCall> calls, int index) {
+      return index < calls.size() && calls.get(index).invoked().order() < firstReturn;
     }
-    int[] found = new int[end - firstOpen];
-    int count = 0;
-    for (int i = firstOpen; i < end; i++) {
-      if (!done.get(i) && mayFollow(i, state, end)) {
-        found[count++] = i;
-      }
-    }
-    return java.util.Arrays.copyOf(found, count);
-  }
 
-  private boolean mayFollow(int index, int state, int end) {
-    SearchStep step = steps.get(index);
-    if (!step.fits().holds(state)) {
-      return false;
-    }
-    if (!step.isOptional()) {
-      return true;
-    }
-    for (int i = firstOpen; i < end; i++) {
-      SearchStep.Fit fit = steps.get(i).fits();
-      if (i != index && !done.get(i) && fit.holds(step.after()) && !fit.holds(state)) {
-        return true;
+    void extend() {
+      open.removeIf(i -> certain.get(i).version().filter(this::isTooHigh).isPresent());
+      for (int i : open) {
+        if (model.after(certain.get(i), state).contains(state)) {
+          offer(certain.get(i), new Place(with(done, i), state), order.used);
+          return;
+        }
+      }
+      open.forEach(i -> follow(certain.get(i), with(done, i), order.used));
+      BitSet used = order.used;
+      for (int i = used.nextClearBit(0); isInvoked(unknown, i); i = used.nextClearBit(i + 1)) {
+        follow(unknown.get(i), done, with(used, i));
       }
     }
-    return false;
-  }
 
-  /// The index after the last operation invoked before any open one returned.
-  private int frontier() {
-    firstOpen = done.nextClearBit(firstOpen);
-    long earliestReturn = SearchStep.NEVER;
-    int i = firstOpen;
-    for (; i < steps.size() && steps.get(i).invoked() < earliestReturn; i++) {
-      if (!done.get(i)) {
-        earliestReturn = Math.min(earliestReturn, steps.get(i).returned());
+    private boolean isTooHigh(Version version) {
+      return lowest.isPresent() && version.compareTo(lowest.get()) > 0;
+    }
+
+    private void follow(ClientCall call, BitSet nowDone, BitSet used) {
+      if (call.isUnknown() && lowest.equals(Optional.of(state.version()))) {
+        return;
+      }
+      for (KeyState next : model.after(call, state)) {
+        if (!isTooHigh(next.version()) && !identities.losesNeededValue(state, next)) {
+          offer(call, new Place(nowDone, next), used);
+        }
       }
     }
-    return i;
+
+    private void offer(ClientCall call, Place place, BitSet used) {
+      List<BitSet> others = seen.computeIfAbsent(place, _ -> new ArrayList<>(1));
+      if (others.stream().noneMatch(other -> isSubset(other, used))) {
+        others.add(used);
+        orders.add(new Order(place, used, order, call));
+      }
+    }
   }
 
-  private void noteLength() {
-    if (path.size() - 1 > longest.size()) {
-      var order = new ArrayList<SearchStep>();
-      path.descendingIterator()
-          .forEachRemaining(
-              f -> {
-                if (f.chosen >= 0) {
-                  order.add(steps.get(f.chosen));
-                }
-              });
-      longest = order;
-    }
+  private static boolean isSubset(BitSet some, BitSet all) {
+    var rest = (BitSet) some.clone();
+    rest.andNot(all);
+    return rest.isEmpty();
+  }
+
+  private static BitSet with(BitSet set, int index) {
+    var more = (BitSet) set.clone();
+    more.set(index);
+    return more;
   }
 }

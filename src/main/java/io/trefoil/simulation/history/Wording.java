@@ -32,7 +32,8 @@ final class Wording {
     return switch (outcome) {
       case Outcome.Found(var record) -> "found " + of(record);
       case Outcome.Inspected(var replicaStates) -> "inspected " + replicaStates;
-      case Outcome.Done(var version, var _, _) -> "done as " + version.tag();
+      case Outcome.Done(var version, _, var reply) ->
+          "done as " + version.tag() + reply.map(sum -> ", now " + of(sum)).orElse("");
       case Outcome.Refused(var current) ->
           "refused, it holds " + current.map(Version::tag).orElse("nothing");
       case Outcome.Invalid(var cause) -> "invalid: " + cause;

@@ -88,7 +88,7 @@ final class CopiesAreEqual {
 
   /// A ballot from before the world began is one of a clock that was wrong, and tells no age.
   private static boolean isOldValue(Register register, long wallMillis) {
-    long millis = register.accepted().at().millis();
+    long millis = register.accepted().millis();
     return millis >= VirtualClock.EPOCH_MILLIS
         && millis < wallMillis - RECENT_MILLIS
         && register.record().filter(record -> record.visibleAt(wallMillis)).isPresent();
@@ -143,7 +143,7 @@ final class CopiesAreEqual {
         .formatted(host, partition, key, held.get(key), expected.get(key));
   }
 
-  /// The accepted values. Promises are not compared, because they bind only one node.
+  /// The values and their ledgers. Promises are not compared, because they bind only one node.
   private static NavigableMap<Key, Register> held(Host host, int partition) {
     var held = new TreeMap<Key, Register>();
     host.disk()
@@ -153,7 +153,11 @@ final class CopiesAreEqual {
                 register
                     .record()
                     .filter(r -> r.value().isPresent())
-                    .ifPresent(r -> held.put(key, Register.accepting(register.accepted(), r))));
+                    .ifPresent(
+                        r ->
+                            held.put(
+                                key,
+                                Register.accepting(register.accepted(), r, register.ledger()))));
     return held;
   }
 }

@@ -1,5 +1,7 @@
 package io.trefoil.simulation.invariant;
 
+import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Node;
 import io.trefoil.simulation.world.Host;
@@ -7,16 +9,18 @@ import io.trefoil.simulation.world.World;
 import java.util.stream.IntStream;
 
 /// At rest a key without a value finally uses no space: its tombstone, its expired value and its
-/// promises are removed. Those with a timestamp from a clock that was ahead may stay until that
-/// time has come, as their node knows the time.
+/// promises are removed, and so are the rows of all archives. Those with a timestamp from a clock
+/// that was ahead may stay until that time has come, as their node knows the time.
 final class NoTombstones {
 
   private final AtRest cluster;
   private final long nanos;
+  private final long keptMillis;
 
   private NoTombstones(World world) {
     cluster = AtRest.of(world);
     nanos = world.nanos();
+    keptMillis = world.settings().idempotency().toMillis();
   }
 
   static boolean holds(World world) {
@@ -32,9 +36,13 @@ final class NoTombstones {
         .allMatch(registers -> registers.stream().noneMatch(each -> isDue(each, wallMillis)));
   }
 
-  private static boolean isDue(Register register, long wallMillis) {
+  /// The times in a ledger, and the ballot of a row, are ahead even if all clocks are right.
+  private boolean isDue(Register register, long wallMillis) {
     boolean isEmpty = register.record().filter(record -> record.visibleAt(wallMillis)).isEmpty();
     long millis = Math.max(register.accepted().at().millis(), register.promised().at().millis());
-    return isEmpty && millis <= wallMillis;
+    boolean isRow = register.record().filter(ArchiveRow::isRow).isPresent();
+    Ledger ledger = register.ledger();
+    long untilMillis = Math.max(ledger.receiptsUntilMillis(), ledger.outcomesUntilMillis());
+    return isEmpty && (isRow || millis <= wallMillis) && untilMillis <= wallMillis + keptMillis;
   }
 }

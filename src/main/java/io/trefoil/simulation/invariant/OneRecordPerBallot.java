@@ -3,7 +3,6 @@ package io.trefoil.simulation.invariant;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
@@ -14,15 +13,14 @@ import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.World;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
-/// All replicas that accept one ballot for a key accept the same record.
+/// All replicas that accept one ballot for a key accept the same record and ledger.
 final class OneRecordPerBallot implements Observer {
 
   private static final String RULE = "one record is accepted per ballot";
 
   private final World world;
-  private final Map<Attempt, Record> records = new LinkedHashMap<>();
+  private final Map<Attempt, Register> accepted = new LinkedHashMap<>();
 
   private record Attempt(Key key, Ballot ballot) {}
 
@@ -37,27 +35,17 @@ final class OneRecordPerBallot implements Observer {
         Effect.Persist<Envelope, Alarm, Write>(
             long _,
             Write.OfRegister(RegisterWrite.Changed(int _, Key key, var _, Register register)))) {
-      check(host, key, register.accepted(), register.record());
+      check(host, key, register.promising(register.accepted()));
     }
   }
 
-  private void check(Host host, Key key, Ballot ballot, Optional<Record> record) {
-    if (record.isEmpty()) {
+  private void check(Host host, Key key, Register register) {
+    if (register.record().isEmpty()) {
       return;
     }
-    Record first = records.putIfAbsent(new Attempt(key, ballot), record.get());
-    if (first != null && !first.equals(record.get())) {
-      world.violated(
-          RULE,
-          host
-              + ", key "
-              + key
-              + ", ballot "
-              + ballot
-              + ": "
-              + record.get()
-              + ", elsewhere "
-              + first);
+    Register first = accepted.putIfAbsent(new Attempt(key, register.accepted()), register);
+    if (first != null && !first.equals(register)) {
+      world.violated(RULE, host + ", key " + key + ": " + register + ", elsewhere " + first);
     }
   }
 }

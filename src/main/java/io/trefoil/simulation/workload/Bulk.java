@@ -127,7 +127,8 @@ public final class Bulk implements Workload {
     return switch (operation) {
       case Operation.Put(var _, var value, var _) -> Optional.of(value);
       case Operation.Delete _ -> Optional.empty();
-      case Operation.Add _, Operation.Expire _, Operation.Get _, Operation.Inspect _ -> before;
+      case Operation.Add _ -> throw new IllegalArgumentException("a bulk has no adds");
+      case Operation.Expire _, Operation.Get _, Operation.Inspect _ -> before;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.workload;
 
+import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -21,6 +22,8 @@ import java.util.random.RandomGenerator;
 public final class Clients {
 
   private static final String RULE = "every operation is answered in its time";
+  static final String PROGRESS = "without faults no operation fails";
+  private static final String REPEATS = "a repeated request is known as the same";
   private static final Duration RETRY = Duration.ofMillis(50);
 
   /// A client that knows the outcome repeats every third operation all the same, up to twice.
@@ -34,6 +37,7 @@ public final class Clients {
   private final RandomGenerator random;
   private final long timeoutMillis;
   private boolean stopped;
+  private boolean expectsSuccess;
   private int open;
   private long keys;
 
@@ -60,6 +64,12 @@ public final class Clients {
   /// Ends [#stop].
   public void resume() {
     stopped = false;
+  }
+
+  /// Sets whether it breaks a rule if a request that is sent from now on is not done, or has an
+  /// unknown outcome. That holds for each request, even if its client would repeat it.
+  public void expectSuccess(boolean isExpected) {
+    expectsSuccess = isExpected;
   }
 
   /// Random numbers for the clients' choices.
@@ -186,12 +196,16 @@ public final class Clients {
   /// Sends an operation to any running node, and repeats it at others with the same Idempotency-Key
   /// until the outcome is known, and sometimes after that, as long as the nodes remember it. In the
   /// history this is one operation.
-  public void askUntilKnown(int client, Operation operation, Consumer<Optional<Outcome>> then) {
+  ///
+  /// @param ttlMillis how long after the request the value expires; 0 for never
+  public void askUntilKnown(
+      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) {
     Host host = anyHost();
     if (host.status() == Status.DOWN) {
-      postpone(() -> askUntilKnown(client, operation, then));
+      postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
     } else {
-      Request request = new Request(operation, Request.Ack.QUORUM, ++keys, timeoutMillis);
+      Request request =
+          new Request(operation, Request.Ack.QUORUM, ++keys, ttlMillis, timeoutMillis);
       new PendingCall(client, host, request, then).attempt(host);
     }
   }
@@ -245,6 +259,7 @@ public final class Clients {
     private void send(Host host, Consumer<Optional<Outcome>> client) {
       long sent = world.nanos();
       long interruptions = host.interruptions();
+      boolean mustSucceed = expectsSuccess;
       boolean[] answered = {false};
       world.after(
           Duration.ofMillis(2 * timeoutMillis),
@@ -261,9 +276,20 @@ public final class Clients {
           outcome -> {
             boolean excused = outcome.isEmpty() || host.interruptions() != interruptions;
             require(isInTime(sent) || excused, host, "answers late");
+            outcome.ifPresent(answer -> check(answer, mustSucceed));
             answered[0] = true;
             client.accept(outcome);
           });
+    }
+
+    private void check(Outcome outcome, boolean mustSucceed) {
+      if (mustSucceed
+          && (outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
+        world.violated(PROGRESS, outcome + " for " + history.call(call));
+      }
+      if (outcome.equals(new Outcome.Invalid(Cause.IDEMPOTENCY_KEY_REUSED))) {
+        world.violated(REPEATS, outcome + " for " + history.call(call));
+      }
     }
 
     private void require(boolean holds, Host host, String otherwise) {

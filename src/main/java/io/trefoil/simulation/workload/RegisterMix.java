@@ -7,6 +7,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.simulation.history.ClientCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,14 +18,17 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Several clients use a few keys at a time with all kinds of operations: unconditional writes,
-/// creates, updates, deletes, compare-and-set and reads. Some writes are repeated with an
-/// Idempotency-Key until they are known to be done. After a number of operations a key is replaced
-/// by a new one, so that each history is short enough for an exact check. Every key's history must
-/// be linearizable, including the final reads.
+/// creates, updates, deletes, compare-and-set, adds, new expiries and reads. Some writes are
+/// repeated with an Idempotency-Key until they are known to be done. After a number of operations a
+/// key is replaced by a new one, so that each history is short enough for an exact check. Every
+/// key's history must be linearizable, including the final reads.
 public final class RegisterMix implements Workload {
 
   private static final int FINAL_CLIENT = 1_000;
   private static final int MOST_LISTED = 30;
+  private static final int MOST_ADDED = 1_000;
+  private static final int ANY_DIGITS = 20;
+  private static final int FEW_DIGITS = 3;
   private static final long MOST_TTL_MILLIS = 3_000;
 
   private final Shape shape;
@@ -179,20 +183,51 @@ public final class RegisterMix implements Workload {
       busy--;
       return;
     }
-    Operation operation = operation(key.get(), clients.random());
-    Consumer<Optional<Outcome>> then =
-        outcome -> {
-          outcome.ifPresent(o -> learn(key.get(), o));
-          clients.after(pause(clients.random()), () -> next(clients, client));
-        };
-    if (operation instanceof Operation.Put && happens(shape.expiring(), clients.random())) {
-      clients.ask(client, operation, clients.random().nextLong(1, MOST_TTL_MILLIS), then);
-    } else if (operation instanceof Operation.Get
-        || clients.random().nextInt(shape.retriedShare()) > 0) {
-      clients.ask(client, operation, then);
+    send(
+        clients,
+        client,
+        operation(key.get(), clients.random()),
+        clients.random().nextInt(shape.retriedShare()) == 0,
+        _ -> clients.after(pause(clients.random()), () -> next(clients, client)));
+  }
+
+  /// One more key that is listed, and read in the end.
+  Key newKey() {
+    var key = new Key("key" + used.size());
+    used.put(key, 0);
+    return key;
+  }
+
+  /// Sends an operation, perhaps with a time to live.
+  ///
+  /// @param isRetried whether a change has an Idempotency-Key
+  void send(
+      Clients clients,
+      int client,
+      Operation operation,
+      boolean isRetried,
+      Consumer<Optional<Outcome>> then) {
+    Consumer<Optional<Outcome>> learn =
+        outcome ->
+            outcome
+                .flatMap(ClientCall::versionIn)
+                .ifPresent(version -> seen.put(operation.key(), version));
+    long ttlMillis = ttlMillis(operation, clients.random());
+    if (isRetried && operation instanceof Operation.Change) {
+      clients.askUntilKnown(client, operation, ttlMillis, learn.andThen(then));
     } else {
-      clients.askUntilKnown(client, operation, then);
+      clients.ask(client, operation, ttlMillis, learn.andThen(then));
     }
+  }
+
+  private long ttlMillis(Operation operation, RandomGenerator random) {
+    boolean expires =
+        switch (operation) {
+          case Operation.Put _, Operation.Add _ -> happens(shape.expiring(), random);
+          case Operation.Expire _ -> shape.expiring() > 0 && random.nextBoolean();
+          case Operation.Get _, Operation.Inspect _, Operation.Delete _ -> false;
+        };
+    return expires ? random.nextLong(1, MOST_TTL_MILLIS) : 0;
   }
 
   private Duration pause(RandomGenerator random) {
@@ -202,9 +237,7 @@ public final class RegisterMix implements Workload {
   private Optional<Key> choose(RandomGenerator random) {
     current.removeIf(key -> used.get(key) >= shape.operations());
     while (current.size() < shape.keysAtOnce() && used.size() < shape.keys()) {
-      var key = new Key("key" + used.size());
-      used.put(key, 0);
-      current.add(key);
+      current.add(newKey());
     }
     if (current.isEmpty()) {
       return Optional.empty();
@@ -219,36 +252,46 @@ public final class RegisterMix implements Workload {
     return last;
   }
 
-  private Operation operation(Key key, RandomGenerator random) {
-    return switch (random.nextInt(12)) {
+  /// An operation of any kind.
+  Operation operation(Key key, RandomGenerator random) {
+    return switch (random.nextInt(16)) {
       case 0, 1, 2 -> new Operation.Get(key, Consistency.LINEARIZABLE);
       case 3, 4, 5 -> put(key, new Condition.Always());
       case 6 -> put(key, new Condition.Absent());
       case 7 -> put(key, new Condition.Present());
       case 8 -> new Operation.Delete(key, new Condition.Present());
       case 9 -> new Operation.Delete(key, lastSeen(key));
+      case 10, 11 -> add(key, random);
+      case 12 -> unusualAdd(key, random);
+      case 13 ->
+          new Operation.Expire(key, random.nextBoolean() ? new Condition.Present() : lastSeen(key));
       default -> put(key, lastSeen(key));
     };
   }
 
+  /// Amounts differ, so that a sum shows which adds it includes.
+  static Operation add(Key key, RandomGenerator random) {
+    return new Operation.Add(
+        key, random.nextInt(-MOST_ADDED, MOST_ADDED), ANY_DIGITS, new Condition.Always());
+  }
+
+  /// An add that is likely to overflow, to be too large, or to be refused.
+  private Operation unusualAdd(Key key, RandomGenerator random) {
+    return switch (random.nextInt(3)) {
+      case 0 -> new Operation.Add(key, Long.MAX_VALUE, ANY_DIGITS, new Condition.Always());
+      case 1 -> new Operation.Add(key, 1, FEW_DIGITS, new Condition.Always());
+      default -> new Operation.Add(key, 1, ANY_DIGITS, lastSeen(key));
+    };
+  }
+
+  /// Three of four values are numbers.
   private Operation put(Key key, Condition condition) {
-    return new Operation.Put(key, Values.of("v" + ++values), condition);
+    String text = ++values % 4 == 0 ? "v" + values : values + "00000";
+    return new Operation.Put(key, Values.of(text), condition);
   }
 
   private Condition lastSeen(Key key) {
     Version version = seen.get(key);
     return version == null ? new Condition.Present() : new Condition.VersionIn(List.of(version));
-  }
-
-  private void learn(Key key, Outcome outcome) {
-    Optional<Version> version =
-        switch (outcome) {
-          case Outcome.Found(var record) -> record.map(Record::version);
-          case Outcome.Refused(var current) -> current;
-          case Outcome.Done(var written, var _, _) -> Optional.of(written);
-          case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
-              Optional.empty();
-        };
-    version.ifPresent(v -> seen.put(key, v));
   }
 }

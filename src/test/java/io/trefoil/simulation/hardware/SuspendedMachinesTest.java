@@ -16,8 +16,7 @@ import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.register.protocol.RegisterMessage.Delegate;
-import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.World;
@@ -54,13 +53,14 @@ class SuspendedMachinesTest {
   /// The clocks of its peers are known by its monotonic clock, so most of them seem to have stood
   /// still, too.
   @Test
-  void anOperationThatWasDelegatedToItMeanwhileIsNotCarriedOut() {
+  void anOperationThatWasSubmittedToItMeanwhileIsNotCarriedOut() {
     Cluster cluster = Cluster.ready(WorldSettings.of(1, 3));
     World world = cluster.world;
     var put = Cluster.put(new Key("key"), "late", ALWAYS);
-    long deadline = VirtualClock.trueMillis(world.nanos()) + Request.DEFAULT_TIMEOUT_MILLIS;
-    long run = world.host(0).disk().runs();
-    var delegate = new Delegate(new RoundId(999, 1), run, Request.of(put), deadline);
+    long now = VirtualClock.trueMillis(world.nanos());
+    long timeout = Request.DEFAULT_TIMEOUT_MILLIS;
+    var submit =
+        new Submit(put.key(), 1, now, timeout, now + timeout, List.of(Request.of(put)), false);
     world.apply(new Fault.Suspend(0));
     world.inject(
         world.host(0),
@@ -73,7 +73,7 @@ class SuspendedMachinesTest {
             cluster.node(1).maps().epoch(),
             HybridTimestamp.ZERO,
             ClockReading.NONE,
-            new Message.OfRegister(delegate)));
+            new Message.OfRegister(submit)));
     cluster.run(LONG);
     world.apply(new Fault.Resume(0));
     cluster.run(Duration.ofSeconds(5));

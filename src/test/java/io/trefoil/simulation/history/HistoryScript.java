@@ -12,18 +12,19 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Builds histories of one key by hand. Values are words, and each word is written under its own
-/// version.
+/// version. Versions rise in the order in which their words are first used for one.
 final class HistoryScript {
 
   static final Key KEY = new Key("k");
 
   private final History history = new History();
-  private final List<String> told = new ArrayList<>();
+  private final Map<String, Version> versions = new LinkedHashMap<>();
 
   History history() {
     return history;
@@ -75,12 +76,19 @@ final class HistoryScript {
   }
 
   HistoryScript refused(int call, String word) {
-    return end(call, new Outcome.Refused(record(word)));
+    return end(call, new Outcome.Refused(record(word).map(Record::version)));
   }
 
-  /// A refusal that is told again has only the version of what the key held.
-  HistoryScript refusedAgain(int call, String word) {
-    return end(call, new Outcome.Refused(Optional.of(Record.tombstone(version(word)))));
+  int add(long amount) {
+    return ask(new Operation.Add(KEY, amount, 20, new Condition.Always()));
+  }
+
+  HistoryScript summed(int call, long sum) {
+    return end(call, sum(call, sum));
+  }
+
+  Outcome sum(int call, long sum) {
+    return new Outcome.Done(version("sum " + call), 2, Optional.of(value(Long.toString(sum))));
   }
 
   /// A watcher is told this value.
@@ -97,26 +105,7 @@ final class HistoryScript {
     return end(call, new Outcome.Unknown(new Outcome.Reason.Forgotten()));
   }
 
-  /// The words whose versions a client knows, which are the only ones that it can use in a
-  /// condition.
-  List<String> told() {
-    return told;
-  }
-
   HistoryScript end(int call, Outcome outcome) {
-    Operation operation = history.calls().get(call).operation();
-    switch (outcome) {
-      case Outcome.Found(var record) -> tell(record);
-      case Outcome.Refused(var record) -> tell(record);
-      case Outcome.Done _ -> {
-        if (operation instanceof Operation.Put(var _, var value, var _)) {
-          told.add(word(value));
-        }
-      }
-      case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> {
-        // Tells nothing.
-      }
-    }
     history.complete(call, outcome, 0);
     return this;
   }
@@ -125,9 +114,10 @@ final class HistoryScript {
     return Linearizability.violation(history);
   }
 
-  static Version version(String word) {
+  Version version(String word) {
     var at = HybridTimestamp.ofMillis(1);
-    return new Version(new Ballot(1, at, new NodeId(1), word.hashCode()));
+    return versions.computeIfAbsent(
+        word, _ -> new Version(new Ballot(1, at, new NodeId(1), versions.size())));
   }
 
   static Value value(String word) {
@@ -139,15 +129,11 @@ final class HistoryScript {
   }
 
   /// What a key shows; nothing for the empty word.
-  static Optional<Record> record(String word) {
+  Optional<Record> record(String word) {
     return word.isEmpty() ? Optional.empty() : Optional.of(Record.of(version(word), value(word)));
   }
 
-  private void tell(Optional<Record> record) {
-    record.flatMap(Record::value).map(HistoryScript::word).ifPresent(told::add);
-  }
-
-  private int ask(Operation operation) {
+  int ask(Operation operation) {
     return history.invoke(0, 0, operation, 0);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -29,6 +30,7 @@ class LinearizabilityTest {
   void concurrentWritesMayTakeEffectInEitherOrder() {
     int a = on.put("a");
     int b = on.put("b");
+    on.version("a");
     on.done(b).done(a).found(on.read(), "b");
     assertAccepted();
   }
@@ -62,6 +64,13 @@ class LinearizabilityTest {
     on.done(on.put("old"));
     int write = on.put("new");
     on.told("new").found(on.read(), "old").done(write);
+    assertRejected("no order explains");
+  }
+
+  @Test
+  void aVersionThatFallsIsRejectedAlsoAfterADeletion() {
+    on.version("b");
+    on.done(on.put("a")).done(on.delete()).done(on.put("b"));
     assertRejected("no order explains");
   }
 
@@ -188,9 +197,9 @@ class LinearizabilityTest {
 
   /// A run of the simulator (mayhem, seed 3002232) was called broken for this history.
   @Test
-  void theVersionInARepeatedRefusalCanBeThatOfAnUnseenWrite() {
+  void theVersionInARefusalCanBeThatOfAnUnseenWrite() {
     on.done(on.put("a")).unknown(on.put("unseen"));
-    on.refusedAgain(on.swap("a", "b"), "unseen").done(on.swap("unseen", "c"));
+    on.refused(on.swap("a", "b"), "unseen").done(on.swap("unseen", "c"));
     assertAccepted();
   }
 
@@ -209,8 +218,8 @@ class LinearizabilityTest {
   @Test
   void writeShownUnderTwoVersionsIsRejected() {
     on.done(on.put("a"));
-    var other = HistoryScript.record("b").orElseThrow().version();
-    var shown = io.trefoil.core.model.Record.of(other, HistoryScript.value("a"));
+    var other = on.record("b").orElseThrow().version();
+    var shown = Record.of(other, HistoryScript.value("a"));
     on.end(on.read(), new Outcome.Found(Optional.of(shown)));
     assertRejected("one write has two versions");
   }
@@ -240,24 +249,23 @@ class LinearizabilityTest {
   /// The answers to calls that are made after one millisecond, in which a value was written that
   /// lives for 100 ms. The clocks differ by 50 ms.
   @SafeVarargs
-  private static Optional<String> afterExpiring(Consumer<History>... calls) {
+  private Optional<String> afterExpiring(Consumer<History>... calls) {
     var history = new History();
     var write = new Operation.Put(KEY, HistoryScript.value("a"), new Condition.Always());
     history.complete(
-        history.invoke(0, 0, write, 100, 0),
-        new Outcome.Done(HistoryScript.version("a"), 2),
-        1_000_000);
+        history.invoke(0, 0, write, 100, 0), new Outcome.Done(on.version("a"), 2), 1_000_000);
     for (Consumer<History> call : calls) {
       call.accept(history);
     }
     return Linearizability.violation(KEY, history.calls(), 50);
   }
 
-  private static Consumer<History> found(long millis, String word) {
+  private Consumer<History> found(long millis, String word) {
     return history -> {
       var read = new Operation.Get(KEY, Consistency.LINEARIZABLE);
       int call = history.invoke(0, 0, read, millis * 1_000_000);
-      history.complete(call, new Outcome.Found(HistoryScript.record(word)), millis * 1_000_000);
+      var shown = on.record(word).map(each -> new Record(each.version(), each.value(), 100));
+      history.complete(call, new Outcome.Found(shown), millis * 1_000_000);
     };
   }
 

@@ -10,6 +10,7 @@ import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -20,10 +21,7 @@ import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.OperationInfo;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.protocol.RoundId;
@@ -126,6 +124,16 @@ class InvariantsTest {
   }
 
   @Test
+  void twoLedgersOfOneBallotAreReported() {
+    Register one = register(1, 1, "a");
+    says(0, write(one));
+    says(
+        1,
+        write(new Register(one.promised(), one.accepted(), one.record(), Ledger.forgottenUpTo(1))));
+    assertBroken("one record is accepted per ballot");
+  }
+
+  @Test
   void oneDrawForTwoBallotsIsReported() {
     says(0, prepare(0, 5, 1));
     says(0, prepare(0, 6, 1));
@@ -167,9 +175,8 @@ class InvariantsTest {
 
   private Effect<Envelope, Alarm, Write> prepare(int owner, long time, long draw) {
     Ballot ballot = ballot(world.host(owner).id(), time, draw);
-    var operationInfo =
-        new OperationInfo(OperationKind.READ, new Condition.Always(), new Version(ballot));
-    var prepare = new Prepare(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), ballot, operationInfo);
+
+    var prepare = new Prepare(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), ballot, false);
     var at = HybridTimestamp.ZERO;
     var envelope =
         new Envelope(

@@ -1,0 +1,45 @@
+package io.trefoil.simulation.history;
+
+import java.util.Optional;
+
+/// When a value expires. The time is computed by the node that carries out the write, and compared
+/// by the node that is asked later. Their clocks differ by a bounded error. Within it, the value
+/// may be gone or not.
+///
+/// @param earliestNanos virtual time
+/// @param latestNanos virtual time
+/// @param shownMillis the time that reads have shown, since 1970; 0 if none has
+record Expiry(long earliestNanos, long latestNanos, long shownMillis) {
+
+  static final Expiry NEVER = new Expiry(Long.MAX_VALUE, Long.MAX_VALUE, 0);
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /// The expiry that a call asks for.
+  ///
+  /// @param errorMillis the largest difference between the clocks of two nodes during the run
+  static Expiry of(ClientCall call, long errorMillis) {
+    if (call.ttlMillis() == 0) {
+      return NEVER;
+    }
+    long shortest = (call.ttlMillis() - errorMillis) * NANOS_PER_MILLI;
+    long longest = (call.ttlMillis() + errorMillis) * NANOS_PER_MILLI;
+    long latest = call.returned().map(end -> end.at().nanos() + longest).orElse(Long.MAX_VALUE);
+    return new Expiry(call.invoked().nanos() + shortest, latest, 0);
+  }
+
+  boolean mayBeOverFor(ClientCall call) {
+    return !equals(NEVER)
+        && call.returned().filter(end -> end.at().nanos() < earliestNanos).isEmpty();
+  }
+
+  boolean mustBeOverFor(ClientCall call) {
+    return call.invoked().nanos() > latestNanos;
+  }
+
+  /// The same after a read has shown this time, or 0 for never; empty if no read can.
+  Optional<Expiry> showing(long millis) {
+    boolean fits = equals(NEVER) || shownMillis != 0 ? millis == shownMillis : millis != 0;
+    return fits ? Optional.of(new Expiry(earliestNanos, latestNanos, millis)) : Optional.empty();
+  }
+}

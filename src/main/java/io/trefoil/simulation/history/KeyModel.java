@@ -1,0 +1,129 @@
+package io.trefoil.simulation.history;
+
+import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// How one key behaves if calls come one at a time: the sequential specification. It calls neither
+/// the store's functions nor its conditions, so that it does not share their mistakes.
+///
+/// @param clockErrorMillis the largest difference between the clocks of two nodes
+record KeyModel(long clockErrorMillis) {
+
+  static final String SUM_TYPE = "text/plain";
+
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
+  private static final int LONGEST_NUMBER = 100;
+
+  /// What a function does.
+  private sealed interface Result {}
+
+  private record Changed(KeyState next, Optional<Value> reply) implements Result {
+
+    Changed(KeyState next) {
+      this(next, Optional.empty());
+    }
+  }
+
+  private record Failed(Cause cause) implements Result {}
+
+  /// The states that a call can leave behind; none if it cannot have ended as it did. A call with
+  /// an unknown outcome is taken as done.
+  List<KeyState> after(ClientCall call, KeyState state) {
+    var next = new ArrayList<KeyState>(2);
+    if (!state.expiry().mustBeOverFor(call)) {
+      next.addAll(seeing(call, state));
+    }
+    if (state.expiry().mayBeOverFor(call)) {
+      next.addAll(seeing(call, state.absent()));
+    }
+    return next;
+  }
+
+  private List<KeyState> seeing(ClientCall call, KeyState state) {
+    Outcome outcome = call.outcome().orElse(null);
+    if (outcome instanceof Outcome.Found(var record)) {
+      return state.showing(record).map(List::of).orElse(List.of());
+    }
+    var change = (Operation.Change) call.operation();
+    if (outcome instanceof Outcome.Refused(var current)) {
+      return state
+          .showing(current.map(Record::tombstone))
+          .filter(shown -> meeting(change.condition(), shown).isEmpty())
+          .map(List::of)
+          .orElse(List.of());
+    }
+    var next = new ArrayList<KeyState>(1);
+    for (KeyState met : meeting(change.condition(), state)) {
+      ending(call, met, apply(change, met, Expiry.of(call, clockErrorMillis))).ifPresent(next::add);
+    }
+    return next;
+  }
+
+  /// The ways in which a state can meet a condition.
+  private static List<KeyState> meeting(Condition condition, KeyState state) {
+    return switch (condition) {
+      case Condition.Always() -> List.of(state);
+      case Condition.Absent() -> state.value().isEmpty() ? List.of(state) : List.of();
+      case Condition.Present() -> state.value().isPresent() ? List.of(state) : List.of();
+      case Condition.VersionIn(var versions) ->
+          versions.stream().map(state::named).flatMap(Optional::stream).toList();
+    };
+  }
+
+  /// The state after a result; empty if the client was told another.
+  private static Optional<KeyState> ending(ClientCall call, KeyState before, Result result) {
+    Outcome outcome = call.outcome().orElse(null);
+    return switch (result) {
+      case Failed(var cause) ->
+          Optional.of(before).filter(_ -> new Outcome.Invalid(cause).equals(outcome));
+      case Changed(var next, var reply) when outcome instanceof Outcome.Done done ->
+          next.risingTo(done.version()).filter(_ -> reply.equals(done.reply()));
+      case Changed(var next, _) -> Optional.of(next).filter(_ -> call.isUnknown());
+    };
+  }
+
+  private static Result apply(Operation.Change change, KeyState state, Expiry asked) {
+    return switch (change) {
+      case Operation.Put put -> new Changed(state.holding(put.value(), asked));
+      case Operation.Delete _ -> new Changed(state.absent());
+      case Operation.Expire _ ->
+          new Changed(state.value().map(value -> state.holding(value, asked)).orElse(state));
+      case Operation.Add add -> add(add, state, state.value().isEmpty() ? asked : state.expiry());
+    };
+  }
+
+  private static Result add(Operation.Add add, KeyState state, Expiry expiry) {
+    Optional<BigInteger> number =
+        state.value().map(KeyModel::number).orElse(Optional.of(BigInteger.ZERO));
+    if (number.isEmpty()) {
+      return new Failed(Cause.NOT_A_NUMBER);
+    }
+    BigInteger sum = number.get().add(BigInteger.valueOf(add.amount()));
+    if (sum.bitLength() >= Long.SIZE) {
+      return new Failed(Cause.OVERFLOW);
+    }
+    byte[] digits = sum.toString().getBytes(StandardCharsets.US_ASCII);
+    if (digits.length > add.maxBytes()) {
+      return new Failed(Cause.TOO_LARGE);
+    }
+    return new Changed(
+        state.holding(new Value(digits, SUM_TYPE), expiry), Optional.of(Value.of(digits)));
+  }
+
+  private static Optional<BigInteger> number(Value value) {
+    return Optional.of(new String(value.bytes(), StandardCharsets.US_ASCII).strip())
+        .filter(text -> value.bytes().length <= LONGEST_NUMBER && NUMBER.matcher(text).matches())
+        .map(BigInteger::new)
+        .filter(number -> number.bitLength() < Long.SIZE);
+  }
+}

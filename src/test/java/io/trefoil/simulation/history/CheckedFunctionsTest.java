@@ -1,0 +1,140 @@
+package io.trefoil.simulation.history;
+
+import static io.trefoil.simulation.history.HistoryScript.KEY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The checker accepts the right results of functions, and no others.
+class CheckedFunctionsTest {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final Operation READ = new Operation.Get(KEY, Consistency.LINEARIZABLE);
+  private static final Operation ADD = new Operation.Add(KEY, 1, 20, new Condition.Always());
+
+  private final HistoryScript on = new HistoryScript();
+
+  @ParameterizedTest
+  @CsvSource({"1, 11, true", "1, 10, false", "1, 21, false", "11, 10, false"})
+  void concurrentAddsCountOnceInTheOrderOfTheirVersions(long first, long second, boolean isRight) {
+    int ten = on.add(10);
+    on.summed(on.add(1), first).summed(ten, second);
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 2, true",
+    "11, 112, true",
+    "1, 112, true",
+    "21, 22, false",
+    "11, 22, false",
+    "11, 2, false",
+    "1, 1002, false"
+  })
+  void anUnknownAddCountsOnceOrNever(long first, long second, boolean isRight) {
+    on.unknown(on.add(10)).unknown(on.add(100)).notDone(on.add(1_000));
+    on.summed(on.add(1), first).summed(on.add(1), second);
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, NOT_A_NUMBER, true",
+    "1, NOT_A_NUMBER, false",
+    "a, OVERFLOW, false",
+    "9223372036854775807, OVERFLOW, true",
+    "9223372036854775806, OVERFLOW, false",
+    "9223372036854775808, NOT_A_NUMBER, true",
+    "99, TOO_LARGE, true",
+    "98, TOO_LARGE, false"
+  })
+  void anInvalidAddNamesItsTrueCauseAndChangesNothing(String held, Cause cause, boolean isRight) {
+    on.done(on.put(held));
+    on.end(
+        on.ask(new Operation.Add(KEY, 1, 2, new Condition.Always())), new Outcome.Invalid(cause));
+    on.found(on.read(), held);
+    assertVerdict(isRight);
+  }
+
+  @Test
+  void aRepeatMustTellTheSameSum() {
+    int add = on.add(1);
+    on.summed(add, 1).history().answer(add, on.sum(add, 1), 0);
+    assertVerdict(true);
+    on.history().answer(add, on.sum(add, 2), 0);
+    assertVerdict(false);
+  }
+
+  @Test
+  void aRepeatOfWhatWasDoneIsNotInvalid() {
+    int add = on.add(1);
+    on.summed(add, 1).history().answer(add, new Outcome.Invalid(Cause.OVERFLOW), 0);
+    assertVerdict(false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 3, true", "9, 1, false", "11, 1, true", "11, 3, false"})
+  void onlyTheAddThatCreatesAKeySetsItsExpiry(long second, long sum, boolean isRight) {
+    at(0, ADD, 10, on.sum(0, 1));
+    at(5, ADD, 10, on.sum(1, 2));
+    at(second, ADD, 10, on.sum(2, sum));
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 2, true",
+    "0, 1, false",
+    "30, 2, true",
+    "30, 1, false",
+    "12, 1, true",
+    "12, 2, false"
+  })
+  void aNewExpiryReplacesTheOldOneAndKeepsTheValue(long ttl, long sum, boolean isRight) {
+    at(0, ADD, 10, on.sum(0, 1));
+    at(
+        5,
+        new Operation.Expire(KEY, new Condition.Present()),
+        ttl,
+        new Outcome.Done(on.version("renewed"), 2));
+    at(20, ADD, 0, on.sum(2, sum));
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10000, true", "10001, false", "0, false"})
+  void readsShowTheSameExpiryAfterAnAdd(long shownMillis, boolean isRight) {
+    at(0, ADD, 10, on.sum(1, 1));
+    at(1, READ, 0, found(1, 10_000));
+    at(2, ADD, 0, on.sum(2, 2));
+    at(3, READ, 0, found(2, shownMillis));
+    assertVerdict(isRight);
+  }
+
+  private Outcome found(int sum, long expiresAtMillis) {
+    var value = new Value(HistoryScript.value(Integer.toString(sum)).bytes(), "text/plain");
+    return new Outcome.Found(
+        Optional.of(new Record(on.version("sum " + sum), Optional.of(value), expiresAtMillis)));
+  }
+
+  private void at(long second, Operation operation, long ttlSeconds, Outcome outcome) {
+    int call = on.history().invoke(0, 0, operation, ttlSeconds * 1_000, second * SECOND);
+    on.history().complete(call, outcome, second * SECOND);
+  }
+
+  private void assertVerdict(boolean isRight) {
+    Optional<String> violation = on.violation();
+    assertEquals(isRight, violation.isEmpty(), violation.orElse("accepted"));
+  }
+}
