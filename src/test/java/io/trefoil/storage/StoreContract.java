@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
+import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Indexed;
@@ -228,6 +231,22 @@ public abstract class StoreContract {
     store.commit(List.of(expiring("soon", 400, 200), expiring("late", 0, 300)), true);
     assertEquals(List.of(), names(expired(399, Optional.empty())));
     assertEquals(List.of("soon"), names(expired(400, Optional.empty())));
+  }
+
+  @Test
+  void aRowOfAnArchiveIsFoundByItsExpiryAndNotListed() throws IOException {
+    Register row =
+        ArchiveRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+    Key key = ArchiveRow.keyOf(new Key("a"), 7);
+    store.commit(List.of(new Write.OfRegister(new RegisterWrite.Changed(1, key, row))), true);
+    assertEquals(List.of(), names(keys("", Optional.empty(), 10)));
+    assertEquals(List.of(), names(expired(199, Optional.empty())));
+    assertEquals(
+        List.of(new StoredRegister(key, row).withoutContent()),
+        expired(200, Optional.empty()).registers());
+    var removal = new RegisterWrite.Collected(PartitionCopy.entering(1, 1), key, Indexed.of(row));
+    store.commit(List.of(new Write.OfRegister(removal)), true);
+    assertEquals(List.of(), names(expired(200, Optional.empty())));
   }
 
   private static Write expiring(String key, long atMillis, long beforeMillis) {

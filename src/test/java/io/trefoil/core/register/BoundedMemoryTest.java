@@ -15,6 +15,9 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import org.junit.jupiter.api.Test;
 
@@ -44,19 +47,51 @@ class BoundedMemoryTest {
   }
 
   @Test
-  void aCoordinatorKeepsFewValuesForAVoterThatDoesNotAnswer() {
+  void aProposerKeepsFewValuesForAVoterThatDoesNotAnswer() {
     network = new RegisterNetwork(4, Rule.ALL, 32L << 20);
     for (int i = 0; i < KEYS; i++) {
       writeLarge(i);
-      network.run(10, packet -> RegisterNetwork.to(packet) != 2);
+      network.packets.clear();
     }
-    int open = network.machine(3).openOperations();
-    assertTrue(open > 10 && open < 20, "operations: " + open);
+    network.pass(1_500);
+    long repeated = sent(Accept.class);
+    assertTrue(repeated > 4 && repeated <= 16, "values: " + repeated);
   }
 
-  /// Here the ages of ten outcomes are known. An outcome whose age is forgotten counts as new.
   @Test
-  void tombstonesGoAlthoughTheAgesOfTheirOutcomesAreForgotten() {
+  void aProposerDeclinesTheBatchesThatItHasNoMemoryFor() {
+    network = new RegisterNetwork(4, Rule.ALL, 32L << 20);
+    for (int time = 0; time < 2; time++) {
+      for (int i = 0; i < 20; i++) {
+        network.ask(3, putLarge(i));
+      }
+      network.deliver(packet -> packet.message() instanceof Submit);
+      assertEquals(4, sent(Declined.class));
+      network.run(1_000);
+    }
+    assertEquals(
+        40, network.outcomes.values().stream().filter(Outcome.Done.class::isInstance).count());
+  }
+
+  /// Each of these small requests makes a round with a large value.
+  @Test
+  void roundsOnLargeValuesWaitForEachOther() {
+    network = new RegisterNetwork(4, Rule.ALL, 32L << 20);
+    for (int i = 0; i < 20; i++) {
+      writeLarge(i);
+      network.run(10);
+    }
+    for (int i = 0; i < 20; i++) {
+      network.ask(0, new Operation.Expire(key(i), new Condition.Present()));
+    }
+    assertEquals(3 * 8, sent(Accept.class));
+    network.run(1_000);
+    assertEquals(
+        40, network.outcomes.values().stream().filter(Outcome.Done.class::isInstance).count());
+  }
+
+  @Test
+  void tombstonesWithOutcomesGoAlthoughFewRegistersFitInMemory() {
     network = new RegisterNetwork(4, Rule.ALL, 6 * 2_000);
     for (int i = 0; i < KEYS; i++) {
       Operation delete = new Operation.Delete(key(i), new Condition.Always());
@@ -124,9 +159,16 @@ class BoundedMemoryTest {
     return packet.message() instanceof RegisterMessage.Settle;
   }
 
+  private long sent(Class<? extends RegisterMessage> kind) {
+    return network.packets.stream().map(Packet::message).filter(kind::isInstance).count();
+  }
+
+  private static Operation putLarge(int i) {
+    return new Operation.Put(key(i), new Value(new byte[1 << 20], ""), new Condition.Always());
+  }
+
   private void writeLarge(int i) {
-    Value value = new Value(new byte[1 << 20], "");
-    long write = network.ask(3, new Operation.Put(key(i), value, new Condition.Always()));
+    long write = network.ask(3, putLarge(i));
     network.deliver(packet -> RegisterNetwork.to(packet) != 2);
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(write));
   }

@@ -78,7 +78,7 @@ class CopiedPromisesTest {
     ReplicaSet given = FIRST.moving(2, ids(0, 1, 3));
     adopt(given);
     copy(1);
-    network.ask(4, put("c", unchanged));
+    network.propose(4, put("c", unchanged));
     network.deliver(packet -> to(packet) != 2 && to(packet) != 3 && !isAccept(packet.message()));
     network.deliver(packet -> to(packet) == 0);
     crashCoordinator();
@@ -91,13 +91,14 @@ class CopiedPromisesTest {
     assertEquals(read(0), read(2));
   }
 
-  /// Node 2 refused a request, and was away when the value was replaced. Its promise is older than
-  /// the new value.
+  /// Node 2 made a promise, and was away when the value was replaced. Its promise is older than the
+  /// new value.
   @Test
   void aPromiseBelowTheRecordIsNoReasonToWriteItAgain() {
     written("a");
-    network.ask(0, put("b", new Condition.Absent()));
-    network.run(100);
+    network.propose(4, put("b", new Condition.Absent()));
+    network.deliver(packet -> !isAccept(packet.message()));
+    crashCoordinator();
     network.ask(0, put("c", new Condition.Always()));
     network.run(100, without(2));
     Register newest = network.site(0).register(KEY);
@@ -119,7 +120,8 @@ class CopiedPromisesTest {
     network.run(1_000, _ -> false);
     network.site(0).ask(machine -> machine.copying(0, false));
     network.run(20_000, _ -> false);
-    assertEquals(0, network.machine(0).openOperations());
+    network.pass(1_000);
+    assertEquals(List.of(), network.packets);
   }
 
   /// All voters accept a value.
@@ -133,7 +135,7 @@ class CopiedPromisesTest {
 
   /// One voter accepts a value. A promise is made by those that have not accepted another.
   private void send(String value, Condition condition, int voter) {
-    network.ask(4, put(value, condition));
+    network.propose(4, put(value, condition));
     network.deliver(packet -> to(packet) != 0 && !isAccept(packet.message()));
     network.deliver(packet -> to(packet) == voter);
     crashCoordinator();
@@ -158,7 +160,7 @@ class CopiedPromisesTest {
   /// What a client reads at node 3 while a voter is silent.
   private String read(int silent) {
     long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
-    network.run(500, without(silent));
+    network.run(2_000, without(silent));
     return assertInstanceOf(Outcome.Found.class, network.outcomes.get(read))
         .record()
         .flatMap(Record::value)

@@ -43,8 +43,8 @@ class ExpiringValuesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aValueIsSeenUntilItExpires(boolean isBlind) {
-    write(isBlind ? new Condition.Always() : new Condition.Absent(), 1_000);
+  void aValueIsSeenUntilItExpires(boolean isUnconditional) {
+    write(isUnconditional ? new Condition.Always() : new Condition.Absent(), 1_000);
     assertEquals(MachineNetwork.WALL_MILLIS + 1_000, read().orElseThrow().expiresAtMillis());
     network.run(900);
     assertEquals(Optional.empty(), read());
@@ -75,12 +75,12 @@ class ExpiringValuesTest {
   void aRefusedUpdateStaysRefused() {
     write(new Condition.Always(), 1_000);
     network.run(700);
-    long update = network.ask(3, put(new Condition.Present()));
+    long update = network.propose(3, put(new Condition.Present()));
     network.deliver(packet -> !(packet.message() instanceof Accept));
     network.deliver(packet -> packet.message() instanceof Accept && to(packet) == 2);
     network.packets.clear();
     network.skip(5);
-    network.ask(1, put(new Condition.Present()));
+    network.propose(1, put(new Condition.Present()));
     network.deliver(packet -> packet.message() instanceof Prepare && to(packet) != 2);
     network.packets.clear();
     network.run(300, _ -> false);
@@ -136,7 +136,7 @@ class ExpiringValuesTest {
     write(new Condition.Always(), 1_000);
     network.run(700);
     long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
-    long update = network.ask(3, put(new Condition.Present()));
+    long update = network.propose(3, put(new Condition.Present()));
     network.deliver(packet -> to(packet) == 0 || to(packet) == 3);
     network.packets.clear();
 
@@ -175,7 +175,7 @@ class ExpiringValuesTest {
 
   /// An update finds the value now. Its record comes to the voters when the value has expired.
   private void assertNotRenewedAfter(int millis) {
-    long update = network.ask(3, put(new Condition.Present()));
+    long update = network.propose(3, put(new Condition.Present()));
     network.deliver(packet -> !(packet.message() instanceof Accept));
     var late = List.copyOf(network.packets);
     network.run(millis, _ -> false);

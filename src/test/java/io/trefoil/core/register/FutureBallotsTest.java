@@ -71,7 +71,7 @@ class FutureBallotsTest {
 
   private void write(Operation operation) {
     long number = network.ask(1, operation);
-    network.run(200);
+    network.run(500);
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(number));
   }
 }

@@ -1,6 +1,5 @@
 package io.trefoil.core.register;
 
-import static io.trefoil.core.register.RegisterNetwork.from;
 import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +15,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class LargeValuesTest {
   @Test
   void aValueInAPromiseIsSentOnce() {
     store();
-    network.ask(3, new Operation.Delete(KEY, new Condition.Always()));
+    network.propose(3, new Operation.Delete(KEY, new Condition.Always()));
 
     assertEquals(3, lose(RegisterMessage.Promised.class, 900));
   }
@@ -58,7 +58,8 @@ class LargeValuesTest {
   @Test
   void aWriteThatWaitsForAllVotersIsRepeatedAsSeldomAsAnyOther() {
     network.ask(3, new Request(put(KEY), Request.Ack.ALL, 0, 5_000));
-    Predicate<Packet<RegisterMessage>> toLast = packet -> from(packet) == 3 && to(packet) == 2;
+    Predicate<Packet<RegisterMessage>> toLast =
+        packet -> packet.message() instanceof Accept && to(packet) == 2;
 
     assertEquals(2, lose(toLast, 2_900), "once more after a second");
   }

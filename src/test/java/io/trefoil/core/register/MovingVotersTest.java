@@ -60,8 +60,8 @@ class MovingVotersTest {
   void aRequestOfAnotherEpochIsRefused() {
     RegisterNetwork network = written();
     network.site(0).adopt(FIRST.moving(2, ids(0, 1, 3)));
-    network.ask(4, put("b"));
-    network.deliver(f -> to(f) == 0 && f.message() instanceof Accept);
+    network.propose(4, put("b"));
+    network.deliver(f -> to(f) == 0 && f.message() instanceof Prepare);
     assertTrue(network.packets.stream().anyMatch(f -> f.message() instanceof WrongEpoch));
   }
 
@@ -70,7 +70,7 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     ReplicaSet moving = FIRST.moving(2, ids(0, 1, 3));
     List.of(0, 1, 2, 3).forEach(node -> network.site(node).adopt(moving));
-    long put = network.ask(4, put("b"));
+    long put = network.propose(4, put("b"));
     network.settle();
     assertFalse(network.outcomes.containsKey(put));
     network.site(4).adopt(moving);
@@ -83,7 +83,7 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     Packet<RegisterMessage> late = lateAccept(network);
     delete(network);
-    network.run(4_000);
+    network.run(6_000);
     assertEquals(Register.EMPTY, network.site(0).register(KEY));
     network.deliver(late);
     assertEquals(Optional.empty(), network.site(0).register(KEY).record());
@@ -96,7 +96,7 @@ class MovingVotersTest {
     network.run(100, f -> to(f) == 0 || !(f.message() instanceof Accept));
     assertTrue(network.site(0).register(KEY).record().orElseThrow().value().isEmpty());
     assertTrue(network.site(0).isListed(KEY));
-    network.run(4_000, f -> to(f) != 2);
+    network.run(6_000, f -> to(f) != 2);
     assertTrue(network.site(0).register(KEY).record().isPresent());
     assertFalse(network.site(0).isListed(KEY));
   }
@@ -107,11 +107,11 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     network.machine(0).copying(0, true);
     delete(network);
-    network.run(4_000);
+    network.run(6_000);
     assertTrue(network.site(0).register(KEY).record().isPresent());
 
     network.machine(0).copying(0, false);
-    network.run(4_000);
+    network.run(6_000);
     assertEquals(Register.EMPTY, network.site(0).register(KEY));
   }
 
@@ -121,7 +121,7 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     delete(network);
     network.site(0).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3));
-    network.run(4_000, _ -> false);
+    network.run(6_000, _ -> false);
     assertTrue(network.site(0).register(KEY).record().isPresent());
   }
 
@@ -142,7 +142,7 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     List.of(0, 1, 2, 3).forEach(node -> network.site(node).adopt(voters));
     delete(network);
-    network.run(4_000);
+    network.run(6_000);
     return network.site(0).register(KEY).record().isPresent();
   }
 
@@ -151,11 +151,11 @@ class MovingVotersTest {
   void aTombstoneIsKeptAfterAHigherPromise() {
     RegisterNetwork network = written();
     delete(network);
-    network.ask(4, new Operation.Put(KEY, Value.of(new byte[0]), new Condition.Present()));
+    network.propose(4, new Operation.Put(KEY, Value.of(new byte[0]), new Condition.Present()));
     network.deliver(f -> to(f) == 0 && f.message() instanceof Prepare);
     network.packets.clear();
     network.site(4).crash();
-    network.run(4_000, _ -> false);
+    network.run(6_000, _ -> false);
     assertTrue(network.site(0).register(KEY).record().isPresent());
   }
 
@@ -183,7 +183,7 @@ class MovingVotersTest {
 
   /// An accept for node 0 that is on its way for very long.
   private static Packet<RegisterMessage> lateAccept(RegisterNetwork network) {
-    network.ask(1, put("late"));
+    network.ask(0, put("late"));
     Packet<RegisterMessage> late =
         network.packets.stream()
             .filter(f -> to(f) == 0 && f.message() instanceof Accept)

@@ -26,8 +26,10 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
 import java.nio.charset.StandardCharsets;
@@ -47,15 +49,14 @@ class RegisterMachineTest {
   private final RegisterNetwork network = new RegisterNetwork(4, Rule.ALL);
 
   @Test
-  void aBlindWriteTakesOneRoundTripAndIsReadInOne() {
+  void aWriteNeedsAQuorumAndIsReadInOneRoundTrip() {
     long put = network.ask(3, put("a"));
-    assertEquals(3, count(Accept.class));
     network.settle();
     assertEquals(3, done(put).acknowledgements() + 1, "two of three suffice");
 
     long get = network.ask(1, get());
     assertEquals(List.of(1, 0), askedToRead(), "itself, and one more for a quorum");
-    network.deliver(f -> !(f.message() instanceof Prepare));
+    network.deliver(f -> !(f.message() instanceof Submit));
     assertEquals(Optional.of("a"), found(get));
     assertEquals(0, network.packets.size(), "nothing else was needed");
   }
@@ -69,7 +70,7 @@ class RegisterMachineTest {
     long get = network.ask(3, get());
     network.deliver(f -> to(f) != 2);
     assertEquals(List.of(2), askedToRead());
-    network.deliver(f -> !(f.message() instanceof Prepare));
+    network.deliver(f -> !(f.message() instanceof Submit));
     assertEquals(Optional.of("a"), found(get));
   }
 
@@ -85,7 +86,8 @@ class RegisterMachineTest {
 
   @Test
   void aReadAsksTheThirdVoterIfOneIsLateAndTheNextReadAvoidsThatOne() {
-    write(3, put("a"));
+    network.propose(3, put("a"));
+    network.run(50);
 
     long get = network.ask(3, get());
     assertEquals(List.of(0, 1), askedToRead());
@@ -98,7 +100,8 @@ class RegisterMachineTest {
 
   @Test
   void theThirdVoterHasItsOwnTimeAfterTwoDiffered() {
-    write(3, put("a"));
+    network.propose(3, put("a"));
+    network.run(50);
     network.hide(0);
     write(3, put("b"));
     network.show(0);
@@ -107,7 +110,7 @@ class RegisterMachineTest {
     network.pass(15);
     network.deliver(f -> to(f) != 2);
     network.pass(15);
-    assertEquals(0, count(Prepare.class));
+    assertEquals(0, count(Submit.class));
     network.deliver(_ -> true);
     assertEquals(Optional.of("b"), found(get));
   }
@@ -216,12 +219,13 @@ class RegisterMachineTest {
   @Test
   void aReadWithoutAgreementFinishesWhatWasHalfDone() {
     write(0, put("a"));
-    network.ask(3, put("b"));
+    network.propose(3, put("b"));
+    network.deliver(f -> !(f.message() instanceof Accept));
     network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
     network.packets.clear();
     network.site(3).crash();
     long get = network.ask(1, get());
-    network.run(200, f -> to(f) != 2 && from(f) != 2);
+    network.run(500, f -> to(f) != 2 && from(f) != 2);
     assertEquals(Optional.of("b"), found(get));
     network.packets.clear();
     assertEquals(Optional.of("b"), read(2), "once seen, it stays");
@@ -242,7 +246,8 @@ class RegisterMachineTest {
   }
 
   @Test
-  void aBlindWriteThatReachedOneVoterOnlyIsUnknown() {
+  void aWriteThatReachedOneVoterOnlyIsUnknown() {
+    write(0, put("before"));
     long put = network.ask(0, put("a"));
     network.run(2_500, f -> to(f) == 0 && from(f) == 0);
     assertInstanceOf(Outcome.Unknown.class, outcome(put));
@@ -272,7 +277,7 @@ class RegisterMachineTest {
   /// hears the clocks of the others. Then it starts again with the right time.
   private void poison(int node) {
     restart(node, 3_600_000L);
-    network.ask(node, update("far"));
+    network.propose(node, update("far"));
     network.deliver(f -> to(f) == node && from(f) == node);
     network.packets.clear();
     restart(node, 0);
@@ -288,13 +293,13 @@ class RegisterMachineTest {
   }
 
   @Test
-  void aWriteIsResolvedAboveItsFirstBallotEvenIfTheClockWasSetBack() {
+  void aWriteIsDoneAlthoughItsProposersClockIsSetBack() {
     network.site(2).aheadMillis = 3_600_000L;
     network.run(1_500);
-    long put = network.ask(2, put("far"));
+    long put = network.propose(2, put("far"));
     network.deliver(f -> to(f) == 2 && from(f) == 2);
     network.site(2).aheadMillis = 0;
-    network.run(2_500, f -> to(f) != from(f));
+    network.run(2_500, f -> to(f) != from(f) || f.message() instanceof Applied);
     done(put);
     assertEquals(Optional.of("far"), read(0));
   }
@@ -336,7 +341,7 @@ class RegisterMachineTest {
   void anIdempotencyKeyThatNoQuorumAcceptedAtOnceWasDoneBeforeTheNextWrite() {
     Request once = new Request(update("b"), Request.Ack.QUORUM, 77, 2_000);
     write(0, put("a"));
-    network.ask(3, once);
+    network.propose(3, once);
     network.deliver(f -> !(f.message() instanceof Accept) || to(f) == 0);
     network.packets.clear();
     network.site(3).start();
@@ -367,7 +372,7 @@ class RegisterMachineTest {
 
     network.site(0).start();
     long again = network.ask(0, once);
-    network.run(100, f -> to(f) != 1);
+    network.run(500, f -> to(f) != 1);
     assertEquals(done(first).version(), done(again).version());
     assertEquals(Optional.empty(), read(2));
   }
@@ -403,7 +408,7 @@ class RegisterMachineTest {
 
   @Test
   void aNodeThatWasFrozenCarriesNothingOnAfterTheDeadline() {
-    long before = network.ask(3, create("a"));
+    long before = network.propose(3, create("a"));
     network.deliver(f -> to(f) != 3);
     network.skip(5_000);
     long waited = network.ask(3, put("b"));
@@ -411,7 +416,7 @@ class RegisterMachineTest {
     network.run(100);
 
     assertEquals(new Outcome.NotDone(new Reason.Late()), outcome(waited));
-    assertInstanceOf(Outcome.Unknown.class, outcome(before));
+    assertInstanceOf(Outcome.NotDone.class, outcome(before));
     assertEquals(Optional.empty(), network.site(0).register(KEY).record());
     network.run(1_000);
     write(3, put("c"));
@@ -429,19 +434,6 @@ class RegisterMachineTest {
     assertEquals(Optional.of("c"), read(1));
     network.run(60_000, f -> to(f) != 2);
     done(patient);
-  }
-
-  /// The first one waits for voters. The second one waits for the first, and may ask the voters
-  /// only at the very end.
-  @Test
-  void anOperationThatWaitedForAnotherOneSaysSo() {
-    long first = network.ask(0, update("a"));
-    network.run(10, _ -> false);
-    long second = network.ask(0, update("b"));
-    network.run(2_500, _ -> false);
-    Outcome.NotDone missing = assertInstanceOf(Outcome.NotDone.class, outcome(first));
-    assertInstanceOf(Reason.NoQuorum.class, missing.reason());
-    assertEquals(new Outcome.NotDone(new Reason.Contended()), outcome(second));
   }
 
   @Test
@@ -546,8 +538,9 @@ class RegisterMachineTest {
   @Test
   void aClockAnHourAheadIsRefusedButTheKeyStaysWritable() {
     network.site(3).aheadMillis = 3_600_000L;
-    long ahead = network.ask(3, put("future"));
-    network.run(3_000);
+    network.run(1_500);
+    long ahead = network.propose(3, put("future"));
+    network.run(3_000, f -> !(f.message() instanceof Submit));
     assertFalse(outcome(ahead) instanceof Outcome.Done);
     write(0, put("now"));
     assertEquals(Optional.of("now"), read(1));

@@ -109,6 +109,20 @@ final class RegisterNetwork
     return numbers;
   }
 
+  /// A client asks for a change, and its node proposes that itself: for a moment it takes all
+  /// others for dead. So it begins with a prepare to all voters.
+  long propose(int node, Request request) {
+    Set<NodeId> before = Set.copyOf(unreachable);
+    sites.forEach(site -> unreachable.add(site.id));
+    long number = ask(node, request);
+    unreachable.retainAll(before);
+    return number;
+  }
+
+  long propose(int node, Operation operation) {
+    return propose(node, Request.of(operation));
+  }
+
   /// Delivers the packets that match, and those that follow from them.
   void deliver(Predicate<Packet<RegisterMessage>> which) {
     Optional<Packet<RegisterMessage>> next = packets.stream().filter(which).findFirst();
@@ -210,6 +224,11 @@ final class RegisterNetwork
           .map(RegisterWrite.Changed.class::cast)
           .mapToLong(write -> write.register().record().map(Record::valueBytes).orElse(0))
           .sum();
+    }
+
+    /// The keys on its disk.
+    List<Key> keys() {
+      return List.copyOf(disk.partition(0).keySet());
     }
 
     Register register(Key key) {

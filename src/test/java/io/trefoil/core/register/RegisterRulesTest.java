@@ -4,56 +4,24 @@ import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Key;
-import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OtherVersion;
-import io.trefoil.core.model.Record;
-import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Consistency;
-import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.ReplicaSet;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/// What clients would see without each rule of the registers. Nodes 0, 1 and 2 vote at first.
-///
-/// Each step names the nodes that hear each other during it. The client asks at the first of them.
-class RegisterRulesTest {
-
-  private static final int NODES = 6;
-  private static final Key KEY = new Key("k");
-  private static final ReplicaSet FIRST = ReplicaSet.of(1, ids(0, 1, 2));
-  private static final Request GET = get(KEY);
-  private static final Request DELETE =
-      Request.of(new Operation.Delete(KEY, new Condition.Present()));
-  private static final String ABSENT = "absent";
-  private static final String NO_ANSWER = "no answer";
-
-  /// Long enough for a tombstone to be removed, if nothing keeps it.
-  private static final long COLLECTION_MILLIS =
-      3 * RegisterSettings.DEFAULT_COLLECT_AFTER.toMillis();
-
-  private RegisterNetwork network;
-
-  /// A request whose record is on its way to the voters.
-  private record Held(long number, List<Packet<RegisterMessage>> packets) {}
+/// What clients would see without each rule of the registers.
+class RegisterRulesTest extends RegisterScript {
 
   @BeforeEach
   void start(Set<Rule> rules) {
@@ -186,118 +154,91 @@ class RegisterRulesTest {
     assertEquals("c", read(0, 1, 2));
   }
 
+  /// The second write drops the receipt. Then the proposer's clock is set back.
+  @RuleTest(Rule.RESPECT_HORIZON)
+  void aLateDuplicateOfABatchReplacesNoLaterValue() {
+    Held batch = submit(put("a"), 3);
+    release(batch, 3, 0, 1, 2);
+    network.run(3_000);
+    write(put("b"), 0, 1, 2);
+    network.site(0).aheadMillis = -3_000;
+    batch.packets().forEach(network::deliver);
+    network.run(100);
+    assertEquals("b", read(1, 2));
+  }
+
+  /// The receipt has gone with the tombstone.
+  @RuleTest({Rule.RESPECT_HORIZON, Rule.RAISE_FLOOR})
+  void aLateDuplicateOfABatchBringsNoDeletedKeyBack() {
+    Held batch = submit(put("a"), 3);
+    release(batch, 3, 0, 1, 2);
+    write(DELETE, 0, 1, 2);
+    network.run(COLLECTION_MILLIS);
+    network.site(0).aheadMillis = -COLLECTION_MILLIS;
+    batch.packets().forEach(network::deliver);
+    network.run(100);
+    assertEquals(ABSENT, read(1, 2));
+  }
+
+  @RuleTest(Rule.ACCEPT_OWN_STEP_FIRST)
+  void aProposerThatMissesItsOwnAcceptLosesNoChange() {
+    write(add(1), 0, 1, 2);
+    isLost = packet -> to(packet) == 0 && packet.message() instanceof Accept;
+    write(add(1), 0, 1, 2);
+    write(add(1), 0, 1, 2);
+    assertEquals("3", read(1, 2));
+  }
+
+  @RuleTest(Rule.END_TERMS_AT_RESTART)
+  void aProposerWhoseLastStepWasNotOnItsDiskLosesNoChange() {
+    write(add(1), 0, 1, 2);
+    network.site(0).diskHangs = true;
+    write(add(1), 0, 1, 2);
+    network.site(0).diskHangs = false;
+    network.site(0).start();
+    write(add(1), 0, 1, 2);
+    assertEquals("3", read(1, 2));
+  }
+
+  @RuleTest(Rule.PREPARE_BEFORE_EXPIRING)
+  void aProposerWhoseClockJumpsAheadEndsNoValue() {
+    write(put("a").expiringAfter(600_000), 0, 1, 2);
+    setClocks(3_600_000, 0);
+    ask(GET, 0, 1, 2);
+    assertEquals("a", read(1, 2));
+  }
+
+  @RuleTest(Rule.ARCHIVE_BEFORE_DROPPING)
+  void aChangeIsDoneOnceWhileOnlyOneVoterArchives() {
+    isLost = packet -> to(packet) != 0 && packet.message() instanceof Archive;
+    count(20);
+    write(once(add(1), 1), 1, 2);
+    assertEquals("20", read(1, 2));
+  }
+
+  /// The second proposer has no rows itself.
+  @RuleTest(Rule.ASK_THE_ARCHIVE)
+  void aChangeIsDoneOnceAfterManyOthers() {
+    isLost = packet -> to(packet) == 1 && packet.message() instanceof Archive;
+    count(20);
+    write(once(add(1), 1), 1, 2);
+    assertEquals("20", read(1, 2));
+  }
+
+  @RuleTest(Rule.DISTRUST_CLOCK_JUMPS)
+  void aChangeIsDoneOnceAlthoughAllClocksJumpAhead() {
+    network.run(RegisterSettings.DEFAULT_IDEMPOTENCY);
+    write(once(add(1)), 0, 1, 2);
+    setClocks(3_600_000, 0, 1, 2);
+    write(once(add(1)), 0, 1, 2);
+    assertEquals("1", read(0, 1, 2));
+  }
+
   @RuleTest(Rule.REMEMBER_REFUSALS)
   void aRefusedDeletionDeletesNothingWhenItIsRepeated() {
     assertInstanceOf(Outcome.Refused.class, ask(once(DELETE), 3, 0, 1, 2));
     write(put("a"), 0, 1, 2);
     ask(once(DELETE), 4, 0, 1, 2);
     assertEquals("a", read(0, 1, 2));
-  }
-
-  private Version write(Request request, int... nodes) {
-    return assertInstanceOf(Outcome.Done.class, ask(request, nodes)).version();
-  }
-
-  private String read(int... nodes) {
-    return text(ask(GET, nodes));
-  }
-
-  private Outcome ask(Request request, int... nodes) {
-    connect(nodes);
-    return await(network.ask(nodes[0], request), nodes);
-  }
-
-  /// Runs a request until its record is sent, and holds that back.
-  private Held hold(Request request, int... nodes) {
-    var links = connect(nodes);
-    long number = network.ask(nodes[0], request);
-    network.deliver(links.and(packet -> !(packet.message() instanceof Accept)));
-    var held = new Held(number, network.packets.stream().filter(links).toList());
-    network.run(1, _ -> false);
-    return held;
-  }
-
-  /// What was held back arrives, and the request goes on.
-  private Outcome release(Held held, int... nodes) {
-    network.packets.addAll(held.packets());
-    return await(held.number(), nodes);
-  }
-
-  /// What was held back arrives at some voters. Their answers are lost.
-  private void arrive(Held held, int... voters) {
-    held.packets().stream()
-        .filter(packet -> ids(voters).contains(packet.to().id()))
-        .forEach(network::deliver);
-    network.packets.clear();
-  }
-
-  private Outcome await(long number, int... nodes) {
-    var links = connect(nodes);
-    long end = network.now().wallMillis() + 2 * GET.timeoutMillis();
-    while (!network.outcomes.containsKey(number) && network.now().wallMillis() < end) {
-      network.run(1, links);
-    }
-    return Optional.ofNullable(network.outcomes.get(number)).orElseThrow();
-  }
-
-  /// All other nodes count as dead from now on.
-  ///
-  /// @return the packets that arrive
-  private Predicate<Packet<RegisterMessage>> connect(int... nodes) {
-    IntStream.range(0, NODES).forEach(network::hide);
-    Arrays.stream(nodes).forEach(network::show);
-    return packet -> ids(nodes).containsAll(List.of(packet.from().id(), packet.to().id()));
-  }
-
-  /// A whole move, of which only some nodes learn. The new voters copy from node 0.
-  private ReplicaSet move(ReplicaSet from, List<NodeId> target, int... nodes) {
-    ReplicaSet moving = from.moving(from.epoch() + 1, target);
-    adopt(moving, nodes);
-    Arrays.stream(nodes)
-        .mapToObj(network::site)
-        .filter(site -> target.contains(site.id) && !from.contains(site.id))
-        .forEach(site -> site.copy(KEY, network.site(0)));
-    ReplicaSet moved = moving.moved(moving.epoch() + 1);
-    adopt(moved, nodes);
-    return moved;
-  }
-
-  private void adopt(ReplicaSet voters, int... nodes) {
-    Arrays.stream(nodes).forEach(node -> network.site(node).adopt(voters));
-  }
-
-  private static String text(Outcome outcome) {
-    return outcome instanceof Outcome.Found(var record)
-        ? record
-            .flatMap(Record::value)
-            .map(value -> new String(value.bytes(), StandardCharsets.UTF_8))
-            .orElse(ABSENT)
-        : NO_ANSWER;
-  }
-
-  private static Request get(Key key) {
-    return Request.of(new Operation.Get(key, Consistency.LINEARIZABLE));
-  }
-
-  private static Request put(String text) {
-    return put(text, new Condition.Always());
-  }
-
-  private static Request put(String text, Condition condition) {
-    Value value = Value.of(text.getBytes(StandardCharsets.UTF_8));
-    return Request.of(new Operation.Put(KEY, value, condition));
-  }
-
-  private static Request replace(Version seen, String text) {
-    return put(text, new Condition.VersionIn(List.of(seen)));
-  }
-
-  /// The request with an Idempotency-Key.
-  private static Request once(Request request) {
-    return new Request(request.operation(), Request.Ack.QUORUM, 77, request.timeoutMillis());
-  }
-
-  private static List<NodeId> ids(int... nodes) {
-    return Arrays.stream(nodes).mapToObj(RegisterNetwork::id).toList();
   }
 }

@@ -65,7 +65,7 @@ class ReunionTest {
     assertEquals(Optional.of("a"), read(Set.of(0, 3, 4)));
 
     long delete = network.ask(4, new Operation.Delete(KEY, new Condition.Present()));
-    among(Set.of(0, 3, 4), 100);
+    among(Set.of(0, 3, 4), 500);
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(delete));
     network.run(3_000);
     assertEquals(Optional.empty(), read(Set.of(0, 1, 3, 4)));
@@ -95,11 +95,13 @@ class ReunionTest {
     assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
   }
 
-  /// Node 0 refused another request, and so promised more than it accepted.
+  /// Node 0 has promised more than it accepted, to a proposer that crashed.
   @Test
   void aPromiseOfTheSurvivorKeepsNoCopyIncomplete() {
-    network.ask(0, new Operation.Delete(KEY, new Condition.Present()));
-    among(Set.of(0, 3), 500);
+    network.propose(4, new Operation.Delete(KEY, new Condition.Present()));
+    network.deliver(packet -> to(packet) == 0 || to(packet) == 3);
+    network.packets.clear();
+    network.site(4).start();
     Register survivor = network.site(0).register(KEY);
     assertTrue(survivor.promised().above(survivor.accepted()));
     adopt(network.site(0).voters().moved(4), 0, 1, 3, 4);

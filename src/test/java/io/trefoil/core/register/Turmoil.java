@@ -8,10 +8,13 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -41,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /// One random history of one key: four nodes, three of which vote, with every message lost, doubled
 /// and reordered at will, disks that sync late, crashes that lose what was not synced, clocks that
@@ -65,18 +69,25 @@ final class Turmoil
   /// A page of others' copies on its way to a node, good for one epoch.
   private record Page(Site to, long epoch, List<StoredRegister> entries, Ballot floor) {}
 
-  private record Disk(Register register, Optional<PartitionCopy> copy) {
-    static final Disk EMPTY = new Disk(Register.EMPTY, Optional.empty());
+  private record Disk(Map<Key, Register> registers, Optional<PartitionCopy> copy) {
+    static final Disk EMPTY = new Disk(Map.of(), Optional.empty());
 
     Disk after(RegisterWrite write) {
       return switch (write) {
-        case RegisterWrite.Changed(_, _, _, Register changed) -> new Disk(changed, copy);
-        case RegisterWrite.Collected(PartitionCopy raised, _, _) ->
-            new Disk(Register.EMPTY, Optional.of(raised));
+        case RegisterWrite.Changed(_, Key key, _, Register changed) ->
+            new Disk(with(key, changed), copy);
+        case RegisterWrite.Collected(PartitionCopy raised, Key key, _) ->
+            new Disk(with(key, Register.EMPTY), Optional.of(raised));
         case RegisterWrite.Unlisted _ -> this;
         case RegisterWrite.Copied(var kept, var erased) ->
-            new Disk(erased.isEmpty() ? register : Register.EMPTY, kept.stream().findFirst());
+            new Disk(erased.isEmpty() ? registers : Map.of(), kept.stream().findFirst());
       };
+    }
+
+    private Map<Key, Register> with(Key key, Register register) {
+      Map<Key, Register> next = new LinkedHashMap<>(registers);
+      next.put(key, register);
+      return next;
     }
   }
 
@@ -141,8 +152,26 @@ final class Turmoil
     turmoil.crashes = turmoil.random.nextInt(3) == 0 ? 4 : 1;
     turmoil.losses = turmoil.random.nextInt(3) == 0 ? 8 : 2;
     turmoil.rules.addAll(rules);
+    if (turmoil.random.nextBoolean()) {
+      turmoil.fillLedger();
+    }
     turmoil.sites.forEach(Site::start);
     return turmoil;
+  }
+
+  /// Gives the key so many outcomes that the next ones go to the archive.
+  private void fillLedger() {
+    var refused = new ChangeResult.Refused(Optional.empty());
+    List<StoredOutcome> outcomes =
+        LongStream.rangeClosed(1, 16)
+            .mapToObj(i -> new StoredOutcome(-i, 0, WALL_MILLIS + 600_000, refused))
+            .toList();
+    Register full =
+        Register.accepting(
+            Ballot.lowestOf(1),
+            Record.tombstone(Version.NONE),
+            new Ledger(List.of(), 0, outcomes, 0));
+    newest.all().forEach(voter -> site(voter).disk = new Disk(Map.of(KEY, full), Optional.empty()));
   }
 
   /// Runs to the end.
@@ -177,9 +206,11 @@ final class Turmoil
     } else if (moves && dice < 180) {
       move(site);
     } else if (dice < (moves ? 330 : 250)) {
-      site.sync();
-    } else if (dice < (moves ? 400 : 330) || packets.isEmpty()) {
+      site.syncSome();
+    } else if (dice < (moves ? 400 : 330) || packets.isEmpty() && !site.isWriting()) {
       advanceToNews();
+    } else if (packets.isEmpty()) {
+      site.syncSome();
     } else {
       deliver();
     }
@@ -379,7 +410,8 @@ final class Turmoil
     @Override
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Fetch<RegisterMessage, RegisterAlarm, RegisterWrite> fetch) {
-      return new Input.Fetched<>(fetch.ticket(), latest().register());
+      return new Input.Fetched<>(
+          fetch.ticket(), latest().registers().getOrDefault(fetch.key(), Register.EMPTY));
     }
 
     @Override
@@ -394,6 +426,13 @@ final class Turmoil
       if ((moves || !isRepair) && (isRepeating || !isPulse)) {
         super.perform(effect);
       }
+    }
+
+    /// One sync makes several writes durable, but not always all.
+    void syncSome() {
+      do {
+        sync();
+      } while (isWriting() && random.nextInt(5) > 0);
     }
 
     void learn() {
@@ -422,9 +461,14 @@ final class Turmoil
             && source.machine.isPresent()
             && source.view.epoch() == view.epoch()) {
           sources.add(old);
-          Register register = source.latest().register();
+
           floor = floor.max(source.machine.get().floor(0));
-          entries.add(new StoredRegister(KEY, register.copiedIn(view.epoch())));
+          source
+              .latest()
+              .registers()
+              .forEach(
+                  (key, register) ->
+                      entries.add(new StoredRegister(key, register.copiedIn(view.epoch()))));
         }
       }
       if (sources.size() * 2 > view.old().size()) {

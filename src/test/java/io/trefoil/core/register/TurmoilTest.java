@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Random histories of the register protocol, each checked exactly; and the proof that the check
 /// would notice, by switching off a rule. `-Dtrefoil.histories=100000` runs more.
@@ -72,10 +74,11 @@ class TurmoilTest {
             });
   }
 
-  /// The same holds for this rule.
-  @Test
-  void theCheckNoticesAnOperationWithTwoOutcomes() {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.REMEMBER_REFUSALS));
+  /// The same holds for these rules.
+  @ParameterizedTest
+  @EnumSource(names = {"REMEMBER_REFUSALS", "ASK_THE_ARCHIVE"})
+  void theCheckNoticesAnOperationWithTwoOutcomes(Rule rule) {
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(
         LongStream.range(0, 20_000)
             .mapToObj(seed -> Turmoil.repeating(seed, others, false).run())

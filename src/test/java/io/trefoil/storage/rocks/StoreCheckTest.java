@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.IndexCodecs;
@@ -45,6 +50,20 @@ class StoreCheckTest {
     assertEquals(1, result.registers());
     assertEquals(1, result.node().orElseThrow().run());
     assertEquals(1, inspect().node().orElseThrow().run());
+  }
+
+  @Test
+  void aRowOfAnArchiveIsSoundAndLeavesNothingInTheIndex() throws IOException {
+    Register row =
+        ArchiveRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+    Key key = ArchiveRow.keyOf(new Key("a"), 7);
+    commit(Samples.write(new Adopted(Samples.map(3))), register(key.text(), row));
+    assertEquals(List.of(), inspect().messages());
+    commit(
+        new Write.OfRegister(
+            new RegisterWrite.Collected(PartitionCopy.entering(0, 1), key, Indexed.of(row))));
+    assertEquals(List.of(), inspect().messages());
+    assertEquals(0, inspect().registers());
   }
 
   @Test

@@ -1,0 +1,132 @@
+package io.trefoil.core.register;
+
+import static io.trefoil.core.register.RegisterNetwork.from;
+import static io.trefoil.core.register.RegisterNetwork.id;
+import static io.trefoil.core.register.RegisterNetwork.to;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.MachineNetwork.Packet;
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.Proposal;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
+import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.wire.StorageCodec;
+import io.trefoil.wire.codec.UnreadableStateException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Terms, and who proposes if node 0 does not.
+class ProposersTest extends RegisterScript {
+  private static final long LAST_MILLIS = new HybridTimestamp(-1).millis();
+
+  @Test
+  void onlyTheFirstChangeOfATermIsPrepared() {
+    List<Prepare> prepares = collect(Prepare.class);
+    write(put("a"), 3, 0, 1, 2);
+    assertEquals(2, prepares.size(), "a quorum");
+    network.run(60_000);
+    write(put("b"), 4, 0, 1, 2);
+    assertEquals(2, prepares.size());
+  }
+
+  @Test
+  void anAcceptThatIsOvertakenByTheNextStepEndsNoTerm() {
+    Version first = write(put("a"), 0, 1, 2);
+    network.ask(0, put("b"));
+    network.deliver(packet -> to(packet) != 2);
+    Packet<RegisterMessage> late = network.packets.removeFirst();
+    write(put("c"), 0, 1, 2);
+    network.deliver(late);
+    network.settle();
+    assertTrue(write(put("d"), 0, 1, 2).ballot().sharesTermWith(first.ballot()));
+  }
+
+  @Test
+  void aProposerThatMissedAnotherTermBuildsOnIt() {
+    write(add(1), 0, 1, 2);
+    write(add(10), 1, 2);
+    write(add(100), 0, 1, 2);
+    assertEquals("111", read(1, 2));
+  }
+
+  /// It dies after so many packets. Membership does not notice.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+  void aChangeIsDoneOnceWheneverItsProposerDies(int packets) {
+    write(add(1), 3, 0, 1, 2);
+    long second = network.ask(3, add(1));
+    IntStream.range(0, packets).forEach(_ -> network.deliver(network.packets.removeFirst()));
+    network.packets.clear();
+    network.site(0).crash();
+    network.run(300);
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(second));
+    assertEquals("2", read(1, 2));
+  }
+
+  @Test
+  void proposersThatCompeteAllFinish() {
+    List<Long> asked =
+        IntStream.range(0, NODES).mapToObj(node -> network.propose(node, add(1))).toList();
+    network.run(1_000);
+    asked.forEach(number -> assertInstanceOf(Outcome.Done.class, network.outcomes.get(number)));
+    assertEquals("6", read(1, 2));
+  }
+
+  /// Its disk may be an earlier copy. Then its ballots were drawn before.
+  @Test
+  void aNodeThatTheCouncilHasNotConfirmedProposesNothing() {
+    network.site(0).mayCoordinate = false;
+    assertEquals(id(1), write(put("a"), 3, 0, 1, 2).ballot().node());
+  }
+
+  @Test
+  void aForgedLastStepEndsItsTerm() {
+    Ballot last = write(put("a"), 0, 1, 2).ballot().withStep(Long.MAX_VALUE);
+    var proposal =
+        new Proposal(last, Record.tombstone(new Version(last)), Ledger.EMPTY, List.of(), false);
+    forge(3, 0, new Accept(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), proposal));
+    write(put("b"), 0, 1, 2);
+    assertEquals("b", read(1, 2));
+  }
+
+  @Test
+  void aBatchFromTheEndOfTimeLeavesARegisterThatCanBeRead() throws UnreadableStateException {
+    forge(
+        3, 0, new Submit(KEY, 1, LAST_MILLIS, 1_000, LAST_MILLIS, List.of(once(put("a"))), false));
+    assertReadable();
+  }
+
+  @Test
+  void aHorizonAtTheEndOfTimeLeavesARegisterThatCanBeRead() throws UnreadableStateException {
+    var batch = (Submit) submit(put("a"), 3).packets().getFirst().message();
+    forge(0, 3, new Declined(batch.number(), LAST_MILLIS));
+    write(put("a"), 3, 0, 1, 2);
+    assertReadable();
+  }
+
+  private void assertReadable() throws UnreadableStateException {
+    Register stored = network.site(0).register(KEY);
+    assertEquals(stored, StorageCodec.decodeRegister(StorageCodec.encode(stored)));
+  }
+
+  private void forge(int from, int to, RegisterMessage message) {
+    network.deliver(new Packet<>(network.site(from).peer(), network.site(to).peer(), 0, message));
+    network.settle();
+  }
+}
