@@ -147,7 +147,7 @@ public final class RandomValues {
 
   /// A time or a duration in milliseconds.
   long millis(long from) {
-    return oneOf(from, from + below(1_000), new HybridTimestamp(-1).millis());
+    return oneOf(from, from + below(1_000), HybridTimestamp.LAST_MILLIS);
   }
 
   /// A ledger that can lie beside a record accepted under this ballot.

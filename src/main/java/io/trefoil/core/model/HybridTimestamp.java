@@ -14,6 +14,9 @@ public record HybridTimestamp(long bits) implements Comparable<HybridTimestamp> 
 
   private static final int COUNTER_BITS = 16;
 
+  /// The last millisecond that a timestamp can hold. No later time can be sent or stored.
+  public static final long LAST_MILLIS = -1L >>> COUNTER_BITS;
+
   /// The first timestamp of a millisecond.
   public static HybridTimestamp ofMillis(long millis) {
     return new HybridTimestamp(millis << COUNTER_BITS);

@@ -29,6 +29,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
@@ -327,6 +328,7 @@ public final class RegisterMachine
       case Answer answer -> trips.heard(from, answer, turn);
       case Submit batch -> proposer.submitted(from, batch, stalls.waitedMillis(), turn);
       case Applied applied -> batcher.applied(from.id(), applied, turn);
+      case Delayed delayed -> batcher.delayed(from.id(), delayed);
       case Declined declined -> batcher.declined(from.id(), declined, turn);
     }
   }

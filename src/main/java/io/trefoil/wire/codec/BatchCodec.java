@@ -10,6 +10,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.RegisterProto;
@@ -116,6 +117,18 @@ final class BatchCodec {
         wire.getAcknowledgements(),
         LedgerCodec.results(wire.getResultsList(), ballot),
         RecordCodec.decode(wire.hasFound(), wire.getFound(), ballot));
+  }
+
+  static RegisterProto.Delayed encode(Delayed delayed) {
+    return RegisterProto.Delayed.newBuilder()
+        .setBatch(delayed.batch())
+        .setValueBytes(delayed.valueBytes())
+        .build();
+  }
+
+  static Delayed decode(RegisterProto.Delayed wire) throws UndecodableException {
+    unless(wire.getValueBytes() >= 0 && wire.getValueBytes() <= WireLimits.VALUE_BYTES, "value");
+    return new Delayed(wire.getBatch(), wire.getValueBytes());
   }
 
   static RegisterProto.Declined encode(Declined declined) {

@@ -10,6 +10,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
@@ -49,6 +50,7 @@ public final class RegisterCodec {
       case Submit submit -> wire.setSubmit(BatchCodec.encode(submit));
       case Applied applied -> wire.setApplied(BatchCodec.encode(applied));
       case Declined declined -> wire.setDeclined(BatchCodec.encode(declined));
+      case Delayed delayed -> wire.setDelayed(BatchCodec.encode(delayed));
       case Archive archive -> wire.setArchive(ProposalCodec.encode(archive));
       case Recall recall -> wire.setRecall(ProposalCodec.encode(recall));
       case Recalled recalled -> wire.setRecalled(ProposalCodec.encode(recalled));
@@ -72,6 +74,7 @@ public final class RegisterCodec {
       case SUBMIT -> BatchCodec.decode(wire.getSubmit());
       case APPLIED -> BatchCodec.decode(wire.getApplied());
       case DECLINED -> BatchCodec.decode(wire.getDeclined());
+      case DELAYED -> BatchCodec.decode(wire.getDelayed());
       case ARCHIVE -> ProposalCodec.decode(wire.getArchive());
       case RECALL -> ProposalCodec.decode(wire.getRecall());
       case RECALLED -> ProposalCodec.decode(wire.getRecalled());

@@ -88,7 +88,7 @@ class ExpiringValuesTest {
     assertInstanceOf(Outcome.Refused.class, network.outcomes.get(update));
 
     long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
-    network.run(500, packet -> to(packet) != 0 && from(packet) != 0);
+    network.run(2_000, packet -> to(packet) != 0 && from(packet) != 0);
     assertEquals(new Outcome.Found(Optional.empty()), network.outcomes.get(read));
   }
 
@@ -165,9 +165,11 @@ class ExpiringValuesTest {
   /// than the expiry, too.
   @Test
   void anExpiredValueDoesNotReturnAfterABallotFromTheFuture() {
-    network.site(0).aheadMillis = 400;
-    network.ask(0, put(new Condition.Always()));
+    network.site(1).aheadMillis = 400;
+    network.propose(1, put(new Condition.Always()));
     network.run(50);
+    network.site(1).aheadMillis = 0;
+    network.site(1).start();
     write(new Condition.Always(), 200);
     network.run(50);
     assertNotRenewedAfter(200);

@@ -50,9 +50,20 @@ class LargeValuesTest {
   @Test
   void aValueInAPromiseIsSentOnce() {
     store();
-    network.propose(3, new Operation.Delete(KEY, new Condition.Always()));
+    network.site(0).start();
+    network.ask(3, new Operation.Delete(KEY, new Condition.Always()));
 
     assertEquals(3, lose(RegisterMessage.Promised.class, 900));
+  }
+
+  @Test
+  void aSmallChangeOfALargeValueWaitsForItsProposerButNotForEver() {
+    store();
+    long expire = network.ask(3, new Operation.Expire(KEY, new Condition.Present()));
+    assertEquals(3, lose(Accept.class, 900));
+    network.site(0).crash();
+    network.run(1_000);
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(expire));
   }
 
   @Test

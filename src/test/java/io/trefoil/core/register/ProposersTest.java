@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Terms, and who proposes if node 0 does not.
 class ProposersTest extends RegisterScript {
-  private static final long LAST_MILLIS = new HybridTimestamp(-1).millis();
+  private static final long LAST_MILLIS = HybridTimestamp.LAST_MILLIS;
 
   @Test
   void onlyTheFirstChangeOfATermIsPrepared() {

@@ -161,7 +161,7 @@ class RegisterRulesTest extends RegisterScript {
     release(batch, 3, 0, 1, 2);
     network.run(3_000);
     write(put("b"), 0, 1, 2);
-    network.site(0).aheadMillis = -3_000;
+    setClocks(-10_000, 0);
     batch.packets().forEach(network::deliver);
     network.run(100);
     assertEquals("b", read(1, 2));
@@ -174,7 +174,7 @@ class RegisterRulesTest extends RegisterScript {
     release(batch, 3, 0, 1, 2);
     write(DELETE, 0, 1, 2);
     network.run(COLLECTION_MILLIS);
-    network.site(0).aheadMillis = -COLLECTION_MILLIS;
+    setClocks(-10_000, 0);
     batch.packets().forEach(network::deliver);
     network.run(100);
     assertEquals(ABSENT, read(1, 2));

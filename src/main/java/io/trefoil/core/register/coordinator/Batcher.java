@@ -15,6 +15,7 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
+import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
@@ -165,6 +166,16 @@ public final class Batcher {
       new AllVotersWait(trips, change, result, applied).ask(turn);
     } else {
       change.answer(Outcome.of(result, applied.acknowledgements()), turn);
+    }
+  }
+
+  /// A proposer needs time to move a large value. Another one would move it again, and outbid it.
+  public void delayed(NodeId from, Delayed delayed) {
+    KeyBatch batch = byNumber.get(delayed.batch());
+    if (batch != null && batch.proposers.getLast().equals(from)) {
+      long waitNanos =
+          choice.timeoutNanos(from) + Value.transferMillis(delayed.valueBytes()) * 1_000_000;
+      batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
     }
   }
 

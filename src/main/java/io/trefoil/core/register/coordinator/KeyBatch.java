@@ -1,6 +1,7 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
@@ -57,7 +58,8 @@ final class KeyBatch {
       if (next.isChange()) {
         changes.add(next);
         bytes += next.request.bytes();
-        untilMillis = Math.max(untilMillis, wallMillis + next.leftMillis(now));
+        untilMillis =
+            Math.clamp(wallMillis + next.leftMillis(now), untilMillis, HybridTimestamp.LAST_MILLIS);
       }
     } while (!waiting.isEmpty()
         && changes.size() < MOST_CHANGES

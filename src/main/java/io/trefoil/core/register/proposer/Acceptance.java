@@ -44,7 +44,7 @@ final class Acceptance extends RoundTrip {
 
   @Override
   protected void advance(boolean late, RegisterTurn turn) {
-    if (tally.isRefused() && tally.highestBid().above(queue.proposed)) {
+    if (tally.isRefused() && tally.highestBid().withStep(0).above(queue.proposed)) {
       proposer.endTerm(topic.key());
     }
     if (round != null && tally.isQuorum()) {

@@ -82,10 +82,14 @@ final class Evaluation {
     }
   }
 
+  /// An Idempotency-Key may be used again after its time. Then the later outcome counts.
   private void keep(List<StoredOutcome> some, Map<Long, StoredOutcome> kept) {
     for (StoredOutcome each : some) {
       if (!retention.isOver(each.untilMillis(), now)) {
-        kept.putIfAbsent(each.idempotency(), each);
+        kept.merge(
+            each.idempotency(),
+            each,
+            (one, other) -> other.untilMillis() > one.untilMillis() ? other : one);
       }
     }
   }

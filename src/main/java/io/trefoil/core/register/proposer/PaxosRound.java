@@ -50,6 +50,7 @@ final class PaxosRound {
 
   private Optional<RoundTrip> trip = Optional.empty();
   private long heldBytes;
+  private int valueBytes;
 
   /// The state that the round builds on. Its promise is the ballot that the steps follow.
   private Register base = Register.EMPTY;
@@ -72,6 +73,11 @@ final class PaxosRound {
 
   Optional<Outcome.Reason> obstacle() {
     return trip.map(RoundTrip::obstacle);
+  }
+
+  /// The size of the largest value that it is known to move.
+  int valueBytes() {
+    return valueBytes;
   }
 
   void begin(RegisterTurn turn) {
@@ -111,6 +117,7 @@ final class PaxosRound {
       return;
     }
     boolean continues = !queue.proposer.takeEndOfTerm(topic.key()) && mayContinue(own);
+    valueBytes = own.record().map(Record::valueBytes).orElse(0);
     // Each promise brings the value.
     heldBytes = (long) own.memoryBytes() * (continues ? 1 : voters().all().size());
     queue.proposer.values.take(heldBytes);
@@ -186,6 +193,7 @@ final class PaxosRound {
       return;
     }
     queue.proposed = proposal.ballot();
+    valueBytes = Math.max(valueBytes, proposal.record().valueBytes());
     ask(new Acceptance(queue, this, topic, proposal), turn);
   }
 

@@ -94,6 +94,9 @@ public sealed interface RegisterMessage {
   ///   may apply it
   record Declined(long batch, long horizonMillis) implements RegisterMessage {}
 
+  /// Answers [Submit] for now: the key has a large value, so its rounds take longer.
+  record Delayed(long batch, int valueBytes) implements RegisterMessage {}
+
   /// Tells a replica which voters hold these ballots.
   record Settle(Holders holders, List<Settled> settled) implements RegisterMessage {}
 

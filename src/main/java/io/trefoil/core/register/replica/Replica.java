@@ -164,6 +164,7 @@ public final class Replica {
     Optional<Entry> entry = store.find(location.key());
     return entry.isPresent()
         && entry.get().latest.promised().equals(last)
+        && proposal.ballot().above(last)
         && canVote(location, turn.now())
         && take(entry.get(), proposal, turn.nanos(), turn);
   }

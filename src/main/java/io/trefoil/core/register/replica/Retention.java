@@ -3,6 +3,7 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.HybridTimestamp;
 import java.time.Duration;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ public final class Retention {
 
   /// Until when an outcome of that time is kept; both are milliseconds since 1970.
   public long endMillis(long wallMillis) {
-    return wallMillis + periodMillis;
+    return Math.min(wallMillis + periodMillis, HybridTimestamp.LAST_MILLIS);
   }
 
   /// Looks at the clocks. This must happen about every second, or drift looks like a jump.
