@@ -74,7 +74,7 @@ class ProposersTest extends RegisterScript {
     IntStream.range(0, packets).forEach(_ -> network.deliver(network.packets.removeFirst()));
     network.packets.clear();
     network.site(0).crash();
-    network.run(300);
+    network.run(150);
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(second));
     assertEquals("2", read(1, 2));
   }

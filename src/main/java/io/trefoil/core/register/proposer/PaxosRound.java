@@ -229,11 +229,13 @@ final class PaxosRound {
     queue.lost(obstacle().orElseThrow(), yields, turn);
   }
 
+  /// If this node is not the first voter, that one may be silent. So it asks more than a quorum.
   private void poll(
       BiFunction<RoundId, KeyLocation, Ask> question,
       BiConsumer<Tally, RegisterTurn> granted,
       RegisterTurn turn) {
-    Poll.Audience forClients = queue.losses == 0 ? Poll.Audience.NEAREST : Poll.Audience.LIVE;
+    boolean isCalm = queue.losses == 0 && voters().all().getFirst().equals(context.self());
+    Poll.Audience forClients = isCalm ? Poll.Audience.NEAREST : Poll.Audience.LIVE;
     Poll.Audience audience = repair.isPresent() ? Poll.Audience.EVERYONE : forClients;
     ask(new Poll(trips, topic, audience, question, granted, this::failed), turn);
   }
