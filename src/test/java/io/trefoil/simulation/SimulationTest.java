@@ -1,11 +1,5 @@
 package io.trefoil.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.NodeSettings;
@@ -18,6 +12,13 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("simulation")
 class SimulationTest {
@@ -38,6 +39,16 @@ class SimulationTest {
     assertEquals(0, report.operations().notDone());
     assertEquals(0, report.operations().unanswered());
     assertEquals(20, report.histories());
+  }
+
+  /// The crowd fills the archive and repeats its requests late, and the checker sees the results.
+  @ParameterizedTest
+  @ValueSource(strings = {"ASK_THE_ARCHIVE", "KEEP_RECEIPTS"})
+  void mayhemFindsAChangeThatIsAppliedTwice(String rule) {
+    assertTrue(LongStream.range(0, 20)
+        .mapToObj(seed -> SimulationSettings.of(seed, 3, Scenario.MAYHEM).without(List.of(rule)))
+        .flatMap(settings -> Simulation.run(settings).violations().stream())
+        .anyMatch(violation -> violation.rule().equals("every history is linearizable")));
   }
 
   /// Without this rule nearly every run breaks.

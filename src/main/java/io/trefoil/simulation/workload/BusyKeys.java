@@ -14,7 +14,7 @@ public final class BusyKeys implements Workload {
 
   private static final int FIRST_CLIENT = 100;
   private static final long PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
-  private static final int OPERATIONS_PER_BURST = 64;
+  private static final int OPERATIONS_PER_BURST = 100;
   private static final int OPERATIONS_PER_KEY = 300;
   private static final int ONE_NOT_RETRIED_IN = 4;
   private static final int ONE_MORE_ADD_IN = 3;
@@ -40,7 +40,8 @@ public final class BusyKeys implements Workload {
   public void start(Clients clients) {
     mix.start(clients);
     for (int client = 0; client < crowd; client++) {
-      awaitBurst(clients, FIRST_CLIENT + client);
+      clients.keepConnection(FIRST_CLIENT + client);
+burst(clients, FIRST_CLIENT + client);
     }
   }
 
@@ -67,8 +68,12 @@ public final class BusyKeys implements Workload {
   private void awaitBurst(Clients clients, int client) {
     clients.after(
         Duration.ofNanos(PERIOD_NANOS - clients.world().nanos() % PERIOD_NANOS),
-        () -> operate(clients, client, Math.ceilDiv(OPERATIONS_PER_BURST, crowd)));
-  }
+        () -> burst(clients, client));
+}
+
+private void burst(Clients clients, int client) {
+operate(clients, client, Math.ceilDiv(OPERATIONS_PER_BURST, crowd));
+}
 
   private void operate(Clients clients, int client, int left) {
     if (left == 0) {

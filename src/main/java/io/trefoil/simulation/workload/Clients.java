@@ -12,7 +12,9 @@ import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,10 @@ public final class Clients {
   private final History history;
   private final RandomGenerator random;
   private final long timeoutMillis;
+  
+  /// For clients that keep their connections: the node that has served their last request.
+  private final Map<Integer, Optional<Host>> connections = new LinkedHashMap<>();
+
   private boolean stopped;
   private boolean expectsSuccess;
   private int open;
@@ -72,6 +78,12 @@ public final class Clients {
     expectsSuccess = isExpected;
   }
 
+  /// Lets a client stay with one node for as long as that serves it. So it gets more done while
+  /// other nodes fail.
+  void keepConnection(int client) {
+    connections.put(client, Optional.empty());
+  }
+
   /// Random numbers for the clients' choices.
   public RandomGenerator random() {
     return random;
@@ -97,7 +109,7 @@ public final class Clients {
   ///
   /// @param then receives the outcome; empty if the connection broke or the client gave up
   public void ask(int client, Operation operation, Consumer<Optional<Outcome>> then) {
-    ask(client, anyHost(), operation, then);
+    ask(client, hostOf(client), operation, then);
   }
 
   /// Sends an operation to a node; if it does not run, to another one a little later.
@@ -113,10 +125,7 @@ public final class Clients {
   ///
   /// @param ttlMillis how long after the request
   public void ask(
-      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) {
-    Host host = anyHost();
-    if (host.status() == Status.DOWN) {
-      postpone(() -> ask(client, operation, ttlMillis, then));
+      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) { Host host = hostOf(client); if (host.status() == Status.DOWN) { postpone(() -> ask(client, operation, ttlMillis, then));
     } else {
       Request request = request(operation).expiringAfter(ttlMillis);
       new PendingCall(client, host, request, then).attempt(host);
@@ -199,15 +208,19 @@ public final class Clients {
   ///
   /// @param ttlMillis how long after the request the value expires; 0 for never
   public void askUntilKnown(
-      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) {
-    Host host = anyHost();
-    if (host.status() == Status.DOWN) {
-      postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
+      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) { Host host = hostOf(client); if (host.status() == Status.DOWN) { postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
     } else {
       Request request =
           new Request(operation, Request.Ack.QUORUM, ++keys, ttlMillis, timeoutMillis);
       new PendingCall(client, host, request, then).attempt(host);
     }
+  }
+
+  /// Where a client sends its next operation. A connection is kept only if that succeeds.
+  private Host hostOf(int client) {
+    Optional<Host> kept = connections.getOrDefault(client, Optional.empty());
+    connections.replace(client, Optional.empty());
+    return kept.orElseGet(this::anyHost);
   }
 
   /// A host at random, whether a process runs there or not.
@@ -276,15 +289,16 @@ public final class Clients {
           outcome -> {
             boolean excused = outcome.isEmpty() || host.interruptions() != interruptions;
             require(isInTime(sent) || excused, host, "answers late");
-            outcome.ifPresent(answer -> check(answer, mustSucceed));
+            outcome.ifPresent(answer -> note(host, answer, mustSucceed));
             answered[0] = true;
             client.accept(outcome);
           });
     }
 
-    private void check(Outcome outcome, boolean mustSucceed) {
-      if (mustSucceed
-          && (outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
+    private void note(Host host, Outcome outcome, boolean mustSucceed) {
+if (!(outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
+connections.replace(history.call(call).client(), Optional.of(host));
+} else if (mustSucceed) {
         world.violated(PROGRESS, outcome + " for " + history.call(call));
       }
       if (outcome.equals(new Outcome.Invalid(Cause.IDEMPOTENCY_KEY_REUSED))) {
