@@ -204,7 +204,8 @@ public enum Scenario {
 
   private static Workload allKinds(RandomGenerator random) {
     return new BusyKeys(
-        longRegisters(random, SOME_RETRIED, SOME, SOME), random.nextInt(SMALL_CROWD / 2, SMALL_CROWD + 1));
+        longRegisters(random, SOME_RETRIED, SOME, SOME),
+        random.nextInt(SMALL_CROWD / 2, SMALL_CROWD + 1));
   }
 
   private static Workload busyKeys(RandomGenerator random, int largestCrowd) {

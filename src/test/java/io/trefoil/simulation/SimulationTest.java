@@ -1,5 +1,11 @@
 package io.trefoil.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.NodeSettings;
@@ -14,11 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("simulation")
 class SimulationTest {
@@ -45,10 +46,12 @@ class SimulationTest {
   @ParameterizedTest
   @ValueSource(strings = {"ASK_THE_ARCHIVE", "KEEP_RECEIPTS"})
   void mayhemFindsAChangeThatIsAppliedTwice(String rule) {
-    assertTrue(LongStream.range(0, 20)
-        .mapToObj(seed -> SimulationSettings.of(seed, 3, Scenario.MAYHEM).without(List.of(rule)))
-        .flatMap(settings -> Simulation.run(settings).violations().stream())
-        .anyMatch(violation -> violation.rule().equals("every history is linearizable")));
+    assertTrue(
+        LongStream.range(0, 20)
+            .mapToObj(
+                seed -> SimulationSettings.of(seed, 3, Scenario.MAYHEM).without(List.of(rule)))
+            .flatMap(settings -> Simulation.run(settings).violations().stream())
+            .anyMatch(violation -> violation.rule().equals("every history is linearizable")));
   }
 
   /// Without this rule nearly every run breaks.

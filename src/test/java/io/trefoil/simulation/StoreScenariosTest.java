@@ -10,6 +10,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.world.Fault;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -95,12 +96,20 @@ class StoreScenariosTest {
     cluster.crash(replicas.get(1));
     int since = cluster.said.size();
     Outcome starved = cluster.ask(cluster.anyRunning(), attempt.on(key, 3));
-    assertInstanceOf(Outcome.NotDone.class, starved, "nothing was sent that could be half done");
+    boolean mayBeHalfDone = kind == OperationKind.UPDATE && starved instanceof Outcome.Unknown;
+    assertTrue(mayBeHalfDone || starved instanceof Outcome.NotDone, starved::toString);
+    int coordinator = cluster.anyRunning();
+    cluster.await(
+        Duration.ofSeconds(15),
+        "both deaths are noticed",
+        () -> replicas.stream().skip(1).noneMatch(dead -> cluster.isAlive(coordinator, dead)));
+    Outcome hopeless = cluster.ask(coordinator, attempt.on(key, 7));
+    assertInstanceOf(Outcome.NotDone.class, hopeless, "nothing was sent that could be half done");
     assertEquals(0, cluster.served(since, kind, key, false), "one fail: the coordinator's");
 
     cluster.world.apply(new Fault.Restart(replicas.get(1)));
     cluster.world.apply(new Fault.Restart(replicas.get(2)));
-    cluster.run(java.time.Duration.ofSeconds(20));
+    cluster.run(Duration.ofSeconds(20));
     assertSuccesses(cluster, kind, attempt.on(key, 4), 3, 4);
 
     cluster.crash(cluster.anyRunning(host -> !replicas.contains(host)));

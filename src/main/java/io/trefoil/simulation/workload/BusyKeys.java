@@ -41,7 +41,7 @@ public final class BusyKeys implements Workload {
     mix.start(clients);
     for (int client = 0; client < crowd; client++) {
       clients.keepConnection(FIRST_CLIENT + client);
-burst(clients, FIRST_CLIENT + client);
+      burst(clients, FIRST_CLIENT + client);
     }
   }
 
@@ -69,11 +69,11 @@ burst(clients, FIRST_CLIENT + client);
     clients.after(
         Duration.ofNanos(PERIOD_NANOS - clients.world().nanos() % PERIOD_NANOS),
         () -> burst(clients, client));
-}
+  }
 
-private void burst(Clients clients, int client) {
-operate(clients, client, Math.ceilDiv(OPERATIONS_PER_BURST, crowd));
-}
+  private void burst(Clients clients, int client) {
+    operate(clients, client, Math.ceilDiv(OPERATIONS_PER_BURST, crowd));
+  }
 
   private void operate(Clients clients, int client, int left) {
     if (left == 0) {

@@ -38,7 +38,7 @@ public final class Clients {
   private final History history;
   private final RandomGenerator random;
   private final long timeoutMillis;
-  
+
   /// For clients that keep their connections: the node that has served their last request.
   private final Map<Integer, Optional<Host>> connections = new LinkedHashMap<>();
 
@@ -125,7 +125,10 @@ public final class Clients {
   ///
   /// @param ttlMillis how long after the request
   public void ask(
-      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) { Host host = hostOf(client); if (host.status() == Status.DOWN) { postpone(() -> ask(client, operation, ttlMillis, then));
+      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) {
+    Host host = hostOf(client);
+    if (host.status() == Status.DOWN) {
+      postpone(() -> ask(client, operation, ttlMillis, then));
     } else {
       Request request = request(operation).expiringAfter(ttlMillis);
       new PendingCall(client, host, request, then).attempt(host);
@@ -208,7 +211,10 @@ public final class Clients {
   ///
   /// @param ttlMillis how long after the request the value expires; 0 for never
   public void askUntilKnown(
-      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) { Host host = hostOf(client); if (host.status() == Status.DOWN) { postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
+      int client, Operation operation, long ttlMillis, Consumer<Optional<Outcome>> then) {
+    Host host = hostOf(client);
+    if (host.status() == Status.DOWN) {
+      postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
     } else {
       Request request =
           new Request(operation, Request.Ack.QUORUM, ++keys, ttlMillis, timeoutMillis);
@@ -296,9 +302,9 @@ public final class Clients {
     }
 
     private void note(Host host, Outcome outcome, boolean mustSucceed) {
-if (!(outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
-connections.replace(history.call(call).client(), Optional.of(host));
-} else if (mustSucceed) {
+      if (!(outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
+        connections.replace(history.call(call).client(), Optional.of(host));
+      } else if (mustSucceed) {
         world.violated(PROGRESS, outcome + " for " + history.call(call));
       }
       if (outcome.equals(new Outcome.Invalid(Cause.IDEMPOTENCY_KEY_REUSED))) {

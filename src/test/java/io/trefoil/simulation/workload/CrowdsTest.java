@@ -1,5 +1,9 @@
 package io.trefoil.simulation.workload;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.Key;
@@ -25,9 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Many clients use one key of three nodes that have production's settings. Times are virtual.
 @Tag("simulation")
@@ -53,11 +54,11 @@ class CrowdsTest {
       cluster.crash(voters.remove(dead));
     }
     int[] served = startAdding(clients);
-    cluster.await(Duration.ofSeconds(10), "all are served", () -> sums.size() > 1_000 + 20 * clients);
+    cluster.await(
+        Duration.ofSeconds(10), "all are served", () -> sums.size() > 1_000 + 20 * clients);
     stop();
 
     var shares = Arrays.stream(served).summaryStatistics();
-    System.out.println("XX "+clients+" "+dead+" "+shares+" "+longestWaitNanos/1e6);
     assertTrue(shares.getMax() <= 1.5 * shares.getMin(), shares::toString);
     assertEachAddCountedOnce();
   }
@@ -66,7 +67,9 @@ class CrowdsTest {
   @CsvSource({"true, 100", "true, 103", "false, 100", "false, 103"})
   void theLossOfTheProposerCostsClientsOfOtherNodesOnlyAWait(boolean isKilled, int afterMillis) {
     int proposer = voters.removeFirst();
-    var first = (Outcome.Done) cluster.ask(voters.getFirst(), Cluster.put(KEY, "0", new Condition.Absent()));
+    var first =
+        (Outcome.Done)
+            cluster.ask(voters.getFirst(), Cluster.put(KEY, "0", new Condition.Absent()));
     assertEquals(world.host(proposer).id(), first.version().ballot().node());
     startAdding(6);
     cluster.run(Duration.ofMillis(afterMillis));
@@ -77,12 +80,12 @@ class CrowdsTest {
     cluster.run(Duration.ofSeconds(2));
     stop();
 
-    System.out.println("XX "+isKilled+" "+longestWaitNanos/1e6);
     assertTrue(longestWaitNanos <= 300_000_000, () -> "virtual ns: " + longestWaitNanos);
     assertEachAddCountedOnce();
   }
 
-  /// As with `trefoil lock`, each renewal wakes all waiters, and each request has an Idempotency-Key.
+  /// As with `trefoil lock`, each renewal wakes all waiters, and each request has an
+  /// Idempotency-Key.
   @Test
   void aHundredWaitersNeverCostAHolderItsLock() {
     long end = world.nanos() + world.settings().idempotency().plusSeconds(30).toNanos();
@@ -90,7 +93,10 @@ class CrowdsTest {
     int waiters = 0;
     while (world.nanos() < end) {
       for (int waiter = 0; waiter < waiters; waiter++) {
-        send(waiter, take(new Condition.Absent()), outcome -> assertInstanceOf(Outcome.Refused.class, outcome));
+        send(
+            waiter,
+            take(new Condition.Absent()),
+            outcome -> assertInstanceOf(Outcome.Refused.class, outcome));
       }
       var renewed = assertInstanceOf(Outcome.Done.class, ask(1, take(held)));
       held = new Condition.VersionIn(List.of(renewed.version()));
@@ -109,7 +115,12 @@ class CrowdsTest {
       assertInstanceOf(Outcome.Done.class, ask(later, once(ADD)));
     }
     int proposer = voters.removeFirst();
-    Register row = world.host(proposer).disk().latest(world.settings().partitions().of(KEY), ArchiveRow.keyOf(KEY, early.idempotency()));
+    Register row =
+        world
+            .host(proposer)
+            .disk()
+            .latest(
+                world.settings().partitions().of(KEY), ArchiveRow.keyOf(KEY, early.idempotency()));
     assertEquals(1, row.ledger().outcomes().size());
     cluster.crash(proposer);
     cluster.run(Duration.ofSeconds(140));
@@ -117,7 +128,8 @@ class CrowdsTest {
     var again = assertInstanceOf(Outcome.Done.class, ask(1, early));
     assertEquals(first.version(), again.version());
     assertEquals(first.reply(), again.reply());
-    var other = new Request(Cluster.delete(KEY), early.ack(), early.idempotency(), early.timeoutMillis());
+    var other =
+        new Request(Cluster.delete(KEY), early.ack(), early.idempotency(), early.timeoutMillis());
     assertEquals(new Outcome.Invalid(Cause.IDEMPOTENCY_KEY_REUSED), ask(0, other));
     assertEquals(41, number());
   }
@@ -131,7 +143,8 @@ class CrowdsTest {
     clients.ask(0, world.host(0), ADD, _ -> {});
     cluster.run(Duration.ofSeconds(3));
 
-    assertEquals(List.of(Clients.PROGRESS), world.violations().stream().map(Violation::rule).toList());
+    assertEquals(
+        List.of(Clients.PROGRESS), world.violations().stream().map(Violation::rule).toList());
   }
 
   /// Returns how often each client has been served. One in five sends Idempotency-Keys.
@@ -142,18 +155,22 @@ class CrowdsTest {
   }
 
   private void keepAdding(int client, int[] served) {
-    send(client, client % 5 == 4 ? once(ADD) : Request.of(ADD), outcome -> {
-      var done = assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
-      sums.add(Operation.Add.number(done.reply().orElseThrow()));
-      served[client]++;
-      if (!isStopped) {
-        keepAdding(client, served);
-      }
-    });
+    send(
+        client,
+        client % 5 == 4 ? once(ADD) : Request.of(ADD),
+        outcome -> {
+          var done = assertInstanceOf(Outcome.Done.class, outcome, outcome::toString);
+          sums.add(Operation.Add.number(done.reply().orElseThrow()));
+          served[client]++;
+          if (!isStopped) {
+            keepAdding(client, served);
+          }
+        });
   }
 
   private void assertEachAddCountedOnce() {
-    assertEquals(LongStream.rangeClosed(1, number()).boxed().toList(), sums.stream().sorted().toList());
+    assertEquals(
+        LongStream.rangeClosed(1, number()).boxed().toList(), sums.stream().sorted().toList());
     assertEquals(List.of(), world.violations());
   }
 
@@ -179,11 +196,14 @@ class CrowdsTest {
   private void send(int client, Request request, Consumer<Outcome> then) {
     long sent = world.nanos();
     open++;
-    world.ask(world.host(voters.get(client % voters.size())), request, outcome -> {
-      open--;
-      longestWaitNanos = Math.max(longestWaitNanos, world.nanos() - sent);
-      then.accept(outcome.orElseThrow());
-    });
+    world.ask(
+        world.host(voters.get(client % voters.size())),
+        request,
+        outcome -> {
+          open--;
+          longestWaitNanos = Math.max(longestWaitNanos, world.nanos() - sent);
+          then.accept(outcome.orElseThrow());
+        });
   }
 
   private void stop() {
