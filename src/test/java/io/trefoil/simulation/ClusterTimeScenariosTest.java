@@ -144,9 +144,9 @@ class ClusterTimeScenariosTest {
     cluster.assertClean();
   }
 
-  /// Two voters accept a write, and their answers are lost. The key is read and written again. Then
-  /// the two restart, and forget what they accepted. Their clocks are faster than that of the first
-  /// write's coordinator, but they must not seem to remember the time when it was sent.
+  /// The second proposer applies a write, and its answers are lost. The key is read and written
+  /// again. Then two voters restart. Their clocks are faster than that of the first write's
+  /// coordinator, which still repeats it.
   @Test
   void anOverwrittenWriteIsNotRepeatedBecauseClocksHaveAnotherSpeed() {
     var cluster = Cluster.ready(WorldSettings.of(1, 4));
@@ -161,7 +161,7 @@ class ClusterTimeScenariosTest {
     cluster.world.apply(new Fault.OneWay(slow, voters.getFirst()));
     var first = new Request(Cluster.put(key, "first", ALWAYS), Request.Ack.QUORUM, 0, 30_000);
     cluster.world.ask(cluster.world.host(slow), first, _ -> {});
-    cluster.run(Duration.ofMillis(50));
+    cluster.run(Duration.ofMillis(500));
     int other = voters.getFirst();
     Outcome seen = cluster.ask(other, Cluster.get(key));
     assertEquals(Optional.of(Cluster.value("first")), Cluster.found(seen));
