@@ -34,7 +34,7 @@ import java.util.function.LongFunction;
 /// of times: first again, and then to the next one.
 public final class Batcher {
 
-  /// A proposer that answers other batches, but not this one, gets it so often.
+  /// A proposer that is not silent, but has no result, gets a batch so often.
   private static final int MOST_SENDINGS = 6;
 
   private final NodeId self;
@@ -104,6 +104,7 @@ public final class Batcher {
     }
     NodeId proposer = batch.proposers.getLast();
     batch.sendings++;
+    batch.isDelayed = false;
     batch.sentNanos = turn.nanos();
     batch.repeatNanos =
         turn.nanos()
@@ -169,10 +170,11 @@ public final class Batcher {
     }
   }
 
-  /// A proposer needs time to move a large value. Another one would move it again, and outbid it.
+  /// A proposer is slow, not silent. Another one would only outbid it, and move the value again.
   public void delayed(NodeId from, Delayed delayed) {
     KeyBatch batch = byNumber.get(delayed.batch());
     if (batch != null && batch.proposers.getLast().equals(from)) {
+      batch.isDelayed = true;
       long waitNanos =
           choice.timeoutNanos(from) + Value.transferMillis(delayed.valueBytes()) * 1_000_000;
       batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
@@ -221,7 +223,8 @@ public final class Batcher {
   /// One datagram may be lost. A large batch goes by a stream, and has had more time.
   private void repeat(KeyBatch batch, RegisterTurn turn) {
     NodeId proposer = batch.proposers.getLast();
-    if (batch.sendings > 1 || transferNanos(batch) > choice.timeoutNanos(proposer)) {
+    boolean isOverdue = batch.sendings > 1 || transferNanos(batch) > choice.timeoutNanos(proposer);
+    if (isOverdue && !batch.isDelayed || batch.sendings >= MOST_SENDINGS) {
       choice.suspect(proposer, batch.sentNanos, turn.now());
     }
     if (batch.sendings >= MOST_SENDINGS || !choice.isAnswering(proposer, turn.now())) {

@@ -38,6 +38,9 @@ final class KeyBatch {
   /// How often it was sent to the present proposer, and when last.
   int sendings;
 
+  /// Whether that proposer has said since then that it works on it.
+  boolean isDelayed;
+
   long sentNanos;
   long repeatNanos;
   long alarmNanos;

@@ -8,7 +8,6 @@ import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
-import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Archive;
@@ -82,15 +81,8 @@ final class KeyQueue {
       proposer.batches.take(submission.bytes() - (before == null ? 0 : before.bytes()));
       next(turn);
     } else {
-      tellDelay(submission, turn);
-    }
-  }
-
-  /// A coordinator that repeats its batch cannot know whether the key's value is large.
-  private void tellDelay(Submission repeated, RegisterTurn turn) {
-    int bytes = round.map(PaxosRound::valueBytes).orElse(0);
-    if (Value.transferMillis(bytes) > 0) {
-      turn.send(repeated.coordinator(), new Delayed(repeated.batch().number(), bytes));
+      int bytes = round.map(PaxosRound::valueBytes).orElse(0);
+      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), bytes));
     }
   }
 

@@ -64,7 +64,8 @@ public final class Proposer {
   public void submitted(Peer from, Submit batch, long waitedMillis, RegisterTurn turn) {
     Now arrival = turn.now();
     long underWay = Math.max(0, context.clock().wallMillis(arrival) - batch.sentMillis());
-    long lost = context.rules().contains(Rule.STOP_AT_DEADLINE) ? underWay + waitedMillis : 0;
+    long lost =
+        context.rules().contains(Rule.STOP_AT_DEADLINE) ? Math.max(underWay, waitedMillis) : 0;
     long firstTimeout =
         batch.changes().isEmpty()
             ? batch.timeoutMillis()

@@ -94,7 +94,9 @@ public sealed interface RegisterMessage {
   ///   may apply it
   record Declined(long batch, long horizonMillis) implements RegisterMessage {}
 
-  /// Answers [Submit] for now: the key has a large value, so its rounds take longer.
+  /// Answers a repeated [Submit] for now: the proposer works on it.
+  ///
+  /// @param valueBytes the size of the key's value. A large one takes longer
   record Delayed(long batch, int valueBytes) implements RegisterMessage {}
 
   /// Tells a replica which voters hold these ballots.
