@@ -30,7 +30,7 @@ public final class RequestCheck {
   /// `host.docker.internal`; perhaps with a port. No site can choose such a name.
   private static final Pattern PLAIN_HOST =
       Pattern.compile(
-          "([a-zA-Z0-9_-]+|[a-zA-Z0-9_.-]+\\.internal|[0-9.]+|\\[[0-9a-fA-F:.]+\\])(:[0-9]+)?");
+          "([0-9.]++|[a-zA-Z0-9_-]++|[a-zA-Z0-9_.-]+\\.internal|\\[[0-9a-fA-F:.]+\\])(:[0-9]+)?");
 
   private RequestCheck() {}
 

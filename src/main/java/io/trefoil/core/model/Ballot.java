@@ -26,7 +26,7 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
 
   /// The ballot of the same term with this step.
   public Ballot withStep(long other) {
-    return new Ballot(epoch, at, node, draw, other);
+    return other == step ? this : new Ballot(epoch, at, node, draw, other);
   }
 
   /// A higher ballot of the same term, made at this time, in milliseconds since 1970.

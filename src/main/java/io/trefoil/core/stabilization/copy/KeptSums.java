@@ -2,11 +2,10 @@ package io.trefoil.core.stabilization.copy;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.ByPartition;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.ring.Token;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /// The sums of this node's copies. They are read from disk once, and then follow every write, so
@@ -16,7 +15,7 @@ public final class KeptSums implements LocalCopies.WriteListener {
 
   private static final long[] UNKNOWN = {};
 
-  private final Map<Integer, Copy> copies = new LinkedHashMap<>();
+  private final ByPartition<Copy> copies = new ByPartition<>(Copy::new);
 
   /// What is known of one partition. The sums include the writes that are not durable yet.
   private static final class Copy {
@@ -78,6 +77,6 @@ public final class KeptSums implements LocalCopies.WriteListener {
   }
 
   private Copy of(int partition) {
-    return copies.computeIfAbsent(partition, _ -> new Copy());
+    return copies.of(partition);
   }
 }
