@@ -24,6 +24,8 @@ public enum Rule {
   ASK_THE_ARCHIVE,
   /// After its time has jumped forward, a node forgets no outcome for a whole period.
   DISTRUST_CLOCK_JUMPS,
+  /// The same after it has learned of an outcome that looks old at first sight.
+  DISTRUST_OLD_STAMPS,
   /// A refusal of an operation with an Idempotency-Key is remembered like a success.
   REMEMBER_REFUSALS,
   /// A tombstone stays until the outcomes stored with it have expired.

@@ -64,7 +64,8 @@ record KeyModel(long clockErrorMillis) {
     }
     var next = new ArrayList<KeyState>(1);
     for (KeyState met : meeting(change.condition(), state)) {
-      ending(call, met, apply(change, met, Expiry.of(call, clockErrorMillis))).ifPresent(next::add);
+      ending(call, met, apply(change, met, ExpiryWindow.of(call, clockErrorMillis)))
+          .ifPresent(next::add);
     }
     return next;
   }
@@ -92,7 +93,7 @@ record KeyModel(long clockErrorMillis) {
     };
   }
 
-  private static Result apply(Operation.Change change, KeyState state, Expiry asked) {
+  private static Result apply(Operation.Change change, KeyState state, ExpiryWindow asked) {
     return switch (change) {
       case Operation.Put put -> new Changed(state.holding(put.value(), asked));
       case Operation.Delete _ -> new Changed(state.absent());
@@ -102,7 +103,7 @@ record KeyModel(long clockErrorMillis) {
     };
   }
 
-  private static Result add(Operation.Add add, KeyState state, Expiry expiry) {
+  private static Result add(Operation.Add add, KeyState state, ExpiryWindow expiry) {
     Optional<BigInteger> number =
         state.value().map(KeyModel::number).orElse(Optional.of(BigInteger.ZERO));
     if (number.isEmpty()) {

@@ -11,18 +11,18 @@ import java.util.Optional;
 /// @param version the highest version so far
 /// @param isUnnamed whether the value is from a change with an unknown outcome, and no call has
 ///   named its version yet. That may be any higher one
-record KeyState(Optional<Value> value, Expiry expiry, Version version, boolean isUnnamed) {
+record KeyState(Optional<Value> value, ExpiryWindow expiry, Version version, boolean isUnnamed) {
 
   static final KeyState NEVER_WRITTEN =
-      new KeyState(Optional.empty(), Expiry.NEVER, Version.NONE, false);
+      new KeyState(Optional.empty(), ExpiryWindow.NEVER, Version.NONE, false);
 
   /// After the value was deleted, or has expired.
   KeyState absent() {
-    return new KeyState(Optional.empty(), Expiry.NEVER, version, false);
+    return new KeyState(Optional.empty(), ExpiryWindow.NEVER, version, false);
   }
 
   /// After a write whose version is not known yet.
-  KeyState holding(Value next, Expiry until) {
+  KeyState holding(Value next, ExpiryWindow until) {
     return new KeyState(Optional.of(next), until, version, true);
   }
 

@@ -234,6 +234,18 @@ class RegisterRulesTest extends RegisterScript {
     assertEquals("1", read(0, 1, 2));
   }
 
+  /// Node 1 has accepted the first outcome. Node 2 learns of it only from a promise.
+  @RuleTest(Rule.DISTRUST_OLD_STAMPS)
+  void aChangeIsDoneOnceAlthoughItsProposerWasBehind() {
+    setClocks(3_600_000, 1, 2);
+    network.run(RegisterSettings.DEFAULT_IDEMPOTENCY);
+    write(once(add(1)), 0, 1);
+    adopt(ReplicaSet.of(1, ids(2, 1, 0)), 2);
+    write(once(add(1)), 2, 1);
+    write(once(add(1)), 1, 2);
+    assertEquals("1", read(1, 2));
+  }
+
   @RuleTest(Rule.REMEMBER_REFUSALS)
   void aRefusedDeletionDeletesNothingWhenItIsRepeated() {
     assertInstanceOf(Outcome.Refused.class, ask(once(DELETE), 3, 0, 1, 2));

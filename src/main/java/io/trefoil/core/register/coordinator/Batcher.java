@@ -143,7 +143,7 @@ public final class Batcher {
     if (batch == null || !batch.proposers.contains(from)) {
       return;
     }
-    choice.answered(from, batch.madeNanos, turn.now());
+    choice.answered(from, batch.isDelayed ? batch.madeNanos : batch.sentNanos, turn.now());
     trace(batch, number -> new Event.VoterAnswered(number, 0, from, true), turn);
     Iterator<ChangeResult> results = applied.results().iterator();
     int place = 0;

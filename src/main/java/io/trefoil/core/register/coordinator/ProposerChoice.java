@@ -58,7 +58,7 @@ final class ProposerChoice {
     return Math.max(LEAST_NANOS, answerTimes.timeoutNanos(proposer));
   }
 
-  /// A proposer answered a batch that was made at that time.
+  /// A proposer answered a batch that it has worked on since that time.
   void answered(NodeId proposer, long sinceNanos, Now now) {
     answerTimes.observe(proposer, now.nanos() - sinceNanos);
     answeredNanos.put(proposer, now.nanos());

@@ -76,22 +76,22 @@ final class Evaluation {
   }
 
   private void keepOutcomes(Ledger ledger) {
-    keep(ledger.outcomes(), outcomes);
+    for (StoredOutcome each : ledger.outcomes()) {
+      if (!retention.isOver(each.untilMillis(), now)) {
+        keep(each, outcomes);
+      }
+    }
     if (!retention.isOver(ledger.archivedUntilMillis(), now)) {
       archivedUntilMillis = Math.max(archivedUntilMillis, ledger.archivedUntilMillis());
     }
   }
 
   /// An Idempotency-Key may be used again after its time. Then the later outcome counts.
-  private void keep(List<StoredOutcome> some, Map<Long, StoredOutcome> kept) {
-    for (StoredOutcome each : some) {
-      if (!retention.isOver(each.untilMillis(), now)) {
-        kept.merge(
-            each.idempotency(),
-            each,
-            (one, other) -> other.untilMillis() > one.untilMillis() ? other : one);
-      }
-    }
+  private static void keep(StoredOutcome outcome, Map<Long, StoredOutcome> kept) {
+    kept.merge(
+        outcome.idempotency(),
+        outcome,
+        (one, other) -> other.untilMillis() > one.untilMillis() ? other : one);
   }
 
   /// Applies batches, one after the other.
@@ -99,17 +99,19 @@ final class Evaluation {
   /// A value that has expired becomes a tombstone before anybody is told that it is absent.
   /// Otherwise a node with a slower clock could still find or renew it.
   ///
-  /// @param recalled what the archive has for their Idempotency-Keys
+  /// @param recalled what the archive has for their Idempotency-Keys. A row counts as long as a
+  ///   voter keeps it
   /// @param archived outcomes that may leave the ledger
   Proposal apply(
       List<Submission> submissions, List<StoredOutcome> recalled, List<StoredOutcome> archived) {
     record = record.isExpiredAt(wallMillis) ? record.expired() : record;
-    keep(recalled, inArchive);
+    recalled.forEach(each -> keep(each, inArchive));
     dropOldReceipts();
     submissions.forEach(this::apply);
     for (StoredOutcome each : archived) {
       outcomes.remove(each.idempotency(), each);
-      archivedUntilMillis = Math.max(archivedUntilMillis, each.untilMillis());
+      archivedUntilMillis =
+          Math.max(archivedUntilMillis, retention.renewed(each, now).untilMillis());
     }
     return proposal(false);
   }

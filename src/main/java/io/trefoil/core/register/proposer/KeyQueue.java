@@ -192,12 +192,14 @@ final class KeyQueue {
       return;
     }
     isArchiving = true;
+    List<StoredOutcome> rows =
+        outcomes.stream().map(each -> context.retention().renewed(each, turn.now())).toList();
     archived = context.rules().contains(Rule.ARCHIVE_BEFORE_DROPPING) ? archived : outcomes;
     new Poll(
             context.trips(),
             topic(Proposer.ownDeadline(turn)),
             Poll.Audience.LIVE,
-            (id, location) -> new Archive(id, location, outcomes),
+            (id, location) -> new Archive(id, location, rows),
             (_, later) -> archiveEnded(outcomes, later),
             (_, later) -> archiveEnded(List.of(), later))
         .ask(turn);

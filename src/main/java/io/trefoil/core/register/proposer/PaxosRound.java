@@ -116,6 +116,7 @@ final class PaxosRound {
     if (!hasMemory(turn)) {
       return;
     }
+    base = own;
     boolean continues = !queue.proposer.takeEndOfTerm(topic.key()) && mayContinue(own);
     valueBytes = own.record().map(Record::valueBytes).orElse(0);
     // Each promise brings the value.
@@ -150,6 +151,7 @@ final class PaxosRound {
 
   /// The archive is asked after the state is known: whatever has left this ledger is there by now.
   private void buildOn(Register state, RegisterTurn turn) {
+    context.retention().learn(base.ledger(), state.ledger(), turn.now());
     base = state;
     List<Long> wanted = archivedKeys(turn.now());
     if (wanted.isEmpty()) {

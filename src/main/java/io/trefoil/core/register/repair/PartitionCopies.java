@@ -186,6 +186,7 @@ public final class PartitionCopies {
       proposer.rewrite(stored.key(), turn);
     } else {
       if (!merged.equals(entry.latest)) {
+        archive.copied(entry.latest, merged, turn.now());
         store.install(entry, merged, turn);
         store.resize(entry);
       }

@@ -62,6 +62,7 @@ public final class OutcomeArchive {
           rowOf(archive, outcome.idempotency()),
           (entry, later) -> {
             if (row.accepted().above(entry.latest.promised())) {
+              retention.learn(entry.latest.ledger(), row.ledger(), later.now());
               store.persist(entry, row, false, later);
               store.resize(entry);
             }
@@ -84,6 +85,11 @@ public final class OutcomeArchive {
           },
           turn);
     }
+  }
+
+  /// A register is copied from another voter.
+  public void copied(Register before, Register after, Now now) {
+    retention.learn(before.ledger(), after.ledger(), now);
   }
 
   /// Whether a register is a row that is no longer needed.

@@ -387,6 +387,7 @@ public final class Replica {
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
+    retention.learn(entry.latest.ledger(), proposal.ledger(), turn.now());
     pending.add(entry.partition, entry.key, proposal.ballot(), record.valueBytes(), turn.now());
     store.persist(
         entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);

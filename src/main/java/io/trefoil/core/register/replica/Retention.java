@@ -4,14 +4,20 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.StoredOutcome;
 import java.time.Duration;
 import java.util.Set;
 
 /// Decides when a stored outcome may be forgotten: when its time has come, by the cluster's time.
 ///
-/// A clock that jumps forward must not end it early (!). So after such a jump, and after a start,
-/// this node forgets nothing for one whole period, by its monotonic clock.
+/// A wrong clock must not end it early. So whenever this node has reason for doubt, it forgets
+/// nothing for one whole period, by its monotonic clock: after its start, after its time has jumped
+/// forward (!), and after it has learned of an outcome that a slow clock may have stamped (!).
 public final class Retention {
+
+  /// A stamp may be early by a tenth of the period, which has room for that.
+  private static final int TOLERANCE_DIVISOR = 10;
 
   private final HybridClock clock;
   private final long periodMillis;
@@ -41,6 +47,29 @@ public final class Retention {
       steadySinceMillis = now.millis();
     }
     leadMillis = lead;
+  }
+
+  /// This node learns of a later ledger of a key. What is new in it should have nearly the whole
+  /// period left. If not, either this node had missed it, or its proposer's clock was behind.
+  public void learn(Ledger known, Ledger next, Now now) {
+    if (next.outcomes().isEmpty() && next.archivedUntilMillis() == 0) {
+      return;
+    }
+    long expected = endMillis(clock.wallMillis(now)) - periodMillis / TOLERANCE_DIVISOR;
+    long archive = next.archivedUntilMillis();
+    boolean looksOld = archive > known.archivedUntilMillis() && archive < expected;
+    for (StoredOutcome each : next.outcomes()) {
+      looksOld = looksOld || each.untilMillis() < expected && !known.outcomes().contains(each);
+    }
+    if (looksOld && rules.contains(Rule.DISTRUST_OLD_STAMPS)) {
+      steadySinceMillis = now.millis();
+    }
+  }
+
+  /// The same outcome, kept for a whole period from now at least.
+  public StoredOutcome renewed(StoredOutcome outcome, Now now) {
+    long until = Math.max(outcome.untilMillis(), endMillis(clock.wallMillis(now)));
+    return new StoredOutcome(outcome.idempotency(), outcome.fingerprint(), until, outcome.result());
   }
 
   /// Whether what is kept until that time may be forgotten; true for 0.

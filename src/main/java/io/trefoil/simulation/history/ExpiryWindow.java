@@ -9,23 +9,23 @@ import java.util.Optional;
 /// @param earliestNanos virtual time
 /// @param latestNanos virtual time
 /// @param shownMillis the time that reads have shown, since 1970; 0 if none has
-record Expiry(long earliestNanos, long latestNanos, long shownMillis) {
+record ExpiryWindow(long earliestNanos, long latestNanos, long shownMillis) {
 
-  static final Expiry NEVER = new Expiry(Long.MAX_VALUE, Long.MAX_VALUE, 0);
+  static final ExpiryWindow NEVER = new ExpiryWindow(Long.MAX_VALUE, Long.MAX_VALUE, 0);
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /// The expiry that a call asks for.
   ///
   /// @param errorMillis the largest difference between the clocks of two nodes during the run
-  static Expiry of(ClientCall call, long errorMillis) {
+  static ExpiryWindow of(ClientCall call, long errorMillis) {
     if (call.ttlMillis() == 0) {
       return NEVER;
     }
     long shortest = (call.ttlMillis() - errorMillis) * NANOS_PER_MILLI;
     long longest = (call.ttlMillis() + errorMillis) * NANOS_PER_MILLI;
     long latest = call.returned().map(end -> end.at().nanos() + longest).orElse(Long.MAX_VALUE);
-    return new Expiry(call.invoked().nanos() + shortest, latest, 0);
+    return new ExpiryWindow(call.invoked().nanos() + shortest, latest, 0);
   }
 
   boolean mayBeOverFor(ClientCall call) {
@@ -38,8 +38,10 @@ record Expiry(long earliestNanos, long latestNanos, long shownMillis) {
   }
 
   /// The same after a read has shown this time, or 0 for never; empty if no read can.
-  Optional<Expiry> showing(long millis) {
+  Optional<ExpiryWindow> showing(long millis) {
     boolean fits = equals(NEVER) || shownMillis != 0 ? millis == shownMillis : millis != 0;
-    return fits ? Optional.of(new Expiry(earliestNanos, latestNanos, millis)) : Optional.empty();
+    return fits
+        ? Optional.of(new ExpiryWindow(earliestNanos, latestNanos, millis))
+        : Optional.empty();
   }
 }
