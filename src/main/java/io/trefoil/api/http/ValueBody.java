@@ -78,6 +78,19 @@ public final class ValueBody {
             emitter -> new ValueBody(request, limit, contentType, upload, emitter).start(time));
   }
 
+  /// Refuses a request that announces a value which would not be stored.
+  ///
+  /// @param parameter the query parameter that takes the place of a value, for the error
+  /// @throws ProblemException if the Content-Length is above 0
+  public static void requireNone(MultiMap headers, String parameter) {
+    if (contentLength(headers) > 0) {
+      throw ProblemException.badRequest(
+          ("A POST with the query parameter %s takes no body. To write a value, leave the"
+                  + " parameter out; the header Trefoil-TTL sets its expiry.")
+              .formatted(parameter));
+    }
+  }
+
   /// Most values have arrived with the head of their request, so few need the timer.
   private void start(Duration time) {
     if (request.isEnded()) {

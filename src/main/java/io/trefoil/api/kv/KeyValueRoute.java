@@ -134,6 +134,7 @@ public class KeyValueRoute {
 
   private Uni<Buffer> add(RoutingContext context, Key key, String amount) {
     HttpServerRequest http = context.request();
+    ValueBody.requireNone(http.headers(), ADD);
     var add =
         new Operation.Add(
             key,
@@ -159,6 +160,7 @@ public class KeyValueRoute {
 
   private Uni<Buffer> expire(RoutingContext context, Key key, String ttl) {
     HttpServerRequest http = context.request();
+    ValueBody.requireNone(http.headers(), EXPIRE);
     long millis = TimeToLive.parseMillisOrNever("The query parameter expire", ttl, mostTtl);
     var expire = new Operation.Expire(key, Conditions.ofExisting(http.headers()));
     boolean conditional = http.headers().contains(Conditions.IF_MATCH);
