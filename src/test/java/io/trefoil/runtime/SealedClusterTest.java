@@ -106,8 +106,8 @@ class SealedClusterTest {
     }
   }
 
-  /// Somebody listens on the port of c while that is away, and gets what a sends to it: a write
-  /// among them. Both nodes restart, and the key is deleted.
+  /// Somebody listens on the port of c while that is away, and gets what a asks it about a write.
+  /// Both nodes restart, and the key is deleted.
   @Test
   void recordedPacketsAreRefusedAfterRestarts() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a", "b", "c")) {
@@ -163,17 +163,18 @@ class SealedClusterTest {
         byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
         if (PacketCodec.decode(bytes, Node.clusterHash("orchard"), opener)
                 instanceof DecodedPacket.Packet opened
-            && opened.envelopes().stream().anyMatch(SealedClusterTest::isAccept)) {
+            && opened.envelopes().stream().anyMatch(SealedClusterTest::isQuestion)
+            && packet.getPort() == cluster.peer("a").port()) {
           write.join();
           return packet;
         }
       }
-      throw new AssertionError("a sent no write to c");
+      throw new AssertionError("a asked c nothing");
     }
   }
 
-  private static boolean isAccept(Envelope envelope) {
-    return envelope.message() instanceof Message.OfRegister(RegisterMessage.Accept _);
+  private static boolean isQuestion(Envelope envelope) {
+    return envelope.message() instanceof Message.OfRegister(RegisterMessage.Ask _);
   }
 
   private static double rejected(TestCluster cluster, String name, String... reasons) {

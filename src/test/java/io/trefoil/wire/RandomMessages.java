@@ -206,7 +206,7 @@ public final class RandomMessages {
       case RegisterMessage.Applied _ ->
           new RegisterMessage.Delayed(values.bits(), values.below(1 << 20));
       case RegisterMessage.Delayed _ ->
-          new RegisterMessage.Declined(values.bits(), values.millis(0));
+          new RegisterMessage.Declined(values.bits(), values.millis(0), values.millis(0));
       case RegisterMessage.Declined _ -> new RegisterMessage.Accepted(roundId());
     };
   }

@@ -360,6 +360,7 @@ public final class RegisterMachine
   private void told(Notice notice) {
     switch (notice) {
       case Notice.Started() -> {
+        proposer.started(turn.now());
         retention.observe(turn.now());
         partitionCopies.adopt(turn);
         turn.wake(new RegisterAlarm.RepairDue(), PendingRepair.EVERY);

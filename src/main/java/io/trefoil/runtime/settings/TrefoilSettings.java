@@ -84,8 +84,8 @@ public interface TrefoilSettings {
   OptionalInt healthPort();
 
   /// How long a write with an `Idempotency-Key` may be repeated. No `Trefoil-Timeout` may be
-  /// longer. A key takes at most 1,600 such writes in this time. Each outcome takes about 50 bytes,
-  /// and every later change of the key carries them along for two and a half times as long.
+  /// longer. The voters of the key keep each outcome in their storage for two and a half times as
+  /// long.
   @Bounds(min = "1s", max = "1h")
   @WithDefault("60s")
   Duration idempotencyTime();

@@ -135,11 +135,15 @@ final class BatchCodec {
     return RegisterProto.Declined.newBuilder()
         .setBatch(declined.batch())
         .setHorizonMillis(declined.horizonMillis())
+        .setUnappliedMillis(declined.unappliedMillis())
         .build();
   }
 
   static Declined decode(RegisterProto.Declined wire) throws UndecodableException {
-    return new Declined(wire.getBatch(), ModelCodec.millis(wire.getHorizonMillis()));
+    return new Declined(
+        wire.getBatch(),
+        ModelCodec.millis(wire.getHorizonMillis()),
+        ModelCodec.millis(wire.getUnappliedMillis()));
   }
 
   private static ModelProto.Condition encode(Condition condition) {

@@ -63,6 +63,22 @@ class FutureBallotsTest {
     }
   }
 
+  /// The key's horizon lies in the future, and the restarted coordinator does not know that time.
+  @Test
+  void aHorizonFailsNoWrite() {
+    var put = new Operation.Put(KEY, Value.of(new byte[1]), new Condition.Always());
+    setClocks(AHEAD_MILLIS);
+    for (int write = 0; write < 2; write++) {
+      network.run(5_000);
+      write(put);
+    }
+    setClocks(0);
+    network.site(1).start();
+    network.run(5_000);
+
+    write(put);
+  }
+
   private void setClocks(long aheadMillis) {
     for (int node = 0; node < 3; node++) {
       network.site(node).aheadMillis = aheadMillis;

@@ -115,7 +115,7 @@ class ProposersTest extends RegisterScript {
   @Test
   void aHorizonAtTheEndOfTimeLeavesARegisterThatCanBeRead() throws UnreadableStateException {
     var batch = (Submit) submit(put("a"), 3).packets().getFirst().message();
-    forge(0, 3, new Declined(batch.number(), LAST_MILLIS));
+    forge(0, 3, new Declined(batch.number(), LAST_MILLIS, 0));
     write(put("a"), 3, 0, 1, 2);
     assertReadable();
   }

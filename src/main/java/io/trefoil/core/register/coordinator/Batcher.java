@@ -143,7 +143,7 @@ public final class Batcher {
     if (batch == null || !batch.proposers.contains(from)) {
       return;
     }
-    choice.answered(from, batch.isDelayed ? batch.madeNanos : batch.sentNanos, turn.now());
+    choice.answered(from, batch.isDelayed ? batch.made.nanos() : batch.sentNanos, turn.now());
     trace(batch, number -> new Event.VoterAnswered(number, 0, from, true), turn);
     Iterator<ChangeResult> results = applied.results().iterator();
     int place = 0;
@@ -181,7 +181,8 @@ public final class Batcher {
     }
   }
 
-  /// A proposer does not apply a batch.
+  /// A proposer does not apply a batch. One below the horizon never will be. If it never was
+  /// either, its changes go into the next batch. That happens after clocks were set back.
   public void declined(NodeId from, Declined declined, RegisterTurn turn) {
     KeyBatch batch = byNumber.get(declined.batch());
     if (batch == null || !batch.proposers.getLast().equals(from)) {
@@ -194,8 +195,11 @@ public final class Batcher {
       return;
     }
     latestMillis = Math.max(latestMillis, declined.horizonMillis());
+    long ageMillis = Now.longestElsewhere(turn.now().nanosSince(batch.made)) / 1_000_000;
+    boolean wasNeverApplied =
+        batch.proposers.size() == 1 && declined.unappliedMillis() > ageMillis + 1;
     for (OpenOperation change : batch.changes) {
-      if (change.mayBeApplied) {
+      if (change.mayBeApplied && !wasNeverApplied) {
         change.fail(new Outcome.Reason.Forgotten(), turn);
       }
     }

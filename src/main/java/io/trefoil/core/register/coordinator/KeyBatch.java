@@ -22,7 +22,7 @@ final class KeyBatch {
 
   final long number;
   final RoundTrip.Topic topic;
-  final long madeNanos;
+  final Now made;
   final List<OpenOperation> operations = new ArrayList<>(2);
   final List<OpenOperation> changes = new ArrayList<>(2);
 
@@ -54,7 +54,7 @@ final class KeyBatch {
     this.number = number;
     this.waiting = waiting;
     this.topic = waiting.element().topic;
-    this.madeNanos = now.nanos();
+    this.made = now;
     do {
       OpenOperation next = waiting.remove();
       operations.add(next);

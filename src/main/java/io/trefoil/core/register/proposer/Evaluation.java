@@ -243,7 +243,8 @@ final class Evaluation {
     Optional<Receipt> receipt =
         receiptOf(submission).filter(last -> last.batch() >= batch.number());
     if (receipt.isEmpty() && batch.hasChanges()) {
-      return Optional.of(new Declined(batch.number(), horizonMillis));
+      return Optional.of(
+          new Declined(batch.number(), horizonMillis, submission.gate().unappliedMillis(now)));
     }
     if (receipt.filter(last -> last.batch() > batch.number()).isPresent()) {
       return Optional.empty();

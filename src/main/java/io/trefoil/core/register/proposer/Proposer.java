@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.operation.OperationKind;
@@ -32,6 +33,7 @@ import java.util.SequencedSet;
 public final class Proposer {
 
   private static final int MOST_OUTBID = 1_024;
+  private static final int MOST_COORDINATORS = 20_000;
 
   final ProposerContext context;
 
@@ -49,12 +51,22 @@ public final class Proposer {
   /// The last keys of which some voter has refused this node's term. Their next round prepares.
   private final SequencedSet<Key> outbid = new LinkedHashSet<>();
 
+  /// The highest number of a batch that each other node has submitted in this run.
+  private final Map<NodeId, Long> lastBatches = new LinkedHashMap<>();
+
+  private long startedMillis;
+
   /// @param memoryBytes about how much memory it may take for batches, and as much for values
   public Proposer(ProposerContext context, long memoryBytes) {
     this.context = context;
     this.batches = new Allowance(memoryBytes);
     this.values = new Allowance(memoryBytes / 2);
     this.lingering = new Allowance(memoryBytes / 2);
+  }
+
+  /// The run begins.
+  public void started(Now now) {
+    startedMillis = now.millis();
   }
 
   /// Another node submits a batch.
@@ -73,14 +85,49 @@ public final class Proposer {
     Optional<KeyQueue> queue =
         lost < firstTimeout && !batches.isUsedUp() ? queueOf(batch.key()) : Optional.empty();
     if (queue.isEmpty()) {
-      turn.send(from, new Declined(batch.number(), 0));
+      turn.send(from, new Declined(batch.number(), 0, 0));
       return;
     }
-    Submission.Gate inTime =
-        (place, now) ->
-            !Deadline.after(batch.changes().get(place).timeoutMillis() - lost, arrival).isOver(now);
+    var inTime = new RemoteGate(batch, arrival, lost, isFirstCopy(from.id(), batch));
     Deadline deadline = Deadline.after(batch.timeoutMillis() - lost, arrival);
     queue.get().add(new Submission(from, batch, deadline, inTime), turn);
+  }
+
+  /// Whether no copy of a batch can have come before in this run.
+  private boolean isFirstCopy(NodeId coordinator, Submit batch) {
+    Long last = lastBatches.get(coordinator);
+    boolean isFirst = last == null ? lastBatches.size() < MOST_COORDINATORS : batch.number() > last;
+    if (isFirst) {
+      lastBatches.put(coordinator, batch.number());
+    }
+    return isFirst;
+  }
+
+  /// Admits the changes of another node's batch until their deadlines.
+  private final class RemoteGate implements Submission.Gate {
+    private final Submit batch;
+    private final Now arrival;
+    private final long lostMillis;
+    private boolean isUnapplied;
+
+    RemoteGate(Submit batch, Now arrival, long lostMillis, boolean isFirstCopy) {
+      this.batch = batch;
+      this.arrival = arrival;
+      this.lostMillis = lostMillis;
+      this.isUnapplied = isFirstCopy;
+    }
+
+    @Override
+    public boolean admits(int place, Now now) {
+      isUnapplied = false;
+      return !Deadline.after(batch.changes().get(place).timeoutMillis() - lostMillis, arrival)
+          .isOver(now);
+    }
+
+    @Override
+    public long unappliedMillis(Now now) {
+      return isUnapplied ? now.millis() - startedMillis : 0;
+    }
   }
 
   /// This node submits a batch. The answer comes as a message, like that of another proposer.

@@ -20,6 +20,11 @@ public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate
 
     /// Whether the client of the change at this place still waits.
     boolean admits(int place, Now now);
+
+    /// For how long no change of the batch has been admitted here, in any copy; 0 if not known.
+    default long unappliedMillis(Now now) {
+      return 0;
+    }
   }
 
   /// About how much memory it takes.

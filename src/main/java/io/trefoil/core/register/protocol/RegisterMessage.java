@@ -92,7 +92,10 @@ public sealed interface RegisterMessage {
   ///
   /// @param horizonMillis the key's horizon, if the batch is not beyond it; 0 if another proposer
   ///   may apply it
-  record Declined(long batch, long horizonMillis) implements RegisterMessage {}
+  /// @param unappliedMillis for so long before this answer, this proposer has certainly applied no
+  ///   copy of the batch
+  record Declined(long batch, long horizonMillis, long unappliedMillis)
+      implements RegisterMessage {}
 
   /// Answers a repeated [Submit] for now: the proposer works on it.
   ///
