@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
@@ -180,7 +181,8 @@ class RingHealsTest {
                         && node.maps().summary().isStableIn(map.epoch()));
   }
 
-  /// Requires that each key is stored on exactly its three voters, with equal content.
+  /// Requires that each key is stored on exactly its three voters, with equal content. Each voter
+  /// removes a tombstone at its own time, so some may still have one.
   private static void assertEqualCopies(Cluster cluster) {
     ClusterMap map = cluster.node(up(cluster).getFirst().number()).map().orElseThrow();
     for (int key = 0; key < KEYS; key++) {
@@ -190,8 +192,8 @@ class RingHealsTest {
       for (Host host : up(cluster)) {
         Register held = host.disk().latest(partition, key(key));
         assertEquals(
-            set.contains(host.id()) ? first.record() : Optional.empty(),
-            held.record(),
+            set.contains(host.id()) ? withValue(first) : Optional.empty(),
+            set.contains(host.id()) ? withValue(held) : held.record(),
             () ->
                 host
                     + " of "
@@ -207,6 +209,10 @@ class RingHealsTest {
                     + cluster);
       }
     }
+  }
+
+  private static Optional<Record> withValue(Register register) {
+    return register.record().filter(record -> record.value().isPresent());
   }
 
   private static Register held(Cluster cluster, NodeId node, int partition, Key key) {
