@@ -93,7 +93,8 @@ class GreedyClientIT {
     }
   }
 
-  /// Each connection asks several times, because on loopback the kernel takes the first megabytes.
+  /// Each connection asks many times: the rate limit refuses most requests, and on loopback the
+  /// kernel takes the first megabytes.
   @ParameterizedTest
   @CsvSource({
     "/q/swagger-ui/swagger-ui-bundle.js, '',   10,  false, static-files",
@@ -104,7 +105,7 @@ class GreedyClientIT {
   })
   void unreadAnswersHarmNobodyElse(
       String path, String token, int perSecond, boolean tls, String limit) throws Exception {
-    attack((head("GET", path, token) + "\r\n").repeat(6), perSecond, tls, limit);
+    attack((head("GET", path, token) + "\r\n").repeat(40), perSecond, tls, limit);
   }
 
   @ParameterizedTest
