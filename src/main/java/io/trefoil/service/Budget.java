@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /// A limited amount that clients share, such as bytes of memory or open watches. Thread-safe.
 ///
@@ -24,7 +25,10 @@ public final class Budget {
 
   private final String unit;
   private final long capacity;
-  private final long share;
+
+  /// From what the other clients hold, to what one client may hold.
+  private final LongUnaryOperator share;
+
   private final LongSupplier clock;
   private final Refusals refusals;
 
@@ -40,7 +44,8 @@ public final class Budget {
     private final SequencedSet<Hold> evictable = new LinkedHashSet<>();
   }
 
-  private Budget(String name, String unit, long capacity, long share, LongSupplier clock) {
+  private Budget(
+      String name, String unit, long capacity, LongUnaryOperator share, LongSupplier clock) {
     this.unit = unit;
     this.capacity = capacity;
     this.share = share;
@@ -48,18 +53,19 @@ public final class Budget {
     this.refusals = new Refusals(name);
   }
 
-  /// A number of things, of which one client may have half.
+  /// A number of things that cannot be evicted. One client may have half of what the others leave,
+  /// so the one that holds most is refused first (Choudhury and Hahne, dynamic thresholds, 1998).
   ///
   /// @param name for explanations and metrics, such as `watches`
   public static Budget ofCount(String name, int most) {
-    return new Budget(name, name, most, most / 2, System::nanoTime);
+    return new Budget(name, name, most, others -> (most - others) / 2, System::nanoTime);
   }
 
   /// Memory, of which one client may have three quarters: many nodes have only one client.
   ///
   /// @param clock monotonic time in nanoseconds
   public static Budget ofBytes(String name, long bytes, LongSupplier clock) {
-    return new Budget(name, "bytes of " + name, bytes, bytes - bytes / 4, clock);
+    return new Budget(name, "bytes of " + name, bytes, _ -> bytes - bytes / 4, clock);
   }
 
   /// A hold of nothing yet.
@@ -81,7 +87,7 @@ public final class Budget {
   ///
   /// @param evict as in [Hold#evictable]
   public synchronized Hold force(String client, long amount, Runnable evict) {
-    makeRoom(client, 0, share);
+    makeRoom(client, 0, shareOf(client));
     boolean canEvict = true;
     while (canEvict && used > capacity + capacity / 2) {
       canEvict = evictLargest(accounts.values(), 0);
@@ -99,6 +105,10 @@ public final class Budget {
 
   long capacity() {
     return capacity;
+  }
+
+  private long shareOf(String client) {
+    return share.applyAsLong(used - heldBy(client));
   }
 
   private long heldBy(String client) {
@@ -168,7 +178,7 @@ public final class Budget {
     /// A client's only hold may exceed its share, so that a small node takes a large request.
     boolean tryGrow(long amount) {
       synchronized (Budget.this) {
-        long allowed = heldBy(client) == size ? capacity : share;
+        long allowed = heldBy(client) == size ? capacity : shareOf(client);
         // Making room can evict this hold.
         boolean fits = !isClosed && (amount <= 0 || makeRoom(client, amount, allowed)) && !isClosed;
         if (fits) {
@@ -181,7 +191,7 @@ public final class Budget {
     /// How much more its client can take without evicting anything.
     long room() {
       synchronized (Budget.this) {
-        return Math.max(0, Math.min(capacity - used, share - heldBy(client)));
+        return Math.max(0, Math.min(capacity - used, shareOf(client) - heldBy(client)));
       }
     }
 
@@ -191,7 +201,7 @@ public final class Budget {
       synchronized (Budget.this) {
         return ProblemException.overloaded(
             "This client has %d %s at this node, and may have %d. All clients have %d of %d."
-                .formatted(heldBy(client), unit, share, used, capacity));
+                .formatted(heldBy(client), unit, shareOf(client), used, capacity));
       }
     }
 

@@ -42,6 +42,19 @@ class BudgetTest {
   }
 
   @Test
+  void severalGreedyClientsLeaveRoomAndTheLargestIsRefusedFirst() {
+    Budget watches = Budget.ofCount("watches", 100);
+    for (String client : List.of("a", "b", "c")) {
+      IntStream.range(0, 100).forEach(_ -> watches.open(client).tryGrow(1));
+    }
+
+    assertEquals(50 + 25 + 12, watches.used());
+    assertThrows(ProblemException.class, () -> watches.take("a", 1));
+    watches.take("modest", 1);
+    watches.take("modest", 1);
+  }
+
+  @Test
   void theLargestHolderLosesItsOldestHoldHoweverYoung() {
     stall("modest", 30);
     Budget.Hold oldest = stall("greedy", 20);
