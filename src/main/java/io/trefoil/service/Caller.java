@@ -36,7 +36,8 @@ public final class Caller {
     this.origin = origin;
     this.isCurrent = isCurrent;
     this.log = log;
-    this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : name();
+    String named = realm == Realm.PROVIDER ? name() + " of the identity provider" : name();
+    this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : named;
   }
 
   /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.
@@ -44,8 +45,8 @@ public final class Caller {
     return rights.name();
   }
 
-  /// What limits count as one client: callers with the same name, and those without a name in the
-  /// same [ClientNetwork].
+  /// What limits count as one client: callers with the same name and realm, and those without a
+  /// name in the same [ClientNetwork].
   public String client() {
     return client;
   }

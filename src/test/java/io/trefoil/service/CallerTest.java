@@ -1,6 +1,7 @@
 package io.trefoil.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
@@ -49,5 +50,14 @@ class CallerTest {
     return new Caller(realm, new ClientRights(name, List.of()), origin, () -> true, null)
         .scoped(new Request(delete, Request.Ack.QUORUM, idempotency, 1))
         .idempotency();
+  }
+
+  @Test
+  void aUserOfAProviderDoesNotShareTheLimitsOfATokenWithItsName() {
+    var rights = new ClientRights("shop", List.of());
+
+    assertNotEquals(
+        new Caller(Caller.Realm.TOKEN_FILE, rights, null, () -> true, null).client(),
+        new Caller(Caller.Realm.PROVIDER, rights, null, () -> true, null).client());
   }
 }
