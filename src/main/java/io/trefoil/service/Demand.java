@@ -7,9 +7,6 @@ import io.trefoil.core.model.Value;
 /// @param valueBytes the size of all values that it writes, or probably reads
 record Demand(int operations, long valueBytes) {
 
-  /// One operation with a small value.
-  static final Demand ONE = new Demand(1, 0);
-
   /// So many bytes of values count as one more operation.
   private static final int OPERATION_BYTES = 64 << 10;
 

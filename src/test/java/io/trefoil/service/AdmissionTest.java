@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
 
+  private static final Demand ONE = new Demand(1, 0);
+
   private static final int LIMIT = 8;
   private static final long PATIENCE_MILLIS = WaitLimit.LONGEST.toMillis();
 
@@ -58,7 +60,7 @@ class AdmissionTest {
   }
 
   private Cancellable ask(String client, long millis) {
-    return ask(client, Demand.ONE, millis);
+    return ask(client, ONE, millis);
   }
 
   private Cancellable ask(String client, Demand load, long millis) {
@@ -125,7 +127,7 @@ class AdmissionTest {
   @Test
   void whatTakesLongKeepsNobodyWaitingBehindALargeValue() {
     Admission wide = new Admission(vertx, OptionalInt.of(HUGE.weight() + 1), OptionalInt.empty());
-    for (Demand load : List.of(HUGE, Demand.ONE, Demand.ONE)) {
+    for (Demand load : List.of(HUGE, ONE, ONE)) {
       wide.inTurn(wide.client("a"), load, PATIENCE_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
@@ -147,7 +149,7 @@ class AdmissionTest {
     RecordedTimers timers = new RecordedTimers();
     Admission busy = new Admission(timers.in(vertx), OptionalInt.of(1), OptionalInt.empty());
     for (int i = 1; i <= 10; i++) {
-      busy.inTurn(busy.client("a"), Demand.ONE, PATIENCE_MILLIS, _ -> begin("a"), "late")
+      busy.inTurn(busy.client("a"), ONE, PATIENCE_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
       int expected = i;
@@ -184,7 +186,7 @@ class AdmissionTest {
     var isEnded = new AtomicBoolean();
     Uni<String> work = begin("b").onTermination().invoke(() -> isEnded.set(true));
     queue
-        .inTurn(queue.client("b"), Demand.ONE, PATIENCE_MILLIS, _ -> work, "late")
+        .inTurn(queue.client("b"), ONE, PATIENCE_MILLIS, _ -> work, "late")
         .subscribe()
         .with(answers::add)
         .cancel();

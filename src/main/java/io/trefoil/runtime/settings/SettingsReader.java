@@ -24,8 +24,6 @@ import java.util.regex.Pattern;
 /// with a message that names its key.
 public final class SettingsReader {
 
-  private static final int DEFAULT_PARTITIONS = 4_096;
-
   /// The registers in memory, and what is remembered of them, take a quarter of the heap.
   private static final int SHARE_OF_HEAP = 4;
 
@@ -233,7 +231,7 @@ public final class SettingsReader {
 
   private Partitions partitions() {
     String key = FixedSettings.PARTITIONS;
-    int count = settings.cluster().partitions().orElse(DEFAULT_PARTITIONS);
+    int count = settings.cluster().partitions().orElse(Partitions.DEFAULT_COUNT);
     if (Integer.bitCount(count) != 1) {
       throw new InvalidSettingException(
           key,

@@ -1,5 +1,6 @@
 package io.trefoil.service.problem;
 
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome.Reason;
@@ -44,7 +45,7 @@ public final class OutcomeProblems {
       case RESERVED_KEY ->
           unchanged(
               ProblemKind.BAD_KEY,
-              "Keys that begin with trefoil/outcomes/ belong to the store itself.");
+              "Keys that begin with " + ArchiveRow.PREFIX + " belong to the store itself.");
     };
   }
 

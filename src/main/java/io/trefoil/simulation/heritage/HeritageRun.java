@@ -71,7 +71,8 @@ public final class HeritageRun {
         1,
         MembershipSettings.DEFAULT,
         POLICY,
-        CopyPolicy.DEFAULT);
+        CopyPolicy.DEFAULT,
+        false);
   }
 
   private List<Violation> run() {

@@ -61,7 +61,8 @@ public final class StoreTrial {
                 ClusterMap.DEFAULT_TOKENS,
                 MembershipSettings.DEFAULT,
                 MapPolicy.DEFAULT,
-                CopyPolicy.DEFAULT),
+                CopyPolicy.DEFAULT,
+                false),
             Node::new);
     this.random = world.streams().stream("trial");
   }

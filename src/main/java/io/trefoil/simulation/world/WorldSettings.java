@@ -64,34 +64,6 @@ public record WorldSettings(
     }
   }
 
-  /// A world whose nodes remember less than real ones.
-  public WorldSettings(
-      long seed,
-      int hosts,
-      int seeds,
-      LinkQuality links,
-      Duration sync,
-      Partitions partitions,
-      int replication,
-      int tokens,
-      MembershipSettings membership,
-      MapPolicy policy,
-      CopyPolicy copies) {
-    this(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        replication,
-        tokens,
-        membership,
-        policy,
-        copies,
-        false);
-  }
-
   /// A world without faults in which every node is a seed, on a ring small enough to be built fast.
   public static WorldSettings of(long seed, int hosts) {
     return new WorldSettings(
@@ -105,7 +77,8 @@ public record WorldSettings(
         TOKENS,
         MembershipSettings.DEFAULT,
         MapPolicy.DEFAULT,
-        CopyPolicy.DEFAULT);
+        CopyPolicy.DEFAULT,
+        false);
   }
 
   /// The same with another network quality.

@@ -80,7 +80,8 @@ class ReturningMembersTest {
                 usual.tokens(),
                 usual.membership(),
                 usual.policy(),
-                usual.copies()));
+                usual.copies(),
+                false));
     cluster.await(LONG, "it is stable", () -> DataLossGuard.isStable(cluster.world));
     List.of(0, 1, 2).forEach(cluster::crash);
     List.of(1, 2).forEach(host -> cluster.world.start(cluster.world.host(host)));

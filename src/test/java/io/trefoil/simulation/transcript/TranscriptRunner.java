@@ -48,7 +48,8 @@ final class TranscriptRunner {
                 quiet.tokens(),
                 quiet.membership(),
                 quiet.policy(),
-                quiet.copies()),
+                quiet.copies(),
+                false),
             Node::new);
     this.names = new Names(world);
     this.words = new Words(names);
