@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.world.Fault;
 import java.time.Duration;

@@ -316,7 +316,6 @@ class SealedTransportTest {
                 ballot,
                 Record.of(new Version(ballot), Value.of(new byte[valueBytes])),
                 Ledger.EMPTY,
-                List.of(),
                 false)));
   }
 }

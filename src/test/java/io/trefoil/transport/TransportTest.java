@@ -574,10 +574,6 @@ class TransportTest {
             new RoundId(1, 1),
             new KeyLocation(new Key("key"), 3, 1),
             new Proposal(
-                BALLOT,
-                Record.of(new Version(BALLOT), Value.of(bytes)),
-                Ledger.EMPTY,
-                List.of(),
-                false)));
+                BALLOT, Record.of(new Version(BALLOT), Value.of(bytes)), Ledger.EMPTY, false)));
   }
 }

@@ -14,6 +14,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -23,7 +24,6 @@ import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -223,8 +223,8 @@ public final class RandomMessages {
 
   private Proposal proposal() {
     Ballot ballot = values.ballot();
-    List<Proposal.Served> served = values.some(3, () -> new Proposal.Served(kind(), values.coin()));
-    return new Proposal(ballot, values.record(), values.ledger(ballot), served, values.coin());
+
+    return new Proposal(ballot, values.record(), values.ledger(ballot), values.coin());
   }
 
   private StoredOutcome outcome() {

@@ -15,6 +15,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredOutcome;
@@ -152,10 +153,15 @@ public final class RandomValues {
 
   /// A ledger that can lie beside a record accepted under this ballot.
   Ledger ledger(Ballot accepted) {
-    List<Receipt> receipts =
-        some(3, () -> new Receipt(node(), bits(), millis(0), some(3, () -> result(accepted))));
+    List<Receipt> receipts = some(3, () -> receipt(accepted));
     return oneOf(
         Ledger.EMPTY, new Ledger(receipts, millis(0), some(3, () -> outcome(accepted)), millis(0)));
+  }
+
+  private Receipt receipt(Ballot accepted) {
+    List<ChangeResult> results = some(3, () -> result(accepted));
+    List<OperationKind> kinds = results.stream().map(_ -> oneOf(OperationKind.values())).toList();
+    return new Receipt(node(), bits(), millis(0), results, kinds);
   }
 
   StoredOutcome outcome(Ballot near) {

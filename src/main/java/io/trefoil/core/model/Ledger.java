@@ -28,6 +28,16 @@ public record Ledger(
     return new Ledger(List.of(), horizonMillis, List.of(), 0);
   }
 
+  /// Whether it has a receipt for the same batch, or for a later one of the same coordinator.
+  public boolean covers(Receipt other) {
+    for (Receipt receipt : receipts) {
+      if (receipt.coordinator().equals(other.coordinator())) {
+        return receipt.batch() >= other.batch();
+      }
+    }
+    return false;
+  }
+
   /// The horizon once all receipts are dropped.
   public long receiptsUntilMillis() {
     return receipts.stream().mapToLong(Receipt::untilMillis).reduce(horizonMillis, Math::max);

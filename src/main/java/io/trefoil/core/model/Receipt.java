@@ -10,5 +10,10 @@ import java.util.List;
 /// @param untilMillis how long the receipt is needed, in milliseconds since 1970
 /// @param results those of the batch's first changes. The others were not applied, and never will
 ///   be
+/// @param kinds one for each result, for the operation logs of the voters
 public record Receipt(
-    NodeId coordinator, long batch, long untilMillis, List<ChangeResult> results) {}
+    NodeId coordinator,
+    long batch,
+    long untilMillis,
+    List<ChangeResult> results,
+    List<OperationKind> kinds) {}

@@ -2,6 +2,7 @@ package io.trefoil.core.operation;
 
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.trefoil.simulation.heritage;
 
-import io.trefoil.core.operation.OperationKind;
+import io.trefoil.core.model.OperationKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

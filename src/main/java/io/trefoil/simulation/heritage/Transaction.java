@@ -1,11 +1,11 @@
 package io.trefoil.simulation.heritage;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
-import io.trefoil.core.operation.OperationKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

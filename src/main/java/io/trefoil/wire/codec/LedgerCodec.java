@@ -7,6 +7,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Version;
@@ -33,6 +34,7 @@ final class LedgerCodec {
               .setBatch(receipt.batch())
               .setUntilMillis(receipt.untilMillis());
       receipt.results().forEach(result -> each.addResults(encode(result, ballot)));
+      receipt.kinds().forEach(kind -> each.addKinds(ModelCodec.encode(kind)));
       wire.addReceipts(each);
     }
     ledger.outcomes().forEach(outcome -> wire.addOutcomes(encode(outcome, ballot)));
@@ -48,13 +50,23 @@ final class LedgerCodec {
               ModelCodec.node(each.getCoordinator()),
               each.getBatch(),
               ModelCodec.millis(each.getUntilMillis()),
-              results(each.getResultsList(), ballot));
+              results(each.getResultsList(), ballot),
+              kinds(each));
     }
     return new Ledger(
         List.of(receipts),
         ModelCodec.millis(wire.getHorizonMillis()),
         outcomes(wire.getOutcomesList(), ballot),
         ModelCodec.millis(wire.getArchivedUntilMillis()));
+  }
+
+  private static List<OperationKind> kinds(ModelProto.Receipt wire) throws UndecodableException {
+    unless(wire.getKindsCount() == wire.getResultsCount(), "kind");
+    var kinds = new OperationKind[wire.getKindsCount()];
+    for (int i = 0; i < kinds.length; i++) {
+      kinds[i] = ModelCodec.decode(wire.getKinds(i));
+    }
+    return List.of(kinds);
   }
 
   static ModelProto.StoredOutcome encode(StoredOutcome outcome, Ballot ballot) {

@@ -1,7 +1,5 @@
 package io.trefoil.wire.codec;
 
-import static io.trefoil.wire.codec.UndecodableException.unless;
-
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Record;
@@ -15,7 +13,6 @@ import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.RegisterProto;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Encodes and decodes what only proposers ask of replicas, and the answers with content.
@@ -69,25 +66,18 @@ final class ProposalCodec {
             .setBallot(ModelCodec.encode(proposal.ballot()))
             .setRecord(RecordCodec.encode(proposal.record(), proposal.ledger(), proposal.ballot()))
             .setIsRepair(proposal.isRepair());
-    for (Proposal.Served each : proposal.served()) {
-      wire.addKinds(ModelCodec.encode(each.kind())).addSuccesses(each.success());
-    }
+
     return wire.build();
   }
 
   static Accept decode(RegisterProto.Accept wire) throws UndecodableException {
-    unless(wire.getKindsCount() == wire.getSuccessesCount(), "kind");
-    var served = new ArrayList<Proposal.Served>(wire.getKindsCount());
-    for (int i = 0; i < wire.getKindsCount(); i++) {
-      served.add(new Proposal.Served(ModelCodec.decode(wire.getKinds(i)), wire.getSuccesses(i)));
-    }
     Ballot ballot = ModelCodec.drawn(wire.getBallot());
     Record record = RecordCodec.decode(wire.getRecord(), ballot);
     Ledger ledger = RecordCodec.ledger(wire.getRecord(), ballot);
     return new Accept(
         RegisterCodec.decode(wire.getRoundId()),
         RegisterCodec.decode(wire.getLocation()),
-        new Proposal(ballot, record, ledger, served, wire.getIsRepair()));
+        new Proposal(ballot, record, ledger, wire.getIsRepair()));
   }
 
   static RegisterProto.Archive encode(Archive archive) {

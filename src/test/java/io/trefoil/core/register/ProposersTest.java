@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.MachineNetwork.Packet;
+import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -79,6 +82,42 @@ class ProposersTest extends RegisterScript {
     assertEquals("2", read(1, 2));
   }
 
+  /// The first proposal reaches so many voters. Then node 1 takes over, and repairs node 0 later.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void eachVoterLogsAChangeOnceWhicheverProposalBringsIt(int voters) {
+    write(put("a"), 3, 0, 1, 2);
+    network.ask(3, add(1).within(60_000));
+    network.deliver(
+        packet ->
+            packet.message() instanceof Submit
+                || packet.message() instanceof Accept && to(packet) < voters);
+    network.run(500, connect(3, 1, 2));
+    network.run(5_000, connect(3, 0, 1, 2));
+
+    IntStream.range(0, 3)
+        .forEach(voter -> assertEquals(1, loggedAdditions(voter), "node " + voter));
+  }
+
+  @Test
+  void aVoterThatWasAwayLogsAChangeThatWaitsForIt() {
+    network.hide(2);
+    network.ask(3, new Request(add(1).operation(), Request.Ack.ALL, 0, 60_000));
+    network.run(100);
+    network.show(2);
+    network.run(5_000);
+
+    assertEquals(1, loggedAdditions(2));
+  }
+
+  private long loggedAdditions(int voter) {
+    return network.site(voter).events.stream()
+        .filter(
+            event ->
+                event instanceof Event.ReplicaServed served && served.kind() == OperationKind.ADD)
+        .count();
+  }
+
   @Test
   void proposersThatCompeteAllFinish() {
     List<Long> asked =
@@ -98,8 +137,7 @@ class ProposersTest extends RegisterScript {
   @Test
   void aForgedLastStepEndsItsTerm() {
     Ballot last = write(put("a"), 0, 1, 2).ballot().withStep(Long.MAX_VALUE);
-    var proposal =
-        new Proposal(last, Record.tombstone(new Version(last)), Ledger.EMPTY, List.of(), false);
+    var proposal = new Proposal(last, Record.tombstone(new Version(last)), Ledger.EMPTY, false);
     forge(3, 0, new Accept(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), proposal));
     write(put("b"), 0, 1, 2);
     assertEquals("b", read(1, 2));

@@ -65,8 +65,7 @@ class ReplicaTest {
             RegisterNetwork.id(3),
             1);
     Record record = Record.of(new Version(ballot), Value.of(new byte[1]));
-    var accept =
-        new Accept(ROUND, location, new Proposal(ballot, record, Ledger.EMPTY, List.of(), false));
+    var accept = new Accept(ROUND, location, new Proposal(ballot, record, Ledger.EMPTY, false));
     network.packets.clear();
     network.deliver(new Packet<>(network.site(3).peer(), network.site(node).peer(), 0, accept));
     return network.packets.stream().map(Packet::message).toList();

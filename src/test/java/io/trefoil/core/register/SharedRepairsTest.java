@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.simulation.junit.SimulatedCluster;
 import io.trefoil.simulation.junit.SimulatedTest;

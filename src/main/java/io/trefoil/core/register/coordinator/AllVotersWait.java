@@ -1,7 +1,7 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.model.ChangeResult;
-import io.trefoil.core.operation.OperationKind;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;

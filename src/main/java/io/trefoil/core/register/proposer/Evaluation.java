@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -48,7 +49,7 @@ final class Evaluation {
   private final List<Receipt> receipts;
   private final Map<Long, StoredOutcome> outcomes = new LinkedHashMap<>();
   private final Map<Long, StoredOutcome> inArchive = new LinkedHashMap<>();
-  private final List<Proposal.Served> served = new ArrayList<>();
+
   private Ballot ballot;
   private Record record;
   private long horizonMillis;
@@ -137,16 +138,23 @@ final class Evaluation {
       return;
     }
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
+    List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
       if (room-- <= 0 && !results.isEmpty() || !submission.gate().admits(results.size(), now)) {
         break;
       }
+      kinds.add(request.operation().kind());
       results.add(request.idempotency() == 0 ? change(request) : changeOnce(request, batch));
     }
     long until = Math.max(batch.untilMillis(), last.map(Receipt::untilMillis).orElse(0L));
     last.ifPresent(receipts::remove);
     receipts.add(
-        new Receipt(submission.coordinator().id(), batch.number(), until, List.copyOf(results)));
+        new Receipt(
+            submission.coordinator().id(),
+            batch.number(),
+            until,
+            List.copyOf(results),
+            List.copyOf(kinds)));
   }
 
   private ChangeResult changeOnce(Request request, Submit batch) {
@@ -170,12 +178,9 @@ final class Evaluation {
     var change = (Operation.Change) request.operation();
     long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
     Optional<Record> current = visible();
-    ChangeResult result =
-        change.condition().holdsFor(current, wallMillis)
-            ? update(change.apply(current, expiresAtMillis))
-            : new ChangeResult.Refused(current.map(Record::version));
-    served.add(new Proposal.Served(change.kind(), result instanceof ChangeResult.Written));
-    return result;
+    return change.condition().holdsFor(current, wallMillis)
+        ? update(change.apply(current, expiresAtMillis))
+        : new ChangeResult.Refused(current.map(Record::version));
   }
 
   private ChangeResult update(Operation.Update update) {
@@ -233,7 +238,7 @@ final class Evaluation {
             horizonMillis,
             List.copyOf(outcomes.values()),
             archivedUntilMillis);
-    return new Proposal(ballot, record, ledger, served, isRepair);
+    return new Proposal(ballot, record, ledger, isRepair);
   }
 
   /// What the coordinator of a batch is told once the proposal is chosen; empty if it has gone on

@@ -1,6 +1,6 @@
 package io.trefoil.core.register.quorum;
 
-import io.trefoil.core.operation.OperationKind;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;

@@ -1,8 +1,8 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Read;

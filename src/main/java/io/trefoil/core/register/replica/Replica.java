@@ -6,14 +6,16 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
-import io.trefoil.core.operation.OperationKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
@@ -322,8 +324,10 @@ public final class Replica {
     if (read.kind() == OperationKind.READ
         && announcedOperations.first(from.peer().id(), read.roundId())) {
       Optional<Record> seen = record.filter(r -> r.visibleAt(clock.wallMillis(turn.now())));
-      announce(
-          entry, new Proposal.Served(read.kind(), seen.isPresent()), seen, from.sinceNanos(), turn);
+      long nanos = turn.nanos() - from.sinceNanos();
+      turn.announce(
+          new Event.ReplicaServed(
+              read.kind(), entry.key, entry.partition, seen.isPresent(), seen, nanos));
     }
     largeAnswers.send(
         from.peer(), new Reported(read.roundId(), register.accepted(), record), record, turn);
@@ -387,17 +391,17 @@ public final class Replica {
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
-    retention.learn(entry.latest.ledger(), proposal.ledger(), turn.now());
+    Ledger known = entry.latest.ledger();
+    retention.learn(known, proposal.ledger(), turn.now());
     pending.add(entry.partition, entry.key, proposal.ballot(), record.valueBytes(), turn.now());
     store.persist(
         entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);
     store.resize(entry);
-    Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
-    store.answer(
-        entry,
-        later ->
-            proposal.served().forEach(each -> announce(entry, each, written, sinceNanos, later)),
-        turn);
+    for (Receipt receipt : proposal.ledger().receipts()) {
+      if (receipt.untilMillis() > wallMillis && !known.covers(receipt)) {
+        store.answer(entry, later -> announce(entry, receipt, record, sinceNanos, later), turn);
+      }
+    }
     return true;
   }
 
@@ -409,20 +413,17 @@ public final class Replica {
             && !displaced.isKept(entry.key, entry.latest.record().orElseThrow());
   }
 
+  /// Announces the changes of a batch, whichever proposal has brought them here.
   private static void announce(
-      Entry entry,
-      Proposal.Served served,
-      Optional<Record> record,
-      long sinceNanos,
-      RegisterTurn turn) {
-    turn.announce(
-        new Event.ReplicaServed(
-            served.kind(),
-            entry.key,
-            entry.partition,
-            served.success(),
-            record,
-            turn.nanos() - sinceNanos));
+      Entry entry, Receipt receipt, Record record, long sinceNanos, RegisterTurn turn) {
+    Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
+    long nanos = turn.nanos() - sinceNanos;
+    for (int i = 0; i < receipt.kinds().size(); i++) {
+      boolean isDone = receipt.results().get(i) instanceof ChangeResult.Written;
+      turn.announce(
+          new Event.ReplicaServed(
+              receipt.kinds().get(i), entry.key, entry.partition, isDone, written, nanos));
+    }
   }
 
   /// Whether a ballot comes from a clock that is far ahead. It is refused, so that such a clock

@@ -1,4 +1,4 @@
-package io.trefoil.core.operation;
+package io.trefoil.core.model;
 
 import java.util.Locale;
 
