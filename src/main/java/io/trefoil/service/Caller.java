@@ -60,7 +60,12 @@ public final class Caller {
     // A client's own key has no line break, so it cannot imitate this text.
     long hash = IdempotencyKeys.hash(realm + "\n" + name() + "\n" + request.idempotency());
     return new Request(
-        request.operation(), request.ack(), hash, request.ttlMillis(), request.timeoutMillis());
+        request.operation(),
+        request.ack(),
+        hash,
+        request.ttlMillis(),
+        request.timeoutMillis(),
+        request.namesCondition());
   }
 
   Origin origin() {

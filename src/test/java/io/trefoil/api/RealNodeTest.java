@@ -20,6 +20,7 @@ import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Instant;
@@ -291,6 +292,28 @@ class RealNodeTest {
       other.then().statusCode(422).body("type", endsWith(":idempotency-key-reused"));
     }
     request().get("/v1/kv/reused").then().body(equalTo("1"));
+  }
+
+  @Test
+  void anIdempotencyKeyIsRefusedForAnotherWordingOfTheSameChange() {
+    Supplier<RequestSpecification> one = () -> request().header("Idempotency-Key", "one").body("1");
+    one.get().post("/v1/kv/worded").then().statusCode(201);
+    one.get().header("If-None-Match", "*").put("/v1/kv/worded").then().statusCode(422);
+    one.get().post("/v1/kv/worded").then().statusCode(201);
+
+    Supplier<RequestSpecification> two = () -> request().header("Idempotency-Key", "two");
+    two.get().delete("/v1/kv/worded").then().statusCode(204);
+    two.get().header("If-Match", "*").delete("/v1/kv/worded").then().statusCode(422);
+  }
+
+  @Test
+  void anAdditionDecodesItsAmountAndRefusesABodyOfUnknownLength() {
+    request()
+        .body(new ByteArrayInputStream(new byte[1]))
+        .post("/v1/kv/plus?add=1")
+        .then()
+        .statusCode(400);
+    request().urlEncodingEnabled(false).post("/v1/kv/plus?add=%2B2").then().body(equalTo("2"));
   }
 
   @Test

@@ -205,7 +205,7 @@ public final class RandomValues {
           case 2 -> new Operation.Expire(key, condition());
           default -> new Operation.Add(key, bits(), size(0), condition());
         };
-    return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1));
+    return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1), bits() < 0);
   }
 
   MapBallot mapBallot() {

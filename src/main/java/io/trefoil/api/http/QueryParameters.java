@@ -40,6 +40,21 @@ public record QueryParameters(Map<String, String> values) {
     return Optional.ofNullable(values.get(name)).map(QueryParameters::decode);
   }
 
+  /// The decoded value of a parameter that has no spaces, such as a number. A plus sign stays.
+  ///
+  /// @throws ProblemException if its encoding is malformed
+  public Optional<String> word(String name) {
+    try {
+      return Optional.ofNullable(values.get(name)).map(PercentCoding::decode);
+    } catch (IllegalArgumentException invalid) {
+      throw ProblemException.badRequest(notValid(name, invalid));
+    }
+  }
+
+  private static String notValid(String name, IllegalArgumentException cause) {
+    return "The query parameter '" + name + "' is not valid: " + cause.getMessage() + ".";
+  }
+
   /// The value of a parameter that is a key.
   ///
   /// @throws ProblemException if its encoding is malformed, or no key is like this
@@ -47,8 +62,7 @@ public record QueryParameters(Map<String, String> values) {
     try {
       return get(name).map(Key::new);
     } catch (IllegalArgumentException invalid) {
-      throw ProblemException.badKey(
-          "The query parameter '" + name + "' is not valid: " + invalid.getMessage() + ".");
+      throw ProblemException.badKey(notValid(name, invalid));
     }
   }
 
@@ -63,7 +77,7 @@ public record QueryParameters(Map<String, String> values) {
   ///
   /// @throws ProblemException if it is neither true nor false
   public boolean flag(String name) {
-    String text = values.getOrDefault(name, "false");
+    String text = word(name).orElse("false");
     return switch (text) {
       case "true" -> true;
       case "false" -> false;

@@ -18,7 +18,9 @@ import java.util.Optional;
 /// @param idempotency 64-bit hash of the `Idempotency-Key`; 0 without one
 /// @param ttlMillis how long after the request a written value expires: `Trefoil-TTL`; 0 for never
 /// @param timeoutMillis the time limit for the answer: `Trefoil-Timeout`
-public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long timeoutMillis) {
+/// @param namesCondition whether it has `If-Match` or `If-None-Match`
+public record RequestOptions(
+    Ack ack, long idempotency, long ttlMillis, long timeoutMillis, boolean namesCondition) {
 
   private static final String ACK = "Trefoil-Ack";
   private static final String TIMEOUT = "Trefoil-Timeout";
@@ -55,7 +57,7 @@ public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long tim
     RequestOptions options = of(headers);
     return headers.contains(TIMEOUT)
         ? options
-        : new RequestOptions(options.ack, options.idempotency, 0, BATCH_TIMEOUT_MILLIS);
+        : new RequestOptions(options.ack, options.idempotency, 0, BATCH_TIMEOUT_MILLIS, false);
   }
 
   /// Reads the headers of a request that writes a value.
@@ -78,12 +80,13 @@ public record RequestOptions(Ack ack, long idempotency, long ttlMillis, long tim
             .orElse(0L),
         single(headers, TIMEOUT)
             .map(text -> Timeout.parseMillis("The header " + TIMEOUT, text))
-            .orElse(Request.DEFAULT_TIMEOUT_MILLIS));
+            .orElse(Request.DEFAULT_TIMEOUT_MILLIS),
+        Conditions.isIn(headers));
   }
 
   /// A request for an operation with these options.
   public Request request(Operation operation) {
-    return new Request(operation, ack, idempotency, ttlMillis, timeoutMillis);
+    return new Request(operation, ack, idempotency, ttlMillis, timeoutMillis, namesCondition);
   }
 
   private static void requireKnown(String name) {

@@ -78,20 +78,7 @@ public final class ValueBody {
             emitter -> new ValueBody(request, limit, contentType, upload, emitter).start(time));
   }
 
-  /// Refuses a request that announces a value which would not be stored.
-  ///
-  /// @param parameter the query parameter that takes the place of a value, for the error
-  /// @throws ProblemException if the Content-Length is above 0
-  public static void requireNone(MultiMap headers, String parameter) {
-    if (contentLength(headers) > 0) {
-      throw ProblemException.badRequest(
-          ("A POST with the query parameter %s takes no body. To write a value, leave the"
-                  + " parameter out; the header Trefoil-TTL sets its expiry.")
-              .formatted(parameter));
-    }
-  }
-
-  /// Most values have arrived with the head of their request, so few need the timer.
+  /// Most values arrive in the same turn as the head of their request, and need no timer.
   private void start(Duration time) {
     if (request.isEnded()) {
       finish();
@@ -105,8 +92,12 @@ public final class ValueBody {
       request.response().writeContinue();
     }
     request.resume();
+    Context context = Vertx.currentContext();
+    context.runOnContext(_ -> awaitRest(context, time));
+  }
+
+  private void awaitRest(Context context, Duration time) {
     if (!over) {
-      Context context = Vertx.currentContext();
       Vertx vertx = context.owner();
       long timer = vertx.setTimer(time.toMillis(), _ -> refuse(tooSlow(time)));
       upload.evictable(() -> context.runOnContext(_ -> refuse(noMemory())));

@@ -27,9 +27,8 @@ import java.util.Optional;
 ///
 /// @param method what it does
 /// @param condition the condition of a write
-/// @param isConditional whether the client gave it
 /// @param request what the node is asked
-record BatchOperation(Method method, Condition condition, boolean isConditional, Request request) {
+record BatchOperation(Method method, Condition condition, Request request) {
 
   private static final String METHOD = "method";
   private static final String KEY = "key";
@@ -104,7 +103,7 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
           case ADD ->
               new Operation.Add(
                   key,
-                  KeyValueRoute.amountOf("The field add", json.getValue(ADD).toString()),
+                  KeyValueRoute.amountOf("The field add", String.valueOf(json.getValue(ADD))),
                   limits.valueBytes(),
                   condition);
           case EXPIRE -> new Operation.Expire(key, condition);
@@ -112,10 +111,16 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     long ttlMillis = ttlOf(fields, limits.ttl());
     long idempotency =
         fields.optionalText(IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L);
+    boolean namesCondition = json.containsKey(IF_MATCH) || json.containsKey(IF_NONE_MATCH);
     Request request =
-        new Request(operation, options.ack(), idempotency, ttlMillis, options.timeoutMillis());
-    boolean isConditional = fields.optionalText(IF_MATCH).isPresent();
-    return new BatchOperation(method, condition, isConditional, request);
+        new Request(
+            operation,
+            options.ack(),
+            idempotency,
+            ttlMillis,
+            options.timeoutMillis(),
+            namesCondition);
+    return new BatchOperation(method, condition, request);
   }
 
   private static long ttlOf(JsonBody fields, Duration most) {
@@ -134,10 +139,10 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
     return switch (text) {
       case "GET", "PUT", "DELETE" -> Method.valueOf(text);
       case "POST" -> {
-        if (json.getValue(ADD) != null) {
+        if (json.containsKey(ADD)) {
           yield Method.ADD;
         }
-        yield json.getValue(EXPIRE) != null ? Method.EXPIRE : Method.POST;
+        yield json.containsKey(EXPIRE) ? Method.EXPIRE : Method.POST;
       }
       default ->
           throw ProblemException.badRequest(
@@ -219,13 +224,13 @@ record BatchOperation(Method method, Condition condition, boolean isConditional,
               .put("status", 204)
               .put(
                   "acknowledgements",
-                  WriteAnswers.changed(isConditional, outcome).acknowledgements());
+                  WriteAnswers.changed(request.namesCondition(), outcome).acknowledgements());
       case ADD -> {
         Outcome.Done done = WriteAnswers.written(outcome);
         yield done(200, done)
             .put(ValueJson.TEXT, Long.toString(Operation.Add.number(done.reply().orElseThrow())));
       }
-      case EXPIRE -> done(204, WriteAnswers.changed(isConditional, outcome));
+      case EXPIRE -> done(204, WriteAnswers.changed(request.namesCondition(), outcome));
     };
   }
 

@@ -35,6 +35,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Reads and writes keys over HTTP, as docs/reference/http.md describes. Each method checks the
 /// whole request before it starts the operation. The key is read from the raw request target.
@@ -114,27 +115,47 @@ public class KeyValueRoute {
     RequestTarget target = RequestTarget.of(http.uri());
     var parameters = QueryParameters.parse(target.query(), POST_PARAMETERS);
     Key key = KeyEncoding.parse(target, ROOT, parameters);
-    String amount = parameters.values().get(ADD);
-    String ttl = parameters.values().get(EXPIRE);
-    if (ttl != null && (amount != null || http.headers().contains(RequestOptions.TTL))) {
+    Optional<String> amount = parameters.word(ADD);
+    Optional<String> ttl = parameters.word(EXPIRE);
+    if (ttl.isPresent() && (amount.isPresent() || http.headers().contains(RequestOptions.TTL))) {
       throw ProblemException.badRequest(
           "The query parameter expire goes neither with add nor with the header Trefoil-TTL."
               + " An addition that creates its key takes the expiry from that header.");
     }
-    if (amount != null) {
-      return add(context, key, amount);
+    if (amount.isPresent()) {
+      return withoutBody(context, ADD, () -> add(context, key, amount.get()));
     }
-    if (ttl != null) {
-      return expire(context, key, ttl);
+    if (ttl.isPresent()) {
+      return withoutBody(context, EXPIRE, () -> expire(context, key, ttl.get()));
     }
     Condition condition = Conditions.ofPost(http.headers());
     return put(context, key, condition)
         .map(outcome -> new WriteAnswers(http.response()).ofPost(key, outcome));
   }
 
+  /// Refuses a value that would not be stored.
+  ///
+  /// @param parameter the query parameter that takes its place
+  private Uni<Buffer> withoutBody(
+      RoutingContext context, String parameter, Supplier<Uni<Buffer>> then) {
+    return service
+        .upload(
+            Callers.of(context),
+            memory -> ValueBody.read(context.request(), valueBytes, memory, ValueBody.MOST_TIME))
+        .flatMap(
+            body -> {
+              if (body.bytes().length > 0) {
+                throw ProblemException.badRequest(
+                    ("A POST with the query parameter %s takes no body. To write a value, leave the"
+                            + " parameter out; the header Trefoil-TTL sets its expiry.")
+                        .formatted(parameter));
+              }
+              return then.get();
+            });
+  }
+
   private Uni<Buffer> add(RoutingContext context, Key key, String amount) {
     HttpServerRequest http = context.request();
-    ValueBody.requireNone(http.headers(), ADD);
     var add =
         new Operation.Add(
             key,
@@ -160,7 +181,6 @@ public class KeyValueRoute {
 
   private Uni<Buffer> expire(RoutingContext context, Key key, String ttl) {
     HttpServerRequest http = context.request();
-    ValueBody.requireNone(http.headers(), EXPIRE);
     long millis = TimeToLive.parseMillisOrNever("The query parameter expire", ttl, mostTtl);
     var expire = new Operation.Expire(key, Conditions.ofExisting(http.headers()));
     boolean conditional = http.headers().contains(Conditions.IF_MATCH);
@@ -212,7 +232,7 @@ public class KeyValueRoute {
   }
 
   private static Consistency consistencyOf(QueryParameters parameters) {
-    String text = parameters.values().getOrDefault(CONSISTENCY, "linearizable");
+    String text = parameters.word(CONSISTENCY).orElse("linearizable");
     return switch (text) {
       case "linearizable" -> Consistency.LINEARIZABLE;
       case "one" -> Consistency.ONE;

@@ -81,7 +81,7 @@ record ListQuery(KeyCursor.Query keys, Form form) {
   /// A stream and a number have no limit unless the client sets one.
   private static int limitOf(QueryParameters parameters, Form form, int most) {
     int unlimited = form == Form.PAGE ? most : Integer.MAX_VALUE;
-    Optional<String> text = Optional.ofNullable(parameters.values().get(LIMIT));
+    Optional<String> text = parameters.word(LIMIT);
     if (text.isEmpty()) {
       return form == Form.PAGE ? Math.min(DEFAULT_LIMIT, most) : unlimited;
     }

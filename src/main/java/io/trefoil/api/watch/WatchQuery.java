@@ -1,6 +1,5 @@
 package io.trefoil.api.watch;
 
-import io.trefoil.api.http.PercentCoding;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
@@ -63,7 +62,7 @@ record WatchQuery(
   private static Optional<String> positionOf(HttpServerRequest http, QueryParameters parameters) {
     Optional<String> position =
         Optional.ofNullable(http.getHeader(LAST_EVENT_ID))
-            .or(() -> Optional.ofNullable(parameters.values().get(SINCE)).map(WatchQuery::decoded))
+            .or(() -> parameters.word(SINCE))
             .filter(text -> !text.isEmpty());
     if (position.isPresent() && !NodeFacade.isWatchPosition(position.get())) {
       throw ProblemException.badRequest(
@@ -73,17 +72,7 @@ record WatchQuery(
     return position;
   }
 
-  /// A position has plus signs, which are not spaces here. Libraries write them as %2B.
-  private static String decoded(String position) {
-    try {
-      return PercentCoding.decode(position);
-    } catch (IllegalArgumentException _) {
-      return position;
-    }
-  }
-
   private static Optional<Long> waitOf(QueryParameters parameters) {
-    return Optional.ofNullable(parameters.values().get(WAIT))
-        .map(text -> Timeout.parseMillis("The query parameter wait", text));
+    return parameters.word(WAIT).map(text -> Timeout.parseMillis("The query parameter wait", text));
   }
 }

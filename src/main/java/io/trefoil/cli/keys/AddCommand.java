@@ -30,6 +30,7 @@ public final class AddCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private OutputOptions output;
+  @Mixin private ChangeOptions change;
 
   @Parameters(
       index = "0",
@@ -53,12 +54,6 @@ public final class AddCommand implements Callable<Integer> {
           "How long a new key lives, such as 30s or 7d. An existing key keeps its expiry.")
   private String ttl;
 
-  @Option(
-      names = "--idempotency-key",
-      paramLabel = "TEXT",
-      description = "A name for this addition. Repeated within a minute, it is counted once.")
-  private String idempotencyKey;
-
   private final Console console;
 
   public AddCommand(Console console) {
@@ -71,10 +66,7 @@ public final class AddCommand implements Callable<Integer> {
     if (ttl != null) {
       call = call.with("Trefoil-TTL", ttl);
     }
-    if (idempotencyKey != null) {
-      call = call.with("Idempotency-Key", idempotencyKey);
-    }
-    Answer.Done done = nodes.sendOperation(call);
+    Answer.Done done = nodes.sendOperation(change.addTo(call));
     String sum = new String(done.body(), StandardCharsets.US_ASCII);
     if (output.json()) {
       console.json(done.summary(key).put("value", sum));

@@ -2,7 +2,6 @@ package io.trefoil.cli.keys;
 
 import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.EntityTag;
 import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.client.KeyPath;
 import io.trefoil.cli.console.Console;
@@ -13,7 +12,6 @@ import io.trefoil.core.model.Key;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil delete`: removes one key.
@@ -29,18 +27,13 @@ public final class DeleteCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private OutputOptions output;
+  @Mixin private ChangeOptions change;
 
   @Parameters(
       paramLabel = "KEY",
       converter = KeyConverter.class,
       description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
-
-  @Option(
-      names = "--if-match",
-      paramLabel = "ETAG",
-      description = "Delete only if the key has this version.")
-  private String ifMatch;
 
   private final Console console;
 
@@ -51,8 +44,7 @@ public final class DeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     HttpCall call = HttpCall.delete(KeyPath.of("/v1/kv", key));
-    HttpCall request = ifMatch == null ? call : call.with("If-Match", EntityTag.quoted(ifMatch));
-    Answer.Done done = nodes.sendOperation(request);
+    Answer.Done done = nodes.sendOperation(change.addTo(call));
     if (output.json()) {
       console.json(done.summary(key));
     } else {

@@ -13,7 +13,6 @@ import io.trefoil.core.model.Key;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil expire`: changes when the value of one key expires.
@@ -30,6 +29,7 @@ public final class ExpireCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private OutputOptions output;
+  @Mixin private ChangeOptions change;
 
   @Parameters(
       index = "0",
@@ -44,12 +44,6 @@ public final class ExpireCommand implements Callable<Integer> {
       description = "How long the value lives from now on, such as 30s, 12h or 7d; or 'never'.")
   private String ttl;
 
-  @Option(
-      names = "--if-match",
-      paramLabel = "ETAG",
-      description = "Change it only if the key has this version.")
-  private String ifMatch;
-
   private final Console console;
 
   public ExpireCommand(Console console) {
@@ -59,8 +53,7 @@ public final class ExpireCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     HttpCall call = HttpCall.post(KeyPath.of("/v1/kv", key, "expire", ttl), "");
-    HttpCall request = ifMatch == null ? call : call.with("If-Match", EntityTag.quoted(ifMatch));
-    Answer.Done done = nodes.sendOperation(request);
+    Answer.Done done = nodes.sendOperation(change.addTo(call));
     if (output.json()) {
       console.json(done.summary(key));
     } else {

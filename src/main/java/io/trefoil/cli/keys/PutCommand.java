@@ -46,6 +46,7 @@ public final class PutCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private OutputOptions output;
+  @Mixin private ChangeOptions change;
 
   @Parameters(
       index = "0",
@@ -69,12 +70,6 @@ public final class PutCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Take the value from this file.")
   private Path file;
-
-  @Option(
-      names = "--if-match",
-      paramLabel = "ETAG",
-      description = "Write only if the key has this version. With '*': only if it has any value.")
-  private String ifMatch;
 
   @Option(
       names = "--if-none-match",
@@ -116,10 +111,7 @@ public final class PutCommand implements Callable<Integer> {
   }
 
   private HttpCall request() {
-    HttpCall call = HttpCall.put(KeyPath.of("/v1/kv", key), bytes());
-    if (ifMatch != null) {
-      call = call.with("If-Match", EntityTag.quoted(ifMatch));
-    }
+    HttpCall call = change.addTo(HttpCall.put(KeyPath.of("/v1/kv", key), bytes()));
     if (ifNoneMatch != null) {
       call = call.with("If-None-Match", EntityTag.quoted(ifNoneMatch));
     }

@@ -7,8 +7,15 @@ package io.trefoil.core.operation;
 /// @param idempotency 64-bit hash of the caller's name and the Idempotency-Key; 0 without one
 /// @param ttlMillis how long after the request the value expires; 0 for never
 /// @param timeoutMillis the time for an answer of any kind, above 0
+/// @param namesCondition whether the client named the condition, or its method implies it. The two
+///   are different requests for an Idempotency-Key
 public record Request(
-    Operation operation, Ack ack, long idempotency, long ttlMillis, long timeoutMillis) {
+    Operation operation,
+    Ack ack,
+    long idempotency,
+    long ttlMillis,
+    long timeoutMillis,
+    boolean namesCondition) {
 
   /// The default time for an answer.
   public static final long DEFAULT_TIMEOUT_MILLIS = 2_000;
@@ -18,17 +25,17 @@ public record Request(
 
   /// An operation whose value never expires.
   public Request(Operation operation, Ack ack, long idempotency, long timeoutMillis) {
-    this(operation, ack, idempotency, 0, timeoutMillis);
+    this(operation, ack, idempotency, 0, timeoutMillis, false);
   }
 
   /// The same request with another timeout.
   public Request within(long millis) {
-    return new Request(operation, ack, idempotency, ttlMillis, millis);
+    return new Request(operation, ack, idempotency, ttlMillis, millis, namesCondition);
   }
 
   /// The same request with a value that expires after some time.
   public Request expiringAfter(long millis) {
-    return new Request(operation, ack, idempotency, millis, timeoutMillis);
+    return new Request(operation, ack, idempotency, millis, timeoutMillis, namesCondition);
   }
 
   /// About how many bytes it takes in a message.

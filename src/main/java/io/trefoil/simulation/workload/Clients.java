@@ -217,7 +217,8 @@ public final class Clients {
       postpone(() -> askUntilKnown(client, operation, ttlMillis, then));
     } else {
       Request request =
-          new Request(operation, Request.Ack.QUORUM, ++keys, ttlMillis, timeoutMillis);
+          new Request(operation, Request.Ack.QUORUM, ++keys, timeoutMillis)
+              .expiringAfter(ttlMillis);
       new PendingCall(client, host, request, then).attempt(host);
     }
   }

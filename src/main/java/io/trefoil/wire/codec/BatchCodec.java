@@ -45,7 +45,8 @@ final class BatchCodec {
               Request.Ack.QUORUM,
               each.getIdempotency(),
               ModelCodec.millis(each.getTtlMillis()),
-              timeout(each.getTimeoutMillis())));
+              timeout(each.getTimeoutMillis()),
+              each.getNamesCondition()));
     }
     return new Submit(
         key,
@@ -68,6 +69,7 @@ final class BatchCodec {
         ModelProto.Change.newBuilder()
             .setCondition(encode(change.condition()))
             .setIdempotency(request.idempotency())
+            .setNamesCondition(request.namesCondition())
             .setTtlMillis(request.ttlMillis())
             .setTimeoutMillis(request.timeoutMillis());
     switch (change) {

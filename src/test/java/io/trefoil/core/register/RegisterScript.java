@@ -192,7 +192,8 @@ abstract class RegisterScript {
         request.ack(),
         idempotency,
         request.ttlMillis(),
-        request.timeoutMillis());
+        request.timeoutMillis(),
+        request.namesCondition());
   }
 
   static Request add(long amount) {

@@ -31,7 +31,9 @@ final class Fingerprint {
           case Operation.Delete _ -> "delete";
           case Operation.Expire _ -> "expire";
         };
+    String wording = request.namesCondition() ? " if " : " ";
     return Token.hash(
-        (request.ttlMillis() + " " + condition + " " + function).getBytes(StandardCharsets.UTF_8));
+        (request.ttlMillis() + wording + condition + " " + function)
+            .getBytes(StandardCharsets.UTF_8));
   }
 }
