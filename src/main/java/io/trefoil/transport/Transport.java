@@ -62,6 +62,10 @@ public final class Transport implements PeerNetwork {
   private final IncomingStreams incoming;
   private List<PeerChannel> toFlush = new ArrayList<>();
   private List<Envelope> toSelf = new ArrayList<>();
+
+  /// The last message of this turn; null before the first.
+  private OutgoingMessage last;
+
   private boolean turnEndAwaited;
   private SocketPair socketPair;
   private DatagramSender datagramSender;
@@ -145,7 +149,7 @@ public final class Transport implements PeerNetwork {
       }
       transportCounters.message(Direction.OUT, envelope.message());
       PeerChannel channel = channels.computeIfAbsent(to.address(), this::newChannel);
-      if (channel.collect(OutgoingMessage.of(envelope))) {
+      if (channel.collect(encode(envelope))) {
         toFlush.add(channel);
       }
     }
@@ -153,6 +157,13 @@ public final class Transport implements PeerNetwork {
       turnEndAwaited = true;
       context.runOnContext(_ -> turnEnded());
     }
+  }
+
+  /// A message that goes to several peers is encoded once.
+  private OutgoingMessage encode(Envelope envelope) {
+    boolean isSame = last != null && last.envelope().message().equals(envelope.message());
+    last = isSame ? new OutgoingMessage(envelope, last.encoded()) : OutgoingMessage.of(envelope);
+    return last;
   }
 
   private PeerChannel newChannel(Address destination) {
@@ -163,6 +174,7 @@ public final class Transport implements PeerNetwork {
 
   private void turnEnded() {
     turnEndAwaited = false;
+    last = null;
     if (closed) {
       return;
     }

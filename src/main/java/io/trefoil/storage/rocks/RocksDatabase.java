@@ -19,6 +19,7 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
@@ -312,6 +313,7 @@ public final class RocksDatabase implements AutoCloseable {
   private static ColumnFamilyOptions familyOptions(
       Options common, Cache cache, BloomFilter filter) {
     return new ColumnFamilyOptions(common)
+        .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setWriteBufferSize(WRITE_BUFFER_BYTES)
         .setMaxBytesForLevelBase(FIRST_LEVEL_BYTES)
         .setTargetFileSizeBase(TABLE_BYTES)
