@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 /// (docs/internals/protocols/watch.md).
 public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Void> {
 
+  private final ClusterDirectory directory;
   private final ChangeFollower follower;
   private final ChangeServer server;
 
@@ -41,6 +42,7 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
       Supplier<List<Integer>> gaps,
       KeyRewriter rewriter,
       Set<Rule> rules) {
+    this.directory = directory;
     this.follower = new ChangeFollower(directory, clock, rewriter, rules);
     this.server = new ChangeServer(run, gaps);
   }
@@ -55,8 +57,12 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
       Input<WatchMessage, WatchAlarm> input, Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
     WatchTurn turn = new WatchTurn(now, out);
     switch (input) {
-      case Input.Heard(Peer from, WatchMessage.Follow question) ->
+      case Input.Heard(Peer from, WatchMessage.Follow question) -> {
+        // A disk that may have gone back in time has forgotten promises. Its log is no vote.
+        if (directory.mayCoordinate()) {
           server.asked(from, question, turn);
+        }
+      }
       case Input.Heard(Peer from, WatchMessage.Changes changes) ->
           follower.heard(from, changes, turn);
       case Input.Fired(WatchAlarm.AnswerDue _, _) -> server.answerDue(turn);

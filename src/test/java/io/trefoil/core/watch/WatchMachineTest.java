@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,35 @@ class WatchMachineTest {
     assertEquals(List.of("a"), toldKeys());
     answer(3, 1, 1, List.of(change("a", 1)));
     assertEquals(List.of(), toldKeys(), "it is told once");
+  }
+
+  /// Its disk may have gone back in time. It would copy what it had promised to refuse, and
+  /// followers would count that as a vote.
+  @Test
+  void aNodeShowsItsLogOnlyOnceItsDiskIsConfirmed() {
+    var isConfirmed = new AtomicBoolean();
+    directory =
+        new OnePartition() {
+          @Override
+          public ReplicaSet voters() {
+            return voters;
+          }
+
+          @Override
+          public boolean mayCoordinate() {
+            return isConfirmed.get();
+          }
+        };
+    machine = machine(Rule.ALL);
+    List<Object> answers = new ArrayList<>();
+    Input<WatchMessage, WatchAlarm> question =
+        new Input.Heard<>(directory.peer(new NodeId(1)), new WatchMessage.Follow(0, 0));
+
+    machine.on(question, new Now(0, 0), answers::add);
+    assertEquals(List.of(), answers);
+    isConfirmed.set(true);
+    machine.on(question, new Now(0, 0), answers::add);
+    assertEquals(1, answers.size());
   }
 
   @Test
