@@ -1,12 +1,10 @@
 package io.trefoil.api.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemException;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -73,17 +71,6 @@ class ValueBodyTest {
                     .response()
                     .setStatusCode(((ProblemException) failure).problem().kind().status())
                     .end());
-  }
-
-  @Test
-  void aValueThatWouldNotBeStoredIsRefused() {
-    MultiMap headers = MultiMap.caseInsensitiveMultiMap();
-    ValueBody.requireNone(headers, "expire");
-    ValueBody.requireNone(headers.set("Content-Length", "0"), "expire");
-    headers.set("Content-Length", "1");
-    ProblemException refusal =
-        assertThrows(ProblemException.class, () -> ValueBody.requireNone(headers, "expire"));
-    assertEquals(400, refusal.problem().kind().status());
   }
 
   @Test

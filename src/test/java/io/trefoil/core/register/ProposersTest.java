@@ -25,6 +25,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.wire.StorageCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
@@ -37,6 +38,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Terms, and who proposes if node 0 does not.
 class ProposersTest extends RegisterScript {
   private static final long LAST_MILLIS = HybridTimestamp.LAST_MILLIS;
+
+  /// An old stamp would make a voter that has forgotten it doubt, too, and so on for ever.
+  @Test
+  void aProposerInDoubtPassesOnNoOldStamp() {
+    count(20);
+    network.run(RegisterSettings.DEFAULT_IDEMPOTENCY.plusSeconds(1));
+    network.site(0).start();
+    List<Accept> accepts = collect(Accept.class);
+    write(add(1), 0, 1, 2);
+
+    Ledger ledger = accepts.getLast().proposal().ledger();
+    assertTrue(ledger.outcomes().getFirst().untilMillis() > network.now().wallMillis());
+    assertTrue(ledger.archivedUntilMillis() > network.now().wallMillis());
+  }
 
   @Test
   void onlyTheFirstChangeOfATermIsPrepared() {

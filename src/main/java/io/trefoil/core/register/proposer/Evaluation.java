@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
@@ -40,6 +41,7 @@ final class Evaluation {
   /// With so many results in a ledger, a batch ends after its first change. So it fits a packet.
   private static final int MOST_RESULTS = 8_192;
 
+  private final Key key;
   private final ReplicaSet voters;
   private final Retention retention;
   private final Set<Rule> rules;
@@ -60,7 +62,8 @@ final class Evaluation {
   /// must not replace a value that a returning voter still has.
   ///
   /// @param base the state; its promise is the ballot that the steps follow
-  Evaluation(Register base, ReplicaSet voters, ProposerContext context, Now now) {
+  Evaluation(Key key, Register base, ReplicaSet voters, ProposerContext context, Now now) {
+    this.key = key;
     this.voters = voters;
     this.retention = context.retention();
     this.rules = context.rules();
@@ -76,14 +79,19 @@ final class Evaluation {
     keepOutcomes(base.ledger());
   }
 
+  /// What is kept only out of doubt gets a new time. Otherwise the voters would doubt, too, and
+  /// could pass their doubt back and forth for ever.
   private void keepOutcomes(Ledger ledger) {
     for (StoredOutcome each : ledger.outcomes()) {
-      if (!retention.isOver(each.untilMillis(), now)) {
-        keep(each, outcomes);
+      if (!retention.isOver(key, each.untilMillis(), now)) {
+        keep(each.untilMillis() > wallMillis ? each : retention.renewed(each, now), outcomes);
       }
     }
-    if (!retention.isOver(ledger.archivedUntilMillis(), now)) {
-      archivedUntilMillis = Math.max(archivedUntilMillis, ledger.archivedUntilMillis());
+    long until = ledger.archivedUntilMillis();
+    if (!retention.isOver(key, until, now)) {
+      archivedUntilMillis =
+          Math.max(
+              archivedUntilMillis, until > wallMillis ? until : retention.endMillis(wallMillis));
     }
   }
 

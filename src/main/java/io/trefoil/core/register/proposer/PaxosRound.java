@@ -151,7 +151,7 @@ final class PaxosRound {
 
   /// The archive is asked after the state is known: whatever has left this ledger is there by now.
   private void buildOn(Register state, RegisterTurn turn) {
-    context.retention().learn(base.ledger(), state.ledger(), turn.now());
+    context.retention().learn(topic.key(), base.ledger(), state.ledger(), turn.now());
     base = state;
     List<Long> wanted = archivedKeys(turn.now());
     if (wanted.isEmpty()) {
@@ -166,7 +166,7 @@ final class PaxosRound {
 
   /// The Idempotency-Keys of this round, if the key has an archive (!).
   private List<Long> archivedKeys(Now now) {
-    if (context.retention().isOver(base.ledger().archivedUntilMillis(), now)
+    if (context.retention().isOver(topic.key(), base.ledger().archivedUntilMillis(), now)
         || !has(Rule.ASK_THE_ARCHIVE)) {
       return List.of();
     }
@@ -183,7 +183,7 @@ final class PaxosRound {
       prepare(turn);
       return;
     }
-    evaluation = new Evaluation(base, voters(), context, turn.now());
+    evaluation = new Evaluation(topic.key(), base, voters(), context, turn.now());
     Proposal proposal =
         repair.isPresent()
             ? evaluation.repair(repair.get().restored())

@@ -138,7 +138,7 @@ public final class ExpirySweeper {
     int partition = directory.partitionOf(row.key());
     directory
         .replicaSet(partition)
-        .filter(_ -> archive.isExpired(row.register(), turn.now()))
+        .filter(_ -> archive.isExpired(row.key(), row.register(), turn.now()))
         .ifPresent(set -> archive.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
   }
 

@@ -156,7 +156,7 @@ public final class PartitionCopies {
     if (merge.erasures != store.erasuresOf(merge.partition)) {
       return;
     }
-    if (archive.isExpired(stored.register(), turn.now())) {
+    if (archive.isExpired(stored.key(), stored.register(), turn.now())) {
       finish(merge);
       return;
     }
@@ -186,7 +186,7 @@ public final class PartitionCopies {
       proposer.rewrite(stored.key(), turn);
     } else {
       if (!merged.equals(entry.latest)) {
-        archive.copied(entry.latest, merged, turn.now());
+        archive.copied(stored.key(), entry.latest, merged, turn.now());
         store.install(entry, merged, turn);
         store.resize(entry);
       }

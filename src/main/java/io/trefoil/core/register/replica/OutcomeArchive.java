@@ -2,6 +2,7 @@ package io.trefoil.core.register.replica;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
@@ -62,7 +63,7 @@ public final class OutcomeArchive {
           rowOf(archive, outcome.idempotency()),
           (entry, later) -> {
             if (row.accepted().above(entry.latest.promised())) {
-              retention.learn(entry.latest.ledger(), row.ledger(), later.now());
+              retention.learn(entry.key, entry.latest.ledger(), row.ledger(), later.now());
               store.persist(entry, row, false, later);
               store.resize(entry);
             }
@@ -88,16 +89,16 @@ public final class OutcomeArchive {
   }
 
   /// A register is copied from another voter.
-  public void copied(Register before, Register after, Now now) {
-    retention.learn(before.ledger(), after.ledger(), now);
+  public void copied(Key key, Register before, Register after, Now now) {
+    retention.learn(key, before.ledger(), after.ledger(), now);
   }
 
   /// Whether a register is a row that is no longer needed.
-  public boolean isExpired(Register register, Now now) {
+  public boolean isExpired(Key key, Register register, Now now) {
     return register
         .record()
         .filter(ArchiveRow::isRow)
-        .filter(row -> retention.isOver(row.expiresAtMillis(), now))
+        .filter(row -> retention.isOver(key, row.expiresAtMillis(), now))
         .isPresent();
   }
 
@@ -106,7 +107,7 @@ public final class OutcomeArchive {
     withRow(
         row,
         (entry, later) -> {
-          if (entry.unpersisted == 0 && isExpired(entry.latest, later.now())) {
+          if (entry.unpersisted == 0 && isExpired(entry.key, entry.latest, later.now())) {
             store.forget(entry, copies.of(entry.partition).orElseThrow(), later);
           }
         },

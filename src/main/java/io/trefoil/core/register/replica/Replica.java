@@ -264,7 +264,7 @@ public final class Replica {
         ledger.receiptsUntilMillis() + collector.delay().toMillis() - clock.wallMillis(now);
     long outcomes =
         rules.contains(Rule.OUTLAST_OUTCOMES)
-            ? retention.leftMillis(ledger.outcomesUntilMillis(), now)
+            ? retention.leftMillis(entry.key, ledger.outcomesUntilMillis(), now)
             : 0;
     return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), LONGEST_WAIT.toMillis()));
   }
@@ -392,7 +392,7 @@ public final class Replica {
       return false;
     }
     Ledger known = entry.latest.ledger();
-    retention.learn(known, proposal.ledger(), turn.now());
+    retention.learn(entry.key, known, proposal.ledger(), turn.now());
     pending.add(entry.partition, entry.key, proposal.ballot(), record.valueBytes(), turn.now());
     store.persist(
         entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);

@@ -3,21 +3,30 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.ring.Token;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /// Decides when a stored outcome may be forgotten: when its time has come, by the cluster's time.
 ///
 /// A wrong clock must not end it early. So whenever this node has reason for doubt, it forgets
-/// nothing for one whole period, by its monotonic clock: after its start, after its time has jumped
-/// forward (!), and after it has learned of an outcome that a slow clock may have stamped (!).
+/// nothing for one whole period, by its monotonic clock. That holds for all keys after its start,
+/// and after its time has jumped forward (!). It holds for one key after it has learned of an
+/// outcome that a slow clock may have stamped (!).
 public final class Retention {
 
   /// A stamp may be early by a tenth of the period, which has room for that.
   private static final int TOLERANCE_DIVISOR = 10;
+
+  /// The doubt about further keys becomes doubt about all.
+  private static final int MOST_DOUBTED = 16_384;
 
   private final HybridClock clock;
   private final long periodMillis;
@@ -27,6 +36,9 @@ public final class Retention {
   private long leadMillis = Long.MIN_VALUE;
 
   private long steadySinceMillis;
+
+  /// Since when a key is in doubt, by the hash that it shares with its rows; the oldest first.
+  private final SequencedMap<Long, Long> doubted = new LinkedHashMap<>();
 
   /// @param period how long an outcome is kept
   public Retention(HybridClock clock, Duration period, Set<Rule> rules) {
@@ -47,11 +59,16 @@ public final class Retention {
       steadySinceMillis = now.millis();
     }
     leadMillis = lead;
+    while (!doubted.isEmpty()
+        && (doubted.size() > MOST_DOUBTED
+            || doubted.firstEntry().getValue() + periodMillis <= now.millis())) {
+      steadySinceMillis = Math.max(steadySinceMillis, doubted.pollFirstEntry().getValue());
+    }
   }
 
   /// This node learns of a later ledger of a key. What is new in it should have nearly the whole
   /// period left. If not, either this node had missed it, or its proposer's clock was behind.
-  public void learn(Ledger known, Ledger next, Now now) {
+  public void learn(Key key, Ledger known, Ledger next, Now now) {
     if (next.outcomes().isEmpty() && next.archivedUntilMillis() == 0) {
       return;
     }
@@ -62,8 +79,13 @@ public final class Retention {
       looksOld = looksOld || each.untilMillis() < expected && !known.outcomes().contains(each);
     }
     if (looksOld && rules.contains(Rule.DISTRUST_OLD_STAMPS)) {
-      steadySinceMillis = now.millis();
+      doubted.putLast(hashOf(key), now.millis());
+      observe(now);
     }
+  }
+
+  private static long hashOf(Key key) {
+    return Token.hash(ArchiveRow.placementOf(key));
   }
 
   /// The same outcome, kept for a whole period from now at least.
@@ -73,19 +95,23 @@ public final class Retention {
   }
 
   /// Whether what is kept until that time may be forgotten; true for 0.
-  public boolean isOver(long untilMillis, Now now) {
-    return leftMillis(untilMillis, now) <= 0;
+  public boolean isOver(Key key, long untilMillis, Now now) {
+    return leftMillis(key, untilMillis, now) <= 0;
   }
 
   /// How long it must still be kept; 0 or less if it need not.
-  long leftMillis(long untilMillis, Now now) {
+  long leftMillis(Key key, long untilMillis, Now now) {
     if (untilMillis == 0) {
       return 0;
     }
     observe(now);
     long left = untilMillis - clock.wallMillis(now);
+    long since =
+        doubted.isEmpty()
+            ? steadySinceMillis
+            : Math.max(steadySinceMillis, doubted.getOrDefault(hashOf(key), Long.MIN_VALUE));
     return rules.contains(Rule.DISTRUST_CLOCK_JUMPS)
-        ? Math.max(left, steadySinceMillis + periodMillis - now.millis())
+        ? Math.max(left, since + periodMillis - now.millis())
         : left;
   }
 }
