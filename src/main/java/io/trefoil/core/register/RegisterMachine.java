@@ -174,10 +174,10 @@ public final class RegisterMachine
 
   @Override
   public void copying(int partition, boolean isCopying) {
-    replica.copying(partition, isCopying);
     if (!isCopying) {
       partitionCopies.giveUp(partition);
     }
+    replica.copying(partition, isCopying, turn);
   }
 
   @Override

@@ -107,11 +107,12 @@ class MovingVotersTest {
     RegisterNetwork network = written();
     network.machine(0).copying(0, true);
     delete(network);
-    network.run(6_000);
+    network.run(6_500);
     assertTrue(network.site(0).register(KEY).record().isPresent());
 
-    network.machine(0).copying(0, false);
-    network.run(6_000);
+    // If it went much later, the other voters could copy it back, at every scrub.
+    network.site(0).ask(machine -> machine.copying(0, false));
+    network.run(10);
     assertEquals(Register.EMPTY, network.site(0).register(KEY));
   }
 

@@ -8,6 +8,7 @@ import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
@@ -40,10 +41,11 @@ import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore.Continuation;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// The acceptor: one node's copies of the registers it votes for
@@ -71,7 +73,10 @@ public final class Replica {
   private final RegisterStore store;
   private final PendingKeys pending;
   private final TombstoneCollector collector;
-  private final SortedSet<Integer> copying = new TreeSet<>();
+
+  /// The partitions that are being copied, with the tombstones that wait only for that.
+  private final Map<Integer, Map<Key, Tombstone>> copying = new TreeMap<>();
+
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
   private final LargeAnswers largeAnswers = new LargeAnswers();
   private final Retention retention;
@@ -228,7 +233,7 @@ public final class Replica {
   }
 
   private void collectionDue(Tombstone tombstone, RegisterTurn turn) {
-    KeyLocation location =
+    var location =
         new KeyLocation(tombstone.key(), tombstone.partition(), tombstone.ballot().epoch());
     if (copies.votingEpoch(location) != location.epoch()) {
       return;
@@ -239,8 +244,11 @@ public final class Replica {
           tombstone.partition(), tombstone.key(), later -> collectionDue(tombstone, later), turn);
     } else if (isForgettable(found.get(), tombstone.ballot(), turn.now())
         && tombstone.ballot().at().millis() <= clock.wallMillis(turn.now())) {
-      if (copying.contains(tombstone.partition())
-          || ledgerNeededFor(found.get(), turn.now()).isPositive()) {
+      Map<Key, Tombstone> waiting = copying.get(tombstone.partition());
+      if (waiting != null) {
+        waiting.put(tombstone.key(), tombstone);
+      }
+      if (waiting != null || ledgerNeededFor(found.get(), turn.now()).isPositive()) {
         collectLater(found.get(), turn);
       } else {
         collect(found.get(), tombstone.ballot(), turn);
@@ -272,12 +280,12 @@ public final class Replica {
   /// Begins or ends the copying of a partition from other voters. Their answers may be older than a
   /// tombstone here, so no tombstone is forgotten meanwhile: it keeps the deleted value out. The
   /// floor cannot do that, because it also lies above old records of other keys that are chosen and
-  /// still missing here.
-  public void copying(int partition, boolean isCopying) {
+  /// still missing here. They go as soon as it ends, or other voters would copy them back.
+  public void copying(int partition, boolean isCopying, RegisterTurn turn) {
     if (isCopying) {
-      copying.add(partition);
-    } else {
-      copying.remove(partition);
+      copying.putIfAbsent(partition, new LinkedHashMap<>());
+    } else if (copying.containsKey(partition)) {
+      copying.remove(partition).values().forEach(each -> collectionDue(each, turn));
     }
   }
 
