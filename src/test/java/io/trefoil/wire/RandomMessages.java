@@ -93,7 +93,8 @@ public final class RandomMessages {
         new NodeId(values.bits()),
         values.count(0),
         values.time(),
-        new ClockReading(values.count(0), values.count(0), values.count(0), values.count(0)),
+        new ClockReading(
+            values.count(0), values.count(0), values.count(0), values.count(0), values.count(0)),
         next());
   }
 

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -47,13 +48,25 @@ public final class HybridClock {
     this.node = node;
     this.run = run;
     this.rules = rules;
-    this.median = new MedianClock(run);
+    this.median = new MedianClock(run, rules);
   }
 
   /// The cluster's time: the median of the wall clocks of this node and the peers that it hears.
   /// Milliseconds since 1970.
   public long wallMillis(Now now) {
     return median.millis(now);
+  }
+
+  /// Whether [#wallMillis] is a time on which the cluster has agreed. If not, it may be far behind,
+  /// and no expiry may be computed from it.
+  public boolean knowsTime(Now now) {
+    return median.isAgreed(now);
+  }
+
+  /// A map is in force. The only member of a cluster goes by its own clock.
+  public void mapAdopted(List<NodeId> members) {
+    median.keep(
+        members.equals(List.of(node)) ? MedianClock.Company.NONE : MedianClock.Company.PEERS);
   }
 
   /// How far the last [#wallMillis] may be from the median, in milliseconds. As long as no clock is
@@ -80,8 +93,7 @@ public final class HybridClock {
     return OptionalLong.of(toldSkew);
   }
 
-  /// What the header of a packet to a peer says about clocks. It has the wall clock of this
-  /// machine, never the cluster's time: that depends on what the peers said.
+  /// What the header of a packet to a peer says about clocks.
   public ClockReading reading(NodeId peer, Now now) {
     long wall = rules.contains(Rule.TELL_OWN_CLOCK) ? now.wallMillis() : wallMillis(now);
     return median.reading(peer, wall, now);

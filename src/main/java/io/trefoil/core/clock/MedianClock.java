@@ -1,9 +1,11 @@
 package io.trefoil.core.clock;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Set;
 
 /// The cluster's time: the median of the wall clocks of this node and its peers. A minority of
 /// wrong clocks does not move it.
@@ -13,13 +15,13 @@ import java.util.LinkedHashMap;
 /// time that is closest to its present time. So its time runs evenly as long as it stays in the
 /// range.
 ///
-/// Nodes compare the clocks of their machines, never each other's medians. Otherwise every node
-/// would take over the others' errors and add its own.
+/// An even number of clocks has two in the middle, and either may be the wrong one. Then the time
+/// goes on as it was agreed before, by the monotonic clock (!): NTP calls this holdover. Only there
+/// does the time of a peer count. Otherwise every node would take over the others' errors and add
+/// its own.
 ///
-/// If the wall clock of this machine jumps forward, the machine was suspended, or somebody set the
-/// clock. In the first case the comparisons with the peers are invalid. In the second case this
-/// node's clock is wrong. So the time goes on as before until the next peer answers. If there are
-/// only two clocks, the one that is behind counts. That is right in both cases.
+/// A node that has started, or whose machine may have been suspended, has no agreed time. It takes
+/// the earliest that can be right, until the clocks agree or a peer knows better.
 final class MedianClock {
 
   static final long MILLI = 1_000_000;
@@ -35,12 +37,13 @@ final class MedianClock {
   static final long PERIOD_NANOS = 100_000_000;
 
   /// If the wall clock gains more than this on the monotonic clock, it counts as a jump.
-  private static final long JUMP_NANOS = 250_000_000;
+  static final long JUMP_NANOS = 250_000_000;
 
-  /// How long the time goes on as before after a jump, if no peer answers.
-  private static final long PATIENCE_NANOS = 1_000_000_000;
+  /// Clocks agree if they are known to be so close.
+  static final long AGREEMENT_NANOS = 1_000_000_000;
 
   private final long run;
+  private final boolean holdsOver;
 
   /// By peer, the one that was heard last at the end.
   private final LinkedHashMap<NodeId, PeerClock> peers = new LinkedHashMap<>();
@@ -50,12 +53,51 @@ final class MedianClock {
   private long error;
   private long ownLead;
 
-  /// Until then the time goes on as before, unless a peer answers.
-  private long patientUntil = Long.MIN_VALUE;
+  private long latestLead;
+  private boolean isAgreed;
+  private Company company = Company.UNKNOWN;
+
+  /// Since when the clocks call for a step of the time; never, if they do not.
+  private long stepSinceNanos = Long.MAX_VALUE;
+
+  /// Whether the cluster has other members.
+  enum Company {
+    UNKNOWN,
+    NONE,
+    PEERS
+  }
+
+  /// What some clocks say. Each time is given as its lead on the monotonic clock, in nanoseconds.
+  ///
+  /// @param from the lower middle clock at least
+  /// @param lowerTo the lower middle clock at most
+  /// @param to the upper middle clock at most
+  /// @param agreed the earliest of the times that the peers know; [Long#MAX_VALUE] for none
+  private record Middle(int clocks, long from, long lowerTo, long to, long agreed) {
+
+    /// Where the time goes from there. In holdover all follow the slowest, so they stay together.
+    long follow(long lead) {
+      return clocks == 1
+          ? lead
+          : Math.clamp(clocks % 2 == 0 ? Math.min(lead, agreed) : lead, from, to);
+    }
+  }
 
   /// @param run this node's run
-  MedianClock(long run) {
+  MedianClock(long run, Set<Rule> rules) {
     this.run = run;
+    this.holdsOver = rules.contains(Rule.HOLD_AGREED_TIME);
+  }
+
+  void keep(Company now) {
+    dueNanos = now == company ? dueNanos : Long.MIN_VALUE;
+    company = now;
+  }
+
+  /// Without a map there is no cluster with which the time could disagree.
+  boolean isAgreed(Now now) {
+    millis(now);
+    return isAgreed || company == Company.UNKNOWN;
   }
 
   /// Handles the clocks in a peer's packet.
@@ -66,10 +108,13 @@ final class MedianClock {
       clock = new PeerClock(peerRun);
     }
     if (clock.run() == peerRun) {
+      if (clock.isFromTheFuture(reading, now)) {
+        startAnew(now);
+      }
       boolean wasKnown = clock.isKnown();
       clock.hear(reading, run, now);
       peers.putLast(peer, clock);
-      if (clock.isKnown() && !wasKnown) {
+      if (clock.isKnown() && !(wasKnown && isAgreed)) {
         dueNanos = Math.min(dueNanos, now.nanos());
       }
       forget(now);
@@ -92,9 +137,10 @@ final class MedianClock {
   ClockReading reading(NodeId peer, long wallMillis, Now now) {
     checkJump(now);
     PeerClock clock = peers.get(peer);
+    long agreedMillis = isAgreed ? Math.floorDiv(now.nanos() + latestLead, MILLI) : 0;
     return clock == null
         ? new ClockReading(wallMillis, now.nanos(), 0, 0)
-        : clock.answer(wallMillis, now);
+        : clock.answer(wallMillis, agreedMillis, now);
   }
 
   /// The median, in milliseconds since 1970.
@@ -113,40 +159,83 @@ final class MedianClock {
 
   /// This node's wall clock minus the median, in milliseconds, when it was last computed.
   long skewMillis() {
-    return dueNanos == Long.MIN_VALUE ? 0 : (ownLead - lead) / MILLI;
+    return lead == Long.MAX_VALUE ? 0 : (ownLead - lead) / MILLI;
   }
 
+  /// If the wall clock jumps forward, somebody has set it, or the machine was suspended.
   private void checkJump(Now now) {
-    boolean isComputed = dueNanos != Long.MIN_VALUE;
-    if (isComputed && now.leadNanos() > ownLead + JUMP_NANOS) {
-      peers.values().forEach(peer -> peer.forget(now.nanos()));
-      patientUntil = peers.isEmpty() ? Long.MIN_VALUE : now.nanos() + PATIENCE_NANOS;
-      ownLead = now.leadNanos();
-      dueNanos = now.nanos();
+    if (lead != Long.MAX_VALUE && now.leadNanos() > ownLead + JUMP_NANOS) {
+      startAnew(now);
     }
+  }
+
+  /// The monotonic clock may have stood still, so nothing that was measured with it counts.
+  private void startAnew(Now now) {
+    peers.values().forEach(peer -> peer.forget(now.nanos()));
+    isAgreed = false;
+    stepSinceNanos = Long.MAX_VALUE;
+    ownLead = now.leadNanos();
+    dueNanos = now.nanos();
   }
 
   private void compute(Now now) {
     dueNanos = now.nanos() + PERIOD_NANOS;
-    if (now.nanos() < patientUntil && peers.values().stream().noneMatch(PeerClock::isKnown)) {
-      return;
+    ownLead = now.leadNanos() + MILLI / 2;
+    boolean isAlone = company == Company.NONE;
+    Middle middle = middle(isAlone ? Long.MAX_VALUE : Long.MIN_VALUE, now);
+    if (isAlone || !holdsOver) {
+      lead = Math.clamp(lead, middle.from, middle.lowerTo);
+      isAgreed = true;
+    } else if (isAgreed) {
+      goOn(middle.follow(lead), now);
+    } else {
+      find(middle);
     }
+    latestLead = middle.clocks == 1 ? lead : Math.max(lead, middle.lowerTo);
+    error = Math.max(lead - middle.from, middle.lowerTo - lead);
+  }
+
+  /// A step needs the clocks that were heard since it became due. Otherwise a machine whose node
+  /// was replaced would count twice.
+  private void goOn(long wanted, Now now) {
+    if (Math.abs(wanted - lead) <= JUMP_NANOS) {
+      stepSinceNanos = Long.MAX_VALUE;
+      lead = wanted;
+    } else {
+      stepSinceNanos = Math.min(stepSinceNanos, now.nanos());
+      long confirmed = middle(stepSinceNanos, now).follow(lead);
+      lead = Math.clamp(confirmed, Math.min(lead, wanted), Math.max(lead, wanted));
+    }
+  }
+
+  private void find(Middle middle) {
+    if (middle.clocks == 1) {
+      lead = peers.isEmpty() ? Math.clamp(lead, middle.from, middle.to) : Math.min(lead, middle.to);
+    } else {
+      boolean isNarrow = middle.to - middle.from <= AGREEMENT_NANOS;
+      isAgreed = isNarrow || middle.agreed != Long.MAX_VALUE;
+      lead = isAgreed ? middle.follow(isNarrow ? ownLead : middle.agreed) : middle.from;
+    }
+  }
+
+  /// The own clock, and those of the peers that were heard since then.
+  private Middle middle(long sinceNanos, Now now) {
     var from = new long[peers.size() + 1];
     var to = new long[peers.size() + 1];
     from[0] = now.leadNanos();
     to[0] = from[0] + MILLI - 1;
-    ownLead = from[0] + MILLI / 2;
+    long agreed = Long.MAX_VALUE;
     int count = 1;
     for (PeerClock peer : peers.values()) {
-      if (peer.isKnown()) {
+      if (peer.isKnown() && peer.heardNanos() >= sinceNanos) {
+        agreed = Math.min(agreed, peer.agreedLead(now.nanos()));
         from[count] = peer.leastLead(now.nanos());
         to[count++] = peer.mostLead(now.nanos());
       }
     }
     Arrays.sort(from, 0, count);
     Arrays.sort(to, 0, count);
-    int middle = (count - 1) / 2;
-    lead = Math.clamp(lead, from[middle], to[middle]);
-    error = Math.max(lead - from[middle], to[middle] - lead);
+    int lower = (count - 1) / 2;
+    return new Middle(count, from[lower], to[lower], to[count / 2], agreed);
   }
 }

@@ -77,7 +77,10 @@ final class PeerClock {
     if (isOvertaken || !isPossible(reading)) {
       return;
     }
+    long before = wallLead();
     last = reading;
+    // The peer's machine may have been suspended, with its monotonic clock.
+    known &= wallLead() <= before + MedianClock.JUMP_NANOS;
     heardNanos = now.nanos();
     if (reading.echoRun() == ownRun
         && reading.echoNanos() >= sinceNanos
@@ -95,6 +98,8 @@ final class PeerClock {
 
   private static boolean isPossible(ClockReading reading) {
     return Math.abs(reading.nanos()) < MAX_NANOS
+        && reading.agreedMillis() >= 0
+        && reading.agreedMillis() < MAX_WALL_MILLIS
         && reading.wallMillis() >= 0
         && reading.wallMillis() < MAX_WALL_MILLIS;
   }
@@ -116,6 +121,14 @@ final class PeerClock {
     known = false;
   }
 
+  /// Whether a packet seems to arrive before it was sent. Then this node's clocks stood still.
+  boolean isFromTheFuture(ClockReading reading, Now now) {
+    long drift = (now.nanos() - measuredNanos) / DRIFT;
+    return known
+        && isPossible(reading)
+        && reading.nanos() - now.nanos() > most + drift + MedianClock.AGREEMENT_NANOS;
+  }
+
   /// Whether a packet has made a round trip.
   boolean isKnown() {
     return known;
@@ -131,6 +144,15 @@ final class PeerClock {
     return wallLead() + MedianClock.MILLI + most + (nanos - measuredNanos) / DRIFT;
   }
 
+  /// The same for the cluster's time; [Long#MAX_VALUE] if the peer does not know that, or its own
+  /// clock is known too roughly.
+  long agreedLead(long nanos) {
+    boolean isPrecise = mostLead(nanos) - leastLead(nanos) <= MedianClock.AGREEMENT_NANOS;
+    return isPrecise && last.agreedMillis() != 0
+        ? mostLead(nanos) + (last.agreedMillis() - last.wallMillis()) * MedianClock.MILLI
+        : Long.MAX_VALUE;
+  }
+
   private long wallLead() {
     return last.wallMillis() * MedianClock.MILLI - last.nanos();
   }
@@ -138,11 +160,12 @@ final class PeerClock {
   /// What this node's next packet to the peer says about clocks.
   ///
   /// @param wallMillis the wall clock to tell
-  ClockReading answer(long wallMillis, Now now) {
+  ClockReading answer(long wallMillis, long agreedMillis, Now now) {
     if (earlierRun != 0) {
-      return new ClockReading(wallMillis, now.nanos(), earlierRun, now.nanos() + earlierLead);
+      return new ClockReading(
+          wallMillis, now.nanos(), earlierRun, now.nanos() + earlierLead, agreedMillis);
     }
     long echo = last.nanos() + now.nanos() - heardNanos;
-    return new ClockReading(wallMillis, now.nanos(), run, echo);
+    return new ClockReading(wallMillis, now.nanos(), run, echo, agreedMillis);
   }
 }

@@ -74,6 +74,10 @@ public enum Rule {
 
   /// A node tells others the time of its own wall clock, not the time that it computed from theirs.
   TELL_OWN_CLOCK,
+  /// Where the clocks at hand cannot tell the time, a node goes on from the last agreed time.
+  HOLD_AGREED_TIME,
+  /// No expiry is computed from a time that is not agreed.
+  EXPIRE_BY_AGREED_TIME,
   /// A new member, a new run, and an announced absence are believed only after the member itself
   /// has answered.
   ASK_THE_SUBJECT,

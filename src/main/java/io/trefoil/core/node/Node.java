@@ -371,6 +371,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     watches.on(input, turn.now, EffectAdapter.WATCHES.to(turn));
   }
 
+  private void joined(ClusterMap map) {
+    membership.joined(map.clusterId(), map.members().stream().map(MapMember::address).toList());
+    clock.mapAdopted(map.members().stream().map(MapMember::id).toList());
+  }
+
   /// The handling of one input.
   private final class NodeTurn implements EffectAdapter.Outlet {
 
@@ -391,11 +396,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     public void announce(Event event) {
       if (event instanceof Event.MapAdopted(long epoch)) {
         Notice notice = new Notice.MapAdopted(epoch);
-        maps.map()
-            .ifPresent(
-                map ->
-                    membership.joined(
-                        map.clusterId(), map.members().stream().map(MapMember::address).toList()));
+        maps.map().ifPresent(Node.this::joined);
         toMembership(new Input.Told<>(notice), this);
         toRegisters(new Input.Told<>(notice), this);
         toStabilizer(new Input.Told<>(notice), this);

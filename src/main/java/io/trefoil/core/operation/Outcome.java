@@ -78,6 +78,9 @@ public sealed interface Outcome {
     /// The client's time was over before this node could begin.
     record Late() implements Reason {}
 
+    /// The clocks that this node hears cannot tell the time, so no expiry can be computed.
+    record TimeUnknown() implements Reason {}
+
     /// Too many operations are open on this node.
     record Overloaded() implements Reason {}
 

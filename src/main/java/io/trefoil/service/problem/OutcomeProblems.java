@@ -17,7 +17,7 @@ public final class OutcomeProblems {
         switch (reason) {
           case Reason.NoQuorum _ -> ProblemKind.QUORUM_UNAVAILABLE;
           case Reason.Contended _, Reason.Forgotten _ -> ProblemKind.CONTENDED;
-          case Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
+          case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.DiskFull _ -> ProblemKind.DISK_FULL;
         };
@@ -63,7 +63,7 @@ public final class OutcomeProblems {
   public static ProblemException readFailed(Reason reason) {
     ProblemKind kind =
         switch (reason) {
-          case Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
+          case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.NoQuorum _, Reason.Contended _, Reason.Forgotten _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
@@ -81,6 +81,9 @@ public final class OutcomeProblems {
       case Reason.NoQuorum(List<NodeId> missing) ->
           "%d of the key's replicas did not answer in time.".formatted(missing.size());
       case Reason.Contended _ -> "Nodes disagree on who changes the key, or a clock is far off.";
+      case Reason.TimeUnknown _ ->
+          "This node cannot tell the time: the clocks that it hears disagree, or it hears none."
+              + " Correct the clocks, or start the missing nodes. Writes without a TTL still work.";
       case Reason.NotReady _ -> "This node has no cluster map or no lease yet, or is stopping.";
       case Reason.Late _ ->
           "This node stood still, and the time for the request may have ended meanwhile.";
@@ -96,6 +99,7 @@ public final class OutcomeProblems {
       case Reason.NoQuorum(List<NodeId> missing) -> missing;
       case Reason.DiskFull(List<NodeId> full) -> full;
       case Reason.Contended _,
+          Reason.TimeUnknown _,
           Reason.NotReady _,
           Reason.Late _,
           Reason.Overloaded _,

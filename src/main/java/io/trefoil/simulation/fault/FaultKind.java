@@ -44,6 +44,8 @@ public enum FaultKind {
   BAD_LINK,
   /// One clock steps by up to an hour either way, and back.
   CLOCK_STEP,
+  /// One clock steps likewise and stays wrong. Another process is killed and started again.
+  CLOCK_STEP_AND_RESTART,
   /// The clocks of one machine run up to a tenth too fast or too slow.
   CLOCK_SKEW,
   /// One disk becomes up to a hundred times as slow.
@@ -110,6 +112,12 @@ public enum FaultKind {
       case DEAF -> isolate(host, hosts, (deaf, each) -> new Fault.OneWay(each, deaf));
       case BAD_LINK -> episode(new Fault.Link(host, other, bad(random)), new Fault.Reconnect());
       case CLOCK_STEP -> clockStep(host, random.nextLong(-HOUR_MILLIS, HOUR_MILLIS + 1));
+      case CLOCK_STEP_AND_RESTART ->
+          new Episode(
+              List.of(
+                  new Fault.ClockStep(host, random.nextLong(-HOUR_MILLIS, HOUR_MILLIS + 1)),
+                  new Fault.Crash(other)),
+              List.of(new Fault.Restart(other)));
       case CLOCK_SKEW ->
           episode(
               new Fault.ClockSkew(host, random.nextDouble(-MAX_SKEW, MAX_SKEW)),

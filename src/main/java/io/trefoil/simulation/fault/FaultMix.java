@@ -144,6 +144,7 @@ public enum FaultMix {
   /// strangers send false messages, and some nodes are of the next release.
   MAYHEM(
       Duration.ofSeconds(2),
+      FaultKind.CLOCK_STEP_AND_RESTART,
       FaultKind.FORGE,
       FaultKind.CRASH,
       FaultKind.CRASH,

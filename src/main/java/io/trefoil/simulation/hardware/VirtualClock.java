@@ -59,6 +59,11 @@ public final class VirtualClock {
     return (long) Math.ceil(virtualNanos * speed());
   }
 
+  /// Whether the clocks have the right speed.
+  public boolean hasRightSpeed() {
+    return partsPerMillion == 0;
+  }
+
   private double speed() {
     return 1 + partsPerMillion / PARTS;
   }

@@ -17,6 +17,7 @@ public final class Invariants {
   /// Checks the rules for every event of a world from now on.
   public static void watch(World world) {
     world.observe(new OneMapPerEpoch(world));
+    world.observe(new OneWrongClockIsOutvoted(world));
     world.observe(new EpochsOnlyGrow(world));
     world.observe(new LeasesLapse(world));
     world.observe(new PromisesAreKept(world));

@@ -62,6 +62,7 @@ public record PacketHeader(
         .setAt(at.bits())
         .setWallMillis(clocks.wallMillis())
         .setNanos(clocks.nanos())
+        .setAgreedMillis(clocks.agreedMillis())
         .setEchoRun(clocks.echoRun())
         .setEchoNanos(clocks.echoNanos())
         .build();
@@ -77,6 +78,10 @@ public record PacketHeader(
         ModelCodec.epoch(wire.getEpoch()),
         new HybridTimestamp(wire.getAt()),
         new ClockReading(
-            wire.getWallMillis(), wire.getNanos(), wire.getEchoRun(), wire.getEchoNanos()));
+            wire.getWallMillis(),
+            wire.getNanos(),
+            wire.getEchoRun(),
+            wire.getEchoNanos(),
+            wire.getAgreedMillis()));
   }
 }

@@ -1,6 +1,7 @@
 package io.trefoil.core.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Now;
@@ -222,6 +223,22 @@ class ClusterTimeTest {
     }
     assertEquals(0, clock.reading(new NodeId(2), at).echoRun());
     assertEquals(7, clock.reading(new NodeId(3), at).echoRun());
+  }
+
+  /// A virtual machine that was paused with both its clocks: its own cannot tell.
+  @Test
+  void aPacketFromTheFutureShowsThatTheOwnTimeStoodStill() {
+    threeRightClocks();
+    Machine paused = machines.getFirst();
+    Machine peer = machines.getLast();
+    paused.clock.mapAdopted(machines.stream().map(machine -> machine.id).toList());
+    talk(10 * SECOND, (_, _) -> 1);
+    assertTrue(paused.clock.knowsTime(paused.at(now)));
+
+    ClockReading later = peer.clock.reading(paused.id, peer.at(now + 20 * SECOND));
+    paused.clock.compare(peer.id, peer.run, later, paused.at(now));
+
+    assertFalse(paused.clock.knowsTime(paused.at(now)));
   }
 
   private void threeRightClocks() {

@@ -131,7 +131,8 @@ class PacketCodecTest {
             new NodeId(-1),
             Long.MAX_VALUE,
             new HybridTimestamp(-1),
-            new ClockReading(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
+            new ClockReading(
+                Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
 
     assertTrue(
         PacketCodec.encode(UNSEALED, header, List.of()).length <= PacketCodec.OVERHEAD_BYTES);

@@ -91,7 +91,7 @@ public final class Coordinator {
       RegisterTurn turn) {
     Key key = request.operation().key();
     int partition = directory.partitionOf(key);
-    Optional<Outcome> atOnce = answerAtOnce(request.operation(), partition);
+    Optional<Outcome> atOnce = answerAtOnce(request, partition, turn.now());
     if (atOnce.isPresent()) {
       then.accept(atOnce.get(), turn);
       return;
@@ -104,13 +104,17 @@ public final class Coordinator {
   }
 
   /// The outcome of an operation for which no voter is asked.
-  private Optional<Outcome> answerAtOnce(Operation operation, int partition) {
+  private Optional<Outcome> answerAtOnce(Request request, int partition, Now now) {
     if (open.size() >= maxOpen) {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.Overloaded()));
     }
     if (!trips.mayAsk(partition)) {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.NotReady()));
     }
+    if (trips.lacksTimeFor(request, now)) {
+      return Optional.of(new Outcome.NotDone(new Outcome.Reason.TimeUnknown()));
+    }
+    Operation operation = request.operation();
     boolean isReserved = ArchiveRow.isRow(operation.key());
     return switch (operation) {
       case Operation.Get _ when isReserved -> Optional.of(new Outcome.Found(Optional.empty()));

@@ -21,6 +21,7 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class Evaluation {
 
   private final Key key;
   private final ReplicaSet voters;
+  private final RoundTrips trips;
   private final Retention retention;
   private final Set<Rule> rules;
   private final Now now;
@@ -65,6 +67,7 @@ final class Evaluation {
   Evaluation(Key key, Register base, ReplicaSet voters, ProposerContext context, Now now) {
     this.key = key;
     this.voters = voters;
+    this.trips = context.trips();
     this.retention = context.retention();
     this.rules = context.rules();
     this.now = now;
@@ -148,7 +151,9 @@ final class Evaluation {
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
     List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
-      if (room-- <= 0 && !results.isEmpty() || !submission.gate().admits(results.size(), now)) {
+      if (room-- <= 0 && !results.isEmpty()
+          || trips.lacksTimeFor(request, now)
+          || !submission.gate().admits(results.size(), now)) {
         break;
       }
       kinds.add(request.operation().kind());

@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -82,6 +83,13 @@ public final class RoundTrips {
   /// The cluster's time, in milliseconds since 1970.
   public long wallMillis(Now now) {
     return clock.wallMillis(now);
+  }
+
+  /// Whether a request sets an expiry, and this node cannot tell the time for it (!).
+  public boolean lacksTimeFor(Request request, Now now) {
+    return request.ttlMillis() != 0
+        && !clock.knowsTime(now)
+        && rules.contains(Rule.EXPIRE_BY_AGREED_TIME);
   }
 
   private Optional<RoundTrip> find(RoundId id) {
