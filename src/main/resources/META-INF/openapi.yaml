@@ -1165,9 +1165,18 @@ components:
                 type: urn:trefoil:problem:quorum-unavailable
                 title: Too few replicas answered
                 status: 503
-                detail: 2 of the key's replicas did not answer in time. Nothing was done.
+                detail: 'Too few replicas are left: 2 cannot be reached. Nothing was done.'
                 outcome: none
                 missing: [node-2, node-3]
+            timeout:
+              value:
+                type: urn:trefoil:problem:timeout
+                title: The time for the request ended
+                status: 503
+                detail: >-
+                  The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but
+                  they may be slow, have no lease, or have just failed. Nothing was done.
+                outcome: none
             contended:
               value:
                 type: urn:trefoil:problem:contended
@@ -1189,7 +1198,7 @@ components:
                 title: The outcome is unknown
                 status: 503
                 detail: >-
-                  2 of the key's replicas did not answer in time. The write may or may not have been
+                  Too few replicas are left: 2 cannot be reached. The write may or may not have been
                   done.
                 outcome: unknown
                 missing: [node-2, node-3]
@@ -1222,7 +1231,7 @@ components:
           type: string
           enum: [refused, none, unknown]
         missing:
-          description: The names of the replicas that did not answer in time.
+          description: The names of the replicas that cannot be reached, or have no space.
           type: array
           items: {type: string}
         version:

@@ -58,8 +58,7 @@ final class TotalCount {
   static ProblemException late() {
     return new ProblemException(
         Problem.of(
-            ProblemKind.QUORUM_UNAVAILABLE,
-            "There was not enough time to count all keys (Trefoil-Timeout)."));
+            ProblemKind.TIMEOUT, "There was not enough time to count all keys (Trefoil-Timeout)."));
   }
 
   private Uni<KeysView> page(int partition, Optional<Key> after) {

@@ -104,6 +104,13 @@ class OutcomesTest extends ApiTest {
     assertProblem(ending(method, new NotDone(new Forgotten())), 503, "contended", "none");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"GET", "PUT", "POST", "DELETE"})
+  void aTimeoutIsCalledATimeout(String method) {
+    assertProblem(ending(method, new NotDone(new Reason.TimedOut())), 503, "timeout", "none")
+        .header("Retry-After", "1");
+  }
+
   @Test
   void headTellsTheStatusAlone() {
     node.next(new NotDone(NO_QUORUM));

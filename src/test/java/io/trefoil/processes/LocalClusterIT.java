@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Patient;
@@ -157,12 +156,7 @@ class LocalClusterIT {
     assertEquals("none", problem.path("outcome").asText());
     List<String> missing = new ArrayList<>();
     problem.path("missing").forEach(name -> missing.add(name.asText()));
-    if (missing.remove("node-1")) {
-      // On a slow machine its lease has ended by now, so it does not vote either.
-      String health = cluster.endpoints(1) + "/q/health/ready";
-      Awaitility.await()
-          .until(() -> RestAssured.get(health).asString().matches("(?s).*\"lease\": ?false.*"));
-    }
+
     assertEquals(List.of("node-2", "node-3"), missing.stream().sorted().toList());
   }
 

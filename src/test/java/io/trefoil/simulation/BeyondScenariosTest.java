@@ -154,6 +154,7 @@ class BeyondScenariosTest {
     write(cluster, "a", new Condition.Absent());
     List<Integer> replicas = cluster.replicas(KEY);
     replicas.forEach(cluster::crash);
+    cluster.run(Duration.ofSeconds(5));
     int coordinator = cluster.anyRunning();
     Outcome read = cluster.ask(coordinator, Cluster.get(KEY));
     var reason = (Outcome.Reason.NoQuorum) ((Outcome.NotDone) read).reason();

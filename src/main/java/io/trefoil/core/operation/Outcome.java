@@ -64,10 +64,13 @@ public sealed interface Outcome {
   /// Why an operation has no definite result.
   sealed interface Reason {
 
-    /// Too few voters answered in time.
+    /// So many voters are down that the others are no quorum.
     ///
-    /// @param missing the voters that did not answer
+    /// @param missing the voters that membership does not hold to be alive
     record NoQuorum(List<NodeId> missing) implements Reason {}
+
+    /// The client's time ended, although enough voters seem to be alive.
+    record TimedOut() implements Reason {}
 
     /// Voters answered, but another proposer interfered, or a clock was far off.
     record Contended() implements Reason {}

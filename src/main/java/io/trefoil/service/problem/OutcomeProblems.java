@@ -16,6 +16,7 @@ public final class OutcomeProblems {
     ProblemKind kind =
         switch (reason) {
           case Reason.NoQuorum _ -> ProblemKind.QUORUM_UNAVAILABLE;
+          case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
           case Reason.Contended _, Reason.Forgotten _ -> ProblemKind.CONTENDED;
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
@@ -65,6 +66,7 @@ public final class OutcomeProblems {
         switch (reason) {
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
+          case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
           case Reason.NoQuorum _, Reason.Contended _, Reason.Forgotten _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
         };
@@ -79,7 +81,9 @@ public final class OutcomeProblems {
   private static String explain(Reason reason) {
     return switch (reason) {
       case Reason.NoQuorum(List<NodeId> missing) ->
-          "%d of the key's replicas did not answer in time.".formatted(missing.size());
+          "Too few replicas are left: %d cannot be reached.".formatted(missing.size());
+      case Reason.TimedOut _ ->
+          "The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but they may be slow, have no lease, or have just failed.";
       case Reason.Contended _ -> "Nodes disagree on who changes the key, or a clock is far off.";
       case Reason.TimeUnknown _ ->
           "This node cannot tell the time: the clocks that it hears disagree, or it hears none."
@@ -100,6 +104,7 @@ public final class OutcomeProblems {
       case Reason.DiskFull(List<NodeId> full) -> full;
       case Reason.Contended _,
           Reason.TimeUnknown _,
+          Reason.TimedOut _,
           Reason.NotReady _,
           Reason.Late _,
           Reason.Overloaded _,

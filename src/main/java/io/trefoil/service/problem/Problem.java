@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param kind its name, status and title
 /// @param effect whether the operation was done
 /// @param detail one sentence about this case
-/// @param missing the replicas that did not answer in time
+/// @param missing the replicas that cannot be reached, or have no space
 /// @param current the version of the key's value, if a condition on it did not hold
 public record Problem(
     ProblemKind kind,

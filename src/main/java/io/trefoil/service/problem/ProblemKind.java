@@ -19,6 +19,7 @@ public enum ProblemKind {
   ANSWER_NOT_READ(408, OperationEffect.NONE, "The client did not read the answer in time"),
   VALUE_TOO_LARGE(413, OperationEffect.NONE, "The value is too large"),
   QUORUM_UNAVAILABLE(503, OperationEffect.NONE, "Too few replicas answered"),
+  TIMEOUT(503, OperationEffect.NONE, "The time for the request ended"),
   CONTENDED(503, OperationEffect.NONE, "Several nodes competed for the key"),
   OUTCOME_UNKNOWN(503, OperationEffect.UNKNOWN, "The outcome is unknown"),
   OVERLOADED(429, OperationEffect.NONE, "This node has too many operations under way"),
@@ -69,7 +70,7 @@ public enum ProblemKind {
   /// Retry-After.
   public boolean isTemporary() {
     return switch (this) {
-      case QUORUM_UNAVAILABLE, CONTENDED, OVERLOADED, NOT_READY, NOT_SAFE_TO_STOP -> true;
+      case QUORUM_UNAVAILABLE, TIMEOUT, CONTENDED, OVERLOADED, NOT_READY, NOT_SAFE_TO_STOP -> true;
       case NOT_FOUND,
           ALREADY_EXISTS,
           PRECONDITION_FAILED,

@@ -170,7 +170,8 @@ class ListingMachineTest {
   void aVoterWithoutALeaseDoesNotAnswer() {
     net.site(1).mayVote = false;
     net.site(2).mayVote = false;
-    assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
+    var failed = assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
+    assertEquals(new Outcome.Reason.TimedOut(), failed.reason());
   }
 
   @Test

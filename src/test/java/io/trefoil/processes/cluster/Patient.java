@@ -28,8 +28,8 @@ public final class Patient {
   }
 
   /// Repeats a command with `--json` that is expected to fail, until the node has tried it and
-  /// knows the outcome. A node that has just stalled answers `not-ready` without trying. A write
-  /// has an unknown outcome while dead nodes count as alive.
+  /// knows the outcome. A node that has just stalled answers `not-ready` without trying. While dead
+  /// nodes count as alive, a request times out, and a write has an unknown outcome.
   ///
   /// @return the exit code of the last run
   public static int runUntilKnown(TestConsole console, String... arguments) {
@@ -38,6 +38,9 @@ public final class Patient {
         .pollDelay(Duration.ZERO)
         .until(
             () -> console.run(arguments),
-            code -> code != ExitCode.UNKNOWN.code() && !console.out().contains("not-ready"));
+            code ->
+                code != ExitCode.UNKNOWN.code()
+                    && !console.out().contains("not-ready")
+                    && !console.out().contains("\"timeout\""));
   }
 }

@@ -74,6 +74,7 @@ record RegisterWords(Names names) {
   private String reason(Outcome.Reason reason) {
     return switch (reason) {
       case Outcome.Reason.NoQuorum(var missing) -> "no quorum without " + names.nodes(missing);
+      case Outcome.Reason.TimedOut() -> "timed out";
       case Outcome.Reason.Contended() -> "contended";
       case Outcome.Reason.NotReady() -> "not ready";
       case Outcome.Reason.Late() -> "late";

@@ -88,7 +88,7 @@ public final class KeyLister {
     }
     if (turn.nanos() >= listing.deadlineNanos) {
       open.remove(number);
-      fail(listing.command, new Outcome.Reason.NoQuorum(merge(listing).missing()), turn);
+      fail(listing.command, merge(listing).obstacle(), turn);
     } else {
       listing.repeats++;
       ask(listing, turn);

@@ -7,12 +7,13 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.Silence;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -58,17 +59,17 @@ final class PageMerge {
     return partitions(directory, scope).allMatch(partition -> isCovered(set(partition), partition));
   }
 
-  /// The voters without which there is no quorum of some partition.
-  List<NodeId> missing() {
-    var missing = new LinkedHashSet<NodeId>();
-    partitions(directory, scope)
-        .filter(partition -> !isCovered(set(partition), partition))
-        .forEach(
-            partition -> {
-              missing.addAll(set(partition).all());
-              missing.removeAll(counting(set(partition), partition));
-            });
-    return List.copyOf(missing);
+  /// Why some partitions are not covered.
+  Outcome.Reason obstacle() {
+    return Silence.reason(uncovered().mapToObj(this::set).toList(), this::isAlive);
+  }
+
+  private IntStream uncovered() {
+    return partitions(directory, scope).filter(partition -> !isCovered(set(partition), partition));
+  }
+
+  private boolean isAlive(NodeId voter) {
+    return answers.containsKey(voter) || directory.isReachable(voter);
   }
 
   /// The partitions of a scope.

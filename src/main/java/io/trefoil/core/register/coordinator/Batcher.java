@@ -18,6 +18,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.Silence;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.ring.ReplicaSet;
@@ -262,8 +263,7 @@ public final class Batcher {
 
   private Outcome.Reason silence(KeyBatch batch) {
     ReplicaSet voters = trips.voters(batch.topic.partition());
-    return new Outcome.Reason.NoQuorum(
-        voters.where(voter -> batch.proposers.contains(voter) || !trips.live().contains(voter)));
+    return Silence.reason(List.of(voters), trips.live()::contains);
   }
 
   private void end(KeyBatch batch, int valueBytes, RegisterTurn turn) {

@@ -62,7 +62,7 @@ final class KeyQueue {
 
   private Optional<Repair> repair = Optional.empty();
   private Optional<PaxosRound> round = Optional.empty();
-  private Outcome.Reason lastObstacle = new Outcome.Reason.Contended();
+  private Outcome.Reason lastObstacle = new Outcome.Reason.TimedOut();
   private boolean wasRepair;
   private boolean isPaused;
   private boolean isArchiving;

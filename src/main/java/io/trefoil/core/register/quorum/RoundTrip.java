@@ -13,6 +13,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.register.protocol.Silence;
 import io.trefoil.core.ring.Quorum;
 import java.time.Duration;
 import java.util.List;
@@ -96,9 +97,11 @@ public abstract class RoundTrip {
 
   /// Why it has not ended so far.
   public final Outcome.Reason obstacle() {
-    return Quorum.isPossibleWithout(tally.voters(), tally.missing())
+    return tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())
         ? new Outcome.Reason.Contended()
-        : new Outcome.Reason.NoQuorum(tally.missing());
+        : Silence.reason(
+            List.of(tally.voters()),
+            voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
   }
 
   /// Asks no more.
