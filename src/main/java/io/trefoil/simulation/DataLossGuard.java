@@ -49,9 +49,13 @@ public final class DataLossGuard {
     }
   }
 
-  /// Whether every key is stored three times, so that the cluster can do without any one node.
-  boolean isWhole() {
-    return canLoseDisk && !decayed;
+  /// How many nodes, whichever they are, the cluster must be able to do without once it is stable.
+  int dispensable() {
+    if (!canLoseDisk || decayed) {
+      return 0;
+    }
+    int copies = newest(running().stream()).orElseThrow().replication();
+    return (Math.min(copies, world.hosts().size()) - 1) / 2;
   }
 
   /// Whether the nodes that run can keep all copies of each key by themselves.

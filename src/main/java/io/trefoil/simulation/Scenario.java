@@ -1,5 +1,6 @@
 package io.trefoil.simulation;
 
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.workload.Bulk;
 import io.trefoil.simulation.workload.BusyKeys;
@@ -82,7 +83,8 @@ public enum Scenario {
   LOCKS(FaultMix.FREEZES, _ -> new Locks(5, 8)),
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
   /// disks lose parts of their content, strangers send false messages, and some nodes are of the
-  /// next release: every fault there is.
+  /// next release: every fault there is. Keys have three or five copies, and the operator changes
+  /// that.
   MAYHEM(FaultMix.MAYHEM, Scenario::allKinds),
   /// Many keys are created, read, updated and deleted, without faults.
   BULK(FaultMix.CALM, _ -> new Bulk(10, 500, Duration.ZERO)),
@@ -164,6 +166,9 @@ public enum Scenario {
       return world;
     }
     var shape = ClusterShape.draw(streams.stream("premises"), quiet.hosts(), this == JOINS);
+    if (this == MAYHEM && streams.stream("replication").nextBoolean()) {
+      world = world.withReplication(ClusterMap.HIGH_REPLICATION);
+    }
     boolean isSurviving = this == REUNIONS || this == FORKS;
     return (isSurviving ? shape.surviving() : shape).applied(world);
   }

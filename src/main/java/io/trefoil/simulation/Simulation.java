@@ -23,6 +23,7 @@ import io.trefoil.simulation.world.Trace;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -189,7 +190,7 @@ public final class Simulation {
       // Clients still repeat operations whose outcomes are remembered.
       world.run(world.settings().idempotency());
     }
-    if (changesMaps() && !killOne()) {
+    if (changesMaps() && !killSome()) {
       return false;
     }
     boolean recovers =
@@ -206,18 +207,23 @@ public final class Simulation {
     return haveEnded;
   }
 
-  /// Kills any one node, if the cluster can do without it. As soon as the others notice that, they
-  /// must serve every key, and make new copies if they are enough. False if they do not notice it.
-  private boolean killOne() {
+  /// Kills as many nodes as the cluster can do without: one, or two with five copies. As soon as
+  /// the others notice that, they must serve every key, and make new copies if they are enough.
+  /// False if they do not notice it.
+  private boolean killSome() {
     dataLossGuard.update();
-    if (!dataLossGuard.isWhole()) {
-      return true;
+    List<Host> spared = new ArrayList<>(world.hosts());
+    List<NodeId> victims = new ArrayList<>();
+    for (int left = dataLossGuard.dispensable(); left > 0; left--) {
+      Host victim = spared.remove(clients.random().nextInt(spared.size()));
+      victims.add(victim.id());
+      world.apply(new Fault.Crash(victim.number()));
     }
-    Host victim = world.host(clients.random().nextInt(settings.nodes()));
-    world.apply(new Fault.Crash(victim.number()));
     return await(
         NOTICED_WITHIN,
-        () -> world.hosts().stream().noneMatch(host -> isReachable(victim.id(), host)),
+        () ->
+            victims.stream()
+                .allMatch(dead -> spared.stream().noneMatch(host -> isReachable(dead, host))),
         "a dead node is noticed");
   }
 

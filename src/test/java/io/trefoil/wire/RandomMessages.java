@@ -397,7 +397,9 @@ public final class RandomMessages {
           new MapMessage.Answered(values.count(1), values.maybe(() -> "no: " + values.text(99)));
       case MapMessage.Answered _ ->
           new MapMessage.MayStop(values.count(1), values.text(99), values.bits());
-      case MapMessage.MayStop _ -> new MapMessage.Survey(values.count(1), values.partitionOrNone());
+      case MapMessage.MayStop _ -> new MapMessage.Replicate(values.count(1), 5, values.bits());
+      case MapMessage.Replicate _ ->
+          new MapMessage.Survey(values.count(1), values.partitionOrNone());
       case MapMessage.Survey _ ->
           new MapMessage.Surveyed(
               values.count(1), values.nodeUsages(), values.nodes(), values.nodes());

@@ -295,7 +295,7 @@ public final class RandomValues {
       changed.put(below(1_000), set.epoch() > base ? set : set.moving(epoch, set.target()));
     }
     return new MapDelta(
-        bits(), base, epoch, map.members(), map.council(), changed, oneOf(0L, base));
+        bits(), base, epoch, oneOf(3, 5), map.members(), map.council(), changed, oneOf(0L, base));
   }
 
   private ReplicaSet replicaSet(List<NodeId> ids, long epoch) {

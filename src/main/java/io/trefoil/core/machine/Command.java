@@ -30,6 +30,10 @@ public sealed interface Command {
   /// with what is left.
   record GiveUp(long number, String name) implements OfSteward {}
 
+  /// Changes the number of copies of each key. It is answered when the map has the number. The
+  /// partitions move afterwards.
+  record SetReplication(long number, int copies) implements OfSteward {}
+
   /// Asks whether a member may be stopped for a while. A yes is valid for some time. Two members
   /// that are needed together do not both get one.
   record PrepareStop(long number, String name) implements OfSteward {}

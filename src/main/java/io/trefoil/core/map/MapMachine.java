@@ -50,6 +50,7 @@ import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Prepare;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
@@ -91,7 +92,6 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// The epoch grows by this much when an operator forces a council. The lost members may have
   /// decided maps that this node does not know; these have lower epochs.
   private static final long FORCED_LEAP = 1_000;
-
   private final Peer me;
   private final NodeView view;
   private final DurabilityBarrier barrier = new DurabilityBarrier();
@@ -274,6 +274,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case ReportAnswer noted -> councilClient.noted(from.id(), noted, turn);
       case Outdated outdated -> outdated(from, outdated, turn);
       case Order order -> council.ordered(from, order, turn);
+      case Replicate order -> council.ordered(from, order, turn);
       case MayStop question -> council.mayStop(from, question, turn);
       case Survey question -> council.surveyed(from, question, turn);
       case Answered answered -> orderClient.answered(answered, turn);

@@ -82,7 +82,8 @@ public record ReplicaSet(
   }
 
   /// A voter with a damaged copy leaves the old voters, and joins again as a new one if the target
-  /// lists it. The two others of three must then agree. Every earlier quorum contained one of them.
+  /// lists it. A majority of the others must then agree, and every earlier quorum contained one of
+  /// these.
   public ReplicaSet readmitting(long next, NodeId node, List<NodeId> to) {
     List<NodeId> left = without(node, old);
     List<Absent> missing = absent.stream().filter(each -> !each.node.equals(node)).toList();

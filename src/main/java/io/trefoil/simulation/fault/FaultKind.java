@@ -1,5 +1,6 @@
 package io.trefoil.simulation.fault;
 
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
@@ -63,6 +64,9 @@ public enum FaultKind {
   DRAIN,
   /// A node is ordered to leave, and later leaves.
   LEAVE,
+  /// Three or five copies are ordered, and later the other number.
+  REPLICATE,
+
   /// A process announces that it will be back, stops, and is started again.
   STOP,
   /// A stranger sends false claims and false maps.
@@ -137,6 +141,7 @@ public enum FaultKind {
       case DRAIN ->
           episode(new Fault.Order(host, Standing.LEAVING), new Fault.Order(host, Standing.ACTIVE));
       case LEAVE -> episode(new Fault.Order(host, Standing.LEAVING), new Fault.Stop(host, true));
+      case REPLICATE -> replicate(random.nextBoolean());
       case STOP -> episode(new Fault.Stop(host, false), new Fault.Restart(host));
       case FORGE -> new Episode(List.of(new Fault.Forge(host)), List.of());
     };
@@ -155,6 +160,12 @@ public enum FaultKind {
       }
     }
     return new Episode(begin, List.of(new Fault.Reconnect()));
+  }
+
+  private static Episode replicate(boolean isRaisedFirst) {
+    var three = new Fault.Replicate(ClusterMap.DEFAULT_REPLICATION);
+    var five = new Fault.Replicate(ClusterMap.HIGH_REPLICATION);
+    return isRaisedFirst ? episode(five, three) : episode(three, five);
   }
 
   private static Episode clockStep(int host, long millis) {

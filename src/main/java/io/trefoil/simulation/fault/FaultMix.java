@@ -141,7 +141,8 @@ public enum FaultMix {
       FaultKind.SLOW_DISK,
       FaultKind.FAILING_DISK),
   /// The same, and nodes change their addresses, links flap, disks lose parts of their content,
-  /// strangers send false messages, and some nodes are of the next release.
+  /// strangers send false messages, the number of copies changes, and some nodes are of the next
+  /// release.
   MAYHEM(
       Duration.ofSeconds(2),
       FaultKind.CLOCK_STEP_AND_RESTART,
@@ -156,6 +157,8 @@ public enum FaultMix {
       FaultKind.MOVE,
       FaultKind.MOVE,
       FaultKind.SWAP,
+      FaultKind.REPLICATE,
+      FaultKind.REPLICATE,
       FaultKind.UPGRADE,
       FaultKind.JOIN,
       FaultKind.DRAIN,

@@ -269,6 +269,7 @@ public final class World {
       case Fault.FreeDisk(int host) -> fill(hosts.get(host), Host.ROOMY);
       case Fault.Decay(int host) -> hosts.get(host).disk.decay(eventLoop.disks);
       case Fault.Order(int host, Standing standing) -> order(hosts.get(host).name(), standing);
+      case Fault.Replicate(int copies) -> order(new Command.SetReplication(++asked, copies));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
     }
@@ -290,13 +291,15 @@ public final class World {
     }
   }
 
-  /// Gives an operator's order to the first node that runs.
   private void order(String name, Standing standing) {
-    long number = ++asked;
-    var command =
+    order(
         standing == Standing.LEAVING
-            ? new Command.Decommission(number, name)
-            : new Command.Recommission(number, name);
+            ? new Command.Decommission(++asked, name)
+            : new Command.Recommission(++asked, name));
+  }
+
+  /// Gives an operator's order to the first node that runs.
+  private void order(Command command) {
     hosts.stream()
         .filter(host -> host.status() == Status.UP)
         .findFirst()

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.world;
 
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
@@ -50,7 +51,7 @@ public record WorldSettings(
   private static final Duration IDEMPOTENCY = Duration.ofSeconds(6);
 
   private static final int PARTITIONS = 64;
-  private static final int REPLICATION = 3;
+
   private static final int TOKENS = 64;
 
   /// Refuses a world without hosts, or with more seeds than hosts.
@@ -73,7 +74,7 @@ public record WorldSettings(
         LinkQuality.GOOD,
         Duration.ofMillis(2),
         new Partitions(PARTITIONS),
-        REPLICATION,
+        ClusterMap.DEFAULT_REPLICATION,
         TOKENS,
         MembershipSettings.DEFAULT,
         MapPolicy.DEFAULT,
@@ -163,6 +164,23 @@ public record WorldSettings(
         membership,
         policy,
         other,
+        production);
+  }
+
+  /// The same with another number of copies in the first map.
+  public WorldSettings withReplication(int count) {
+    return new WorldSettings(
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        partitions,
+        count,
+        tokens,
+        membership,
+        policy,
+        copies,
         production);
   }
 

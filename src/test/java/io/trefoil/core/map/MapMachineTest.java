@@ -421,7 +421,7 @@ final class MapMachineTest {
   void aDeltaOfPartitionsThatThereAreNotIsNothing() {
     ClusterMap second = moving(MAP, 3);
     var changed = new TreeMap<>(Map.of(4_096, second.replicaSet(3)));
-    var delta = new MapDelta(77, 1, 2, MAP.members(), MAP.council(), changed, 0);
+    var delta = new MapDelta(77, 1, 2, 3, MAP.members(), MAP.council(), changed, 0);
     assertEquals(Optional.empty(), delta.applied(MAP));
     assertEquals(Optional.empty(), MapDelta.between(1, second).orElseThrow().applied(second));
   }

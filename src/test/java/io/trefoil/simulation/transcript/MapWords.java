@@ -48,6 +48,7 @@ record MapWords(Names names) {
           "Outdated" + (m.isDispensable() ? ", and the others can do without it" : "");
       case MapMessage.Order m -> "Order " + m.number() + ": " + m.name() + " " + m.standing();
       case MapMessage.Answered m -> "Answered " + m.number() + m.refusal().orElse("");
+      case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.copies();
       case MapMessage.MayStop m -> "MayStop " + m.number() + ": " + m.name();
       case MapMessage.Survey m -> "Survey " + m.number() + " of " + m.partition();
       case MapMessage.Surveyed m -> "Surveyed " + m.number() + " " + m.nodeUsages() + m.complete();

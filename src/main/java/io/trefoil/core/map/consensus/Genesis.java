@@ -18,6 +18,7 @@ import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
 import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
@@ -190,6 +191,7 @@ public final class Genesis {
           Report _,
           ReportAnswer _,
           Order _,
+          Replicate _,
           MayStop _,
           Survey _,
           Surveyed _,

@@ -25,6 +25,7 @@ import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
 import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
@@ -111,7 +112,8 @@ public final class Council {
       Set<NodeId> silent,
       List<NodeId> outdated,
       long reports,
-      Map<String, Standing> orders) {}
+      Map<String, Standing> orders,
+      int replication) {}
 
   public Council(
       NodeId self,
@@ -278,6 +280,15 @@ public final class Council {
         turn);
   }
 
+  public void ordered(Peer from, Replicate order, MapTurn turn) {
+    answer(
+        from,
+        order.number(),
+        order.ticket(),
+        () -> pendingOrders.heard(from.id(), order, map.get(), snapshot, turn.nanos()),
+        turn);
+  }
+
   /// Answers whether a member may be stopped for a while.
   public void mayStop(Peer from, MayStop question, MapTurn turn) {
     answer(
@@ -383,7 +394,8 @@ public final class Council {
         reports,
         nodes -> grants.areSilent(nodes, nanos),
         stores::isOutdated,
-        pendingOrders.byName());
+        pendingOrders.byName(),
+        pendingOrders.replication(inForce));
   }
 
   private void audit(ClusterMap inForce, long nanos) {
@@ -397,7 +409,8 @@ public final class Council {
                 silent,
                 stores.outdated(),
                 reports.changes(),
-                new TreeMap<>(pendingOrders.byName())));
+                new TreeMap<>(pendingOrders.byName()),
+                pendingOrders.replication(inForce)));
     if (!now.equals(lastAudit)) {
       lastAudit = now;
       var wanted = targets.of(inForce, inForce.members());

@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Order;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
 import io.trefoil.core.model.NodeId;
@@ -55,6 +56,7 @@ public final class OrderClient {
       case Command.Recommission(long number, var name) ->
           new Order(number, name, Standing.ACTIVE, ticket);
       case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, ticket);
+      case Command.SetReplication(long number, int copies) -> new Replicate(number, copies, ticket);
       case Command.PrepareStop(long number, var name) -> new MayStop(number, name, ticket);
       case Command.Survey(long number, int partition) -> new Survey(number, partition);
     };

@@ -53,9 +53,12 @@ public final class MapPlanner {
     var members = memberPlanner.needed(all, council, sets, input.snapshot());
     boolean same =
         members.equals(map.members())
+            && input.replication() == map.replication()
             && council.equals(map.council())
             && sets.equals(map.replicaSets());
-    return same ? Optional.empty() : Optional.of(map.next(members, council, sets));
+    return same
+        ? Optional.empty()
+        : Optional.of(map.next(members, council, sets).withReplication(input.replication()));
   }
 
   /// While the result stays the same, time makes no change due. No partition is looked at.

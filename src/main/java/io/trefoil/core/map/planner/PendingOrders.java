@@ -5,20 +5,24 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.Order;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// The operator's orders about members, kept by the steward until a map fulfils them. The node that
-/// the operator asked repeats an order until then, also to another steward. When it gives up, the
-/// operator is told so, and the steward forgets the order.
+/// The operator's orders, kept by the steward until a map fulfils them. The node that the operator
+/// asked repeats an order until then, also to another steward. When it gives up, the operator is
+/// told so, and the steward forgets the order.
 ///
-/// Of different orders about a member the last one counts. The others are refused when they are
-/// repeated: an operator who takes an order back must not see it carried out later.
+/// Of different orders about a member, or about the number of copies, the last one counts. The
+/// others are refused when they are repeated: an operator who takes an order back must not see it
+/// carried out later.
 public final class PendingOrders {
 
   /// An order that was not repeated for this long is forgotten: ten repetitions were due.
@@ -27,19 +31,29 @@ public final class PendingOrders {
   /// More are not kept. A further one is not heard until another is forgotten. Its node repeats it.
   static final int MOST = 1_000;
 
+  private static final String COPIES = "the number of copies";
+
   private final TreeMap<String, Standing> byName = new TreeMap<>();
   private final Map<Given, Heard> heard = new LinkedHashMap<>();
+  private OptionalInt copies = OptionalInt.empty();
 
   /// @param by the node that repeats the order
   private record Given(NodeId by, long number) {}
 
-  /// @param isReplaced whether another order about the member has come since
-  private record Heard(Order order, long nanos, boolean isReplaced) {
+  /// @param subject what the order is about, as a refusal names it
+  /// @param wanted what shall become of that
+  /// @param isReplaced whether another order about the subject has come since
+  private record Heard(String subject, String wanted, long nanos, boolean isReplaced) {
 
-    Heard before(Order later) {
-      boolean differs = order.name().equals(later.name()) && order.standing() != later.standing();
-      return new Heard(order, nanos, isReplaced || differs);
+    Heard before(Heard later) {
+      boolean differs = subject.equals(later.subject) && !wanted.equals(later.wanted);
+      return new Heard(subject, wanted, nanos, isReplaced || differs);
     }
+  }
+
+  /// The number of copies that the map after this one should have.
+  public int replication(ClusterMap map) {
+    return copies.orElse(map.replication());
   }
 
   /// The standing that each member should get, by member name.
@@ -50,7 +64,11 @@ public final class PendingOrders {
   /// Forgets the orders that are not repeated any more.
   public void forgetOld(long nanos) {
     heard.values().removeIf(known -> nanos - known.nanos > MEMORY.toNanos());
-    byName.keySet().retainAll(heard.values().stream().map(known -> known.order.name()).toList());
+    var subjects = heard.values().stream().map(Heard::subject).toList();
+    byName.keySet().removeIf(name -> !subjects.contains(quoted(name)));
+    if (!subjects.contains(COPIES)) {
+      copies = OptionalInt.empty();
+    }
   }
 
   /// Takes an order, for the first time or again.
@@ -66,22 +84,66 @@ public final class PendingOrders {
     }
     boolean isFulfilled = isFulfilled(order, map, isNew);
     var refusal =
-        !isNew && heard.get(given).isReplaced
-            ? Optional.of("another order about '%s' came later".formatted(order.name()))
-            : isFulfilled ? Optional.<String>empty() : refusal(order, map, snapshot);
+        replacement(given).or(() -> isFulfilled ? Optional.empty() : refusal(order, map, snapshot));
     if (refusal.isPresent()) {
       return Optional.of(new Answered(order.number(), refusal));
     }
-    if (isNew) {
-      heard.replaceAll((_, known) -> known.before(order));
-    }
-    heard.put(given, new Heard(order, nanos, false));
+    remember(given, new Heard(quoted(order.name()), order.standing().name(), nanos, false));
     if (isFulfilled) {
       byName.remove(order.name());
       return Optional.of(new Answered(order.number(), Optional.empty()));
     }
     byName.put(order.name(), order.standing());
     return Optional.empty();
+  }
+
+  /// The same for an order about the number of copies.
+  public Optional<Answered> heard(
+      NodeId by, Replicate order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
+    var given = new Given(by, order.number());
+    boolean isNew = !heard.containsKey(given);
+    if (isNew && heard.size() >= MOST) {
+      return Optional.empty();
+    }
+    boolean isFulfilled = order.copies() == map.replication();
+    var refusal =
+        replacement(given)
+            .or(() -> refusal(order.copies(), map))
+            .or(() -> isNew && !isFulfilled ? tooManyAway(map, snapshot) : Optional.empty());
+    if (refusal.isPresent()) {
+      return Optional.of(new Answered(order.number(), refusal));
+    }
+    remember(given, new Heard(COPIES, Integer.toString(order.copies()), nanos, false));
+    copies = isFulfilled ? OptionalInt.empty() : OptionalInt.of(order.copies());
+    return Optional.of(new Answered(order.number(), Optional.empty())).filter(_ -> isFulfilled);
+  }
+
+  private Optional<String> replacement(Given given) {
+    return Optional.ofNullable(heard.get(given))
+        .filter(Heard::isReplaced)
+        .map(known -> "another order about " + known.subject + " came later");
+  }
+
+  private void remember(Given given, Heard order) {
+    if (heard.put(given, order) == null) {
+      heard.replaceAll((_, known) -> known.before(order));
+    }
+  }
+
+  private static String quoted(String name) {
+    return "'" + name + "'";
+  }
+
+  /// Members that are away are still on the ring. They could be the majority of a new target, and
+  /// so stop a partition that is served now.
+  private static Optional<String> tooManyAway(ClusterMap map, LivenessSnapshot snapshot) {
+    var away =
+        map.members().stream()
+            .filter(m -> m.standing() == Standing.ACTIVE && !snapshot.isAlive(m.id()))
+            .count();
+    return away <= 1
+        ? Optional.empty()
+        : Optional.of(away + " members are away; start them, or wait until they are evicted");
   }
 
   /// A member that was given up may have left the map at once, because it held nothing.
@@ -100,6 +162,9 @@ public final class PendingOrders {
   /// A map came into force. Orders that it fulfils are removed. So are orders that it no longer
   /// allows, because another steward's orders may have been carried out.
   public void inForce(ClusterMap map) {
+    if (replication(map) == map.replication() || refusal(replication(map), map).isPresent()) {
+      copies = OptionalInt.empty();
+    }
     map.members().forEach(member -> byName.remove(member.name(), member.standing()));
     byName.keySet().removeIf(name -> map.members().stream().noneMatch(m -> m.name().equals(name)));
     for (var name : List.copyOf(byName.keySet())) {
@@ -134,15 +199,29 @@ public final class PendingOrders {
   }
 
   private Optional<String> refusal(String name, Standing wanted, ClusterMap map) {
-    long staying =
-        map.members().stream()
-            .filter(m -> m.standing() == Standing.ACTIVE && !m.name().equals(name))
-            .filter(m -> byName.get(m.name()) != Standing.LEAVING)
-            .count();
-    return wanted != Standing.LEAVING || staying >= map.replication()
+    long staying = staying(map).filter(m -> !m.name().equals(name)).count();
+    int needed = Math.max(map.replication(), replication(map));
+    return wanted != Standing.LEAVING || staying >= needed
         ? Optional.empty()
         : Optional.of(
             "without '%s' %d members would be left to keep %d copies"
-                .formatted(name, staying, map.replication()));
+                .formatted(name, staying, needed));
+  }
+
+  private Optional<String> refusal(int wanted, ClusterMap map) {
+    long staying = staying(map).count();
+    return ClusterMap.refusalOf(wanted)
+        .or(
+            () ->
+                wanted <= Math.max(staying, map.replication())
+                    ? Optional.empty()
+                    : Optional.of(
+                        "%d copies need %d active members, but the cluster has %d"
+                            .formatted(wanted, wanted, staying)));
+  }
+
+  private Stream<MapMember> staying(ClusterMap map) {
+    return map.members().stream()
+        .filter(m -> m.standing() == Standing.ACTIVE && byName.get(m.name()) != Standing.LEAVING);
   }
 }

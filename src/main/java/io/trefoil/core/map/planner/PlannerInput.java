@@ -16,10 +16,12 @@ import java.util.function.Predicate;
 ///   without them
 /// @param outdated whether a node came back with an earlier copy of its disk, and cannot vote
 /// @param orders the operator's orders, by member name
+/// @param replication the number of copies that the operator wants
 public record PlannerInput(
     ClusterMap map,
     LivenessSnapshot snapshot,
     CopyReports reports,
     Predicate<Collection<NodeId>> silent,
     Predicate<NodeId> outdated,
-    Map<String, Standing> orders) {}
+    Map<String, Standing> orders,
+    int replication) {}

@@ -20,8 +20,7 @@ import java.util.stream.IntStream;
 ///
 /// A move ends when the copies of all target voters are complete. If an old voter is not alive and
 /// a new one is complete, a majority of complete copies is enough (!). A majority would always be
-/// safe. But if the old copy were dropped before the new one is complete, two copies would be left
-/// instead of three.
+/// safe. But if the old copy were dropped before the new one is complete, a copy would be missing.
 final class ReplicaPlanner {
 
   private final MapPolicy policy;
@@ -133,8 +132,9 @@ final class ReplicaPlanner {
     }
 
     /// A voter whose copy is damaged, and which may therefore join its replica set again as a new
-    /// voter. If it is an old voter, all others must be alive and complete (!). Otherwise a write
-    /// that only the damaged copy and one other had accepted would be lost.
+    /// voter. If it is an old voter, a majority of the others must be alive and complete (!): both
+    /// of two, or three of four. Otherwise a quorum of the others could lack a write that the
+    /// damaged copy had accepted.
     ///
     /// The same holds for one of two voters whose disk is outdated. It does not vote, and keeps its
     /// disk until the other one can do without it.
@@ -185,12 +185,13 @@ final class ReplicaPlanner {
     }
 
     private boolean areComplete(int partition, ReplicaSet set, NodeId without) {
-      return set.old().stream()
-          .filter(node -> !node.equals(without))
-          .allMatch(
-              node ->
-                  input.snapshot().isAlive(node)
-                      && input.reports().isComplete(node, partition, set.epoch()));
+      var others = set.old().stream().filter(node -> !node.equals(without)).toList();
+      long complete =
+          others.stream()
+              .filter(input.snapshot()::isAlive)
+              .filter(node -> input.reports().isComplete(node, partition, set.epoch()))
+              .count();
+      return isMajority(complete, others);
     }
 
     private boolean hasArrived(int partition, ReplicaSet set) {

@@ -34,6 +34,9 @@ public record ClusterMap(
   /// Number of copies of each key by default.
   public static final int DEFAULT_REPLICATION = 3;
 
+  /// The other number of copies. Every key is then served after any two failures.
+  public static final int HIGH_REPLICATION = 5;
+
   /// Ring tokens of a node of weight 1.
   public static final int DEFAULT_TOKENS = 1_024;
 
@@ -55,6 +58,13 @@ public record ClusterMap(
       List<NodeId> council,
       List<ReplicaSet> replicaSets) {
     this(clusterId, epoch, partitions, replication, tokens, members, council, replicaSets, 0);
+  }
+
+  /// Why an operator cannot choose this number of copies; empty if that is possible.
+  public static Optional<String> refusalOf(int replication) {
+    return replication == DEFAULT_REPLICATION || replication == HIGH_REPLICATION
+        ? Optional.empty()
+        : Optional.of("a key has 3 copies, to survive one failure, or 5, to survive two");
   }
 
   /// Whether the map is consistent: one replica set for each partition, no duplicate ids, a
@@ -114,6 +124,12 @@ public record ClusterMap(
         clusterId, epoch + 1, partitions, replication, tokens, nodes, deciders, sets, forced);
   }
 
+  /// The same map with another number of copies. The replica sets move there in later maps.
+  public ClusterMap withReplication(int copies) {
+    return new ClusterMap(
+        clusterId, epoch, partitions, copies, tokens, members, council, replicaSets, forced);
+  }
+
   /// This map after the changes of a delta.
   ClusterMap advanced(MapDelta delta) {
     var sets = new ArrayList<>(replicaSets);
@@ -122,7 +138,7 @@ public record ClusterMap(
         clusterId,
         delta.epoch(),
         partitions,
-        replication,
+        delta.replication(),
         tokens,
         delta.members(),
         delta.council(),

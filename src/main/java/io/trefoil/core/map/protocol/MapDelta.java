@@ -14,6 +14,7 @@ import java.util.TreeMap;
 /// @param clusterId the cluster's id
 /// @param base the epoch of the earlier map
 /// @param epoch the epoch of the later map, above `base`
+/// @param replication as in [ClusterMap]
 /// @param members all members of the later map, changed or not
 /// @param council the council of the later map
 /// @param changed the replica sets that changed after `base`, by partition
@@ -22,6 +23,7 @@ public record MapDelta(
     long clusterId,
     long base,
     long epoch,
+    int replication,
     List<MapMember> members,
     List<NodeId> council,
     SortedMap<Integer, ReplicaSet> changed,
@@ -46,6 +48,7 @@ public record MapDelta(
             map.clusterId(),
             base,
             map.epoch(),
+            map.replication(),
             map.members(),
             map.council(),
             changed,

@@ -166,6 +166,12 @@ public sealed interface MapMessage {
   ///   none. It shows that the sender is a node that gets its answers
   record Order(long number, String name, Standing standing, long ticket) implements MapMessage {}
 
+  /// To the steward, for an operator: keep so many copies of each key.
+  ///
+  /// @param number counts the sender's commands
+  /// @param ticket as in [Order]
+  record Replicate(long number, int copies, long ticket) implements MapMessage {}
+
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
   /// @param number counts the sender's commands
@@ -189,7 +195,7 @@ public sealed interface MapMessage {
       long number, List<NodeUsage> nodeUsages, List<NodeId> complete, List<NodeId> outdated)
       implements MapMessage {}
 
-  /// Answers [Order] and [MayStop].
+  /// Answers [Order], [Replicate] and [MayStop].
   ///
   /// @param refusal the reason for a refusal, as a sentence; empty when a map has fulfilled the
   ///   order

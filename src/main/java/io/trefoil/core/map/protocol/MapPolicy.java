@@ -6,7 +6,7 @@ import java.time.Duration;
 /// The operator's settings for changes of the map.
 ///
 /// @param evictionDelay how long a member must be dead before its partitions move to others; longer
-///   means fewer unneeded copies, and more time with two copies only. Must be above `lease`
+///   means fewer unneeded copies, and more time with a copy missing. Must be above `lease`
 /// @param seatDelay how long a council member must be dead before another one replaces it
 /// @param lease how long a node votes without an answer from a majority of the council; shorter
 ///   means that a cut-off node stops earlier, and that a slow network stops more nodes

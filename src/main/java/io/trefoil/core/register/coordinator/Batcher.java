@@ -97,7 +97,6 @@ public final class Batcher {
     batch.sendings = 0;
   }
 
-  /// Each further proposer gets more time, because all may just be slow.
   private void send(KeyBatch batch, RegisterTurn turn) {
     if (!expire(batch, batch.operations, turn)) {
       end(batch, 0, turn);
@@ -109,7 +108,7 @@ public final class Batcher {
     batch.sentNanos = turn.nanos();
     batch.repeatNanos =
         turn.nanos()
-            + choice.timeoutNanos(proposer) * batch.proposers.size()
+            + choice.patienceNanos(trips.voters(batch.topic.partition()), batch.proposers)
             + transferNanos(batch);
     wake(batch, turn);
     trace(batch, number -> new Event.VoterAsked(number, 0, proposer, Event.Question.SUBMIT), turn);

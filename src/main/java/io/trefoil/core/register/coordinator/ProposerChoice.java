@@ -20,6 +20,10 @@ final class ProposerChoice {
   /// How long a silent proposer is passed over. By then membership suspects one that has died.
   private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
+  /// The proposers that may be dead beside a quorum take this long together, at most: half of the
+  /// usual time of a request.
+  private static final long FAILOVER_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final NodeId self;
   private final LiveVoters live;
   private final AnswerTimes answerTimes = new AnswerTimes();
@@ -56,6 +60,14 @@ final class ProposerChoice {
   /// How long an answer usually takes at most.
   long timeoutNanos(NodeId proposer) {
     return Math.max(LEAST_NANOS, answerTimes.timeoutNanos(proposer));
+  }
+
+  /// How long the last of these proposers may be silent. It is asked twice. Each further one gets
+  /// more time, because all may just be slow.
+  long patienceNanos(ReplicaSet voters, List<NodeId> tried) {
+    long nanos = timeoutNanos(tried.getLast()) * tried.size();
+    int mayBeDead = (voters.old().size() - 1) / 2;
+    return tried.size() <= mayBeDead ? Math.min(nanos, FAILOVER_NANOS / (2 * mayBeDead)) : nanos;
   }
 
   /// A proposer answered a batch that it has worked on since that time.

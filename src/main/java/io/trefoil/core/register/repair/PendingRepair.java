@@ -38,14 +38,13 @@ public final class PendingRepair {
   /// takes. A large value gets the time for its transfer in addition.
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /// How much longer each next voter waits.
-  static final Duration PATIENCE_PER_RANK = Duration.ofSeconds(1);
+  /// How much longer the last of three or more voters waits. The others are evenly between.
+  private static final Duration STAGGER = Duration.ofSeconds(2);
 
-  /// How long a key may be pending if all three voters are well: until the last of them has looked
-  /// for it and repaired it. A single lost message makes that necessary. A key that is pending for
-  /// longer is missing on a voter.
-  public static final Duration LONGEST =
-      PATIENCE.plus(PATIENCE_PER_RANK.multipliedBy(2)).plus(EVERY).plusSeconds(1);
+  /// How long a key may be pending if all voters are well: until the last of them has looked for it
+  /// and repaired it. A single lost message makes that necessary. A key that is pending for longer
+  /// is missing on a voter.
+  public static final Duration LONGEST = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
 
   /// How often it is checked whether a full group has succeeded. Longer: clients wait less, and the
   /// cluster is stable later. A group with large values waits longer, so that about
@@ -61,8 +60,8 @@ public final class PendingRepair {
 
   private static final int AT_ONCE = 64;
 
-  /// The size of the values that are repaired at once. A repair can send each four times. Beside
-  /// two of the largest, there is room for small ones.
+  /// The size of the values that are repaired at once. A repair can send each to and from every
+  /// voter. Beside two of the largest, there is room for small ones.
   private static final int BYTES_AT_ONCE = 2_500_000;
 
   private final NodeId self;
@@ -167,7 +166,8 @@ public final class PendingRepair {
     for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, mustWait)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
-      long waitNanos = PATIENCE.toNanos() + rank * PATIENCE_PER_RANK.toNanos();
+      int steps = voters.isPresent() ? Math.max(2, voters.get().all().size() - 1) : 1;
+      long waitNanos = PATIENCE.toNanos() + rank * STAGGER.toNanos() / steps;
       long dueNanos = entry.sinceNanos() + entry.transferNanos() + waitNanos;
       if (rank >= 0 && dueNanos <= now.nanos()) {
         due.add(new Due(entry, dueNanos));

@@ -59,7 +59,7 @@ public final class ClusterMapCodec {
 
   public static ClusterMap decode(MapProto.ClusterMap wire) throws UndecodableException {
     unless(wire.getEpoch() > 0, "epoch");
-    unless(wire.getReplication() > 0 && wire.getReplication() <= WireLimits.VOTERS, "replication");
+
     unless(wire.getTokens() > 0, "tokens");
     Partitions partitions = partitions(wire.getPartitions());
     List<MapMember> members = members(wire.getMembersList());
@@ -71,7 +71,7 @@ public final class ClusterMapCodec {
         wire.getClusterId(),
         wire.getEpoch(),
         partitions,
-        wire.getReplication(),
+        replication(wire.getReplication()),
         wire.getTokens(),
         members,
         council(wire.getCouncilList(), ids),
@@ -116,5 +116,10 @@ public final class ClusterMapCodec {
       nodes.add(node);
     }
     return nodes;
+  }
+
+  static int replication(int wire) throws UndecodableException {
+    unless(wire > 0 && wire <= WireLimits.VOTERS, "replication");
+    return wire;
   }
 }

@@ -21,6 +21,7 @@ import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
 import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
@@ -66,6 +67,7 @@ public final class MapCodec {
                   .setDispensable(outdated.isDispensable()));
       case Order order -> wire.setOrder(encode(order));
       case Answered answered -> wire.setAnswered(encode(answered));
+      case Replicate order -> wire.setReplicate(SurveyCodec.encode(order));
       case MayStop question -> wire.setMayStop(SurveyCodec.encode(question));
       case Survey question -> wire.setSurvey(SurveyCodec.encode(question));
       case Surveyed surveyed -> wire.setSurveyed(SurveyCodec.encode(surveyed));
@@ -98,6 +100,7 @@ public final class MapCodec {
           new Outdated(wire.getOutdated().getStart(), wire.getOutdated().getDispensable());
       case ORDER -> decode(wire.getOrder());
       case ANSWERED -> decode(wire.getAnswered());
+      case REPLICATE -> SurveyCodec.decode(wire.getReplicate());
       case MAY_STOP -> SurveyCodec.decode(wire.getMayStop());
       case SURVEY -> SurveyCodec.decode(wire.getSurvey());
       case SURVEYED -> SurveyCodec.decode(wire.getSurveyed());

@@ -27,6 +27,7 @@ final class MapDeltaCodec {
             .setClusterId(delta.clusterId())
             .setBase(delta.base())
             .setEpoch(delta.epoch())
+            .setReplication(delta.replication())
             .setForced(delta.forced());
     delta.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = ClusterMapCodec.placesOf(delta.members());
@@ -50,6 +51,7 @@ final class MapDeltaCodec {
         wire.getClusterId(),
         wire.getBase(),
         wire.getEpoch(),
+        ClusterMapCodec.replication(wire.getReplication()),
         members,
         ClusterMapCodec.council(wire.getCouncilList(), ids),
         changed(wire, ids),

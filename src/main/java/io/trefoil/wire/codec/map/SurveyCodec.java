@@ -3,6 +3,7 @@ package io.trefoil.wire.codec.map;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
+import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
 import io.trefoil.core.model.NodeUsage;
@@ -17,6 +18,18 @@ import java.util.ArrayList;
 final class SurveyCodec {
 
   private SurveyCodec() {}
+
+  static MapProto.Replicate encode(Replicate order) {
+    return MapProto.Replicate.newBuilder()
+        .setNumber(order.number())
+        .setCopies(order.copies())
+        .setTicket(order.ticket())
+        .build();
+  }
+
+  static Replicate decode(MapProto.Replicate wire) {
+    return new Replicate(wire.getNumber(), wire.getCopies(), wire.getTicket());
+  }
 
   static MapProto.MayStop encode(MayStop question) {
     return MapProto.MayStop.newBuilder()

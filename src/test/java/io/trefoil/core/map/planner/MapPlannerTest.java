@@ -895,7 +895,13 @@ final class MapPlannerTest {
   private PlannerInput input() {
     var snapshot = new LivenessTracker().observe(map, seen.liveness(new Now(0, 0)), new Now(0, 0));
     return new PlannerInput(
-        map, snapshot, reports, _ -> silent, outdated::contains, Map.copyOf(orders));
+        map,
+        snapshot,
+        reports,
+        _ -> silent,
+        outdated::contains,
+        Map.copyOf(orders),
+        map.replication());
   }
 
   private void step() {
