@@ -1,6 +1,6 @@
 # The chart's values with their defaults. Your own file needs only the values that differ.
 
-# -- Number of pods, at least three for three copies of each key. A higher number moves a share of the data to
+# -- Number of pods, at least as many as copies of each key. A higher number moves a share of the data to
 # each new pod. A lower number moves data off the last pods first: see scaleDown.
 replicas: 3
 
@@ -24,6 +24,9 @@ cluster:
   # of them answer. This is separate from `replicas`, so that scaling restarts no pod. It cannot change for a
   # release: an upgrade that changes it is refused.
   seeds: 3
+  # -- Copies of each key: with 3 any one pod may fail, with 5 any two. 5 needs as many replicas. It founds the
+  # cluster and sets the disruption budget. To change a running cluster: docs/guides/operations.md, "Five copies".
+  replication: 3
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
   # cluster's `name`, its keys in `sealing.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
   # first `seeds` pods.
@@ -94,7 +97,7 @@ scaleDown:
   timeoutSeconds: 3600
 
 persistence:
-  # -- Keeps data on a volume per pod. false: data is in memory only. If all three pods restart, the data is lost.
+  # -- Keeps data on a volume per pod. false: data is in memory only. If all pods restart, the data is lost.
   enabled: true
   # -- Size of each pod's volume. To change it later takes three steps (docs/guides/operations.md, "A larger volume").
   size: 10Gi
@@ -157,8 +160,8 @@ probes:
   readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}
 
 podDisruptionBudget:
-  # -- Allows Kubernetes to evict one pod at a time. With fewer than three pods there is no budget, because it
-  # would only prevent machines from being drained.
+  # -- Allows Kubernetes to evict one pod at a time, or two with five copies. With fewer than three pods there
+  # is no budget, because it would only prevent machines from being drained.
   enabled: true
 
 # -- Placement on different machines. soft: if possible; hard: always; none: not considered.

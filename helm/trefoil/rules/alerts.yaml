@@ -66,14 +66,14 @@
   for: 15m
   labels: {severity: warning}
   annotations:
-    summary: "{{ $value }} partitions have had fewer than three complete copies for 15 minutes."
+    summary: "{{ $value }} partitions have had too few complete copies for 15 minutes."
     runbook_url: "@RUNBOOKS@/TrefoilUnderReplicated.md"
 - alert: TrefoilNotStable
   expr: max(trefoil_stable{job="@JOB@",namespace="@NAMESPACE@"}) == 0
   for: 1h
   labels: {severity: warning}
   annotations:
-    summary: "For an hour the cluster has never had three complete and equal copies of every partition."
+    summary: "For an hour the cluster has never had all copies of every partition complete and equal."
     runbook_url: "@RUNBOOKS@/TrefoilNotStable.md"
 - alert: TrefoilForcedRecovery
   expr: max by (kind) (increase(trefoil_forced_recoveries_total{job="@JOB@",namespace="@NAMESPACE@"}[1h])) > 0

@@ -1,8 +1,8 @@
 # Makes the cluster ready for COUNT pods: the members of later pods hand over their data, and an earlier
 # one that was to be taken out stays. It may be repeated at any time.
-#   hand-over.sh SET COUNT SECONDS    SET is the StatefulSet, SECONDS the time to become stable
+#   hand-over.sh SET COUNT SECONDS [COPIES]    SET is the StatefulSet, SECONDS the time to become stable
 set -eu
-set_name=$1 count=$2 seconds=$3
+set_name=$1 count=$2 seconds=$3 copies=${4:-3}
 
 if ! members=$(trefoil cluster) || [ "${members#* active }" = "$members" ]; then
   echo "No node answers that knows the members."
@@ -14,7 +14,12 @@ if ! members=$(trefoil cluster) || [ "${members#* active }" = "$members" ]; then
 fi
 
 leaving=
-while read -r name _ standing _; do
+while read -r name value standing _; do
+  # The disruption budget for five copies would let two of three go at once.
+  if [ "$name/$value/$copies" = replication/3/5 ]; then
+    echo "cluster.replication is 5, but the cluster keeps 3 copies. First run 'trefoil replication 5' with five pods."
+    exit 1
+  fi
   ordinal=${name#"$set_name-"}
   case $name/$standing in
     "$set_name-$ordinal"/active | "$set_name-$ordinal"/draining) ;;

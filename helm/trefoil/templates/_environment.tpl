@@ -17,6 +17,8 @@
   value: {{ include "trefoil.cluster" . | quote }}
 - name: TREFOIL_CLUSTER_SEEDS
   value: {{ include "trefoil.seeds" . | quote }}
+- name: TREFOIL_CLUSTER_REPLICATION
+  value: {{ .Values.cluster.replication | quote }}
 - name: TREFOIL_HEALTH_PORT
   value: "9000"
 - name: TREFOIL_SHUTDOWN_DELAY

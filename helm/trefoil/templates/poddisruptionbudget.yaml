@@ -5,7 +5,7 @@ metadata:
   name: {{ include "trefoil.name" . | quote }}
   labels: {{- include "trefoil.labels" . | nindent 4 }}
 spec:
-  maxUnavailable: 1
+  maxUnavailable: {{ div (int .Values.cluster.replication) 2 }}
   selector:
     matchLabels: {{- include "trefoil.nodeSelector" . | nindent 6 }}
 {{- end }}

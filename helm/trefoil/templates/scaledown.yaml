@@ -21,5 +21,5 @@ spec:
     spec:
       {{- include "trefoil.helper" . | nindent 6 }}
       containers:
-        - {{ include "trefoil.command" (dict "root" $ "name" "hand-over" "command" (list "sh" "-c" (.Files.Get "scripts/hand-over.sh") "hand-over" $name (toString .Values.replicas) (toString .Values.scaleDown.timeoutSeconds))) | nindent 10 | trim }}
+        - {{ include "trefoil.command" (dict "root" $ "name" "hand-over" "command" (list "sh" "-c" (.Files.Get "scripts/hand-over.sh") "hand-over" $name (toString .Values.replicas) (toString .Values.scaleDown.timeoutSeconds) (toString .Values.cluster.replication))) | nindent 10 | trim }}
 {{- end }}

@@ -4,7 +4,7 @@ info:
   title: Trefoil
   version: 0.1.0
   description: |
-    A fault-tolerant key-value store. Three nodes keep each key; any node answers any request. All
+    A fault-tolerant key-value store. Three or five nodes keep each key; any node answers any request. All
     operations on one key are linearizable. Each operation has exactly one of these outcomes: done,
     refused (a condition did not hold), not done (safe to repeat), unknown. docs/reference/http.md has examples.
   license:
@@ -446,7 +446,9 @@ paths:
                   underReplicated: 0
                   unavailable: 0
                   forced: 0
+                replication: 3
                 waitingFor: []
+                outage: null
                 forcedEpoch: 0
                 damaged: []
                 outdated: []
@@ -671,6 +673,22 @@ paths:
         '403': {$ref: '#/components/responses/CrossSite'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '503': {$ref: '#/components/responses/NotSafeToStop'}
+  /v1/cluster/replication:
+    post:
+      operationId: setReplication
+      tags: [Cluster]
+      summary: Change the number of copies
+      description: |
+        With 3 copies of each key any one node may fail, with 5 any two. Clients are served while copies
+        are made or erased. That is finished when the cluster is stable.
+      requestBody: {$ref: '#/components/requestBodies/Replication'}
+      responses:
+        '204':
+          description: The cluster map has the number.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '403': {$ref: '#/components/responses/CrossSite'}
+        '409': {$ref: '#/components/responses/ReplicationRefused'}
+        '503': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/council:force:
     post:
       operationId: forceCouncil
@@ -846,6 +864,12 @@ components:
               value: {join: {name: node-4, weight: 1, zone: east}}
             leave:
               value: {leave: node-2}
+    Replication:
+      description: The number of copies.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Replication'}
+          example: {copies: 5}
     GiveUp:
       description: The names of all lost members of the council.
       content:
@@ -988,6 +1012,18 @@ components:
             status: 409
             detail: >-
               Without 'node-1' 2 members would be left to keep 3 copies.
+            outcome: refused
+    ReplicationRefused:
+      description: There are too few members, or more than one is away.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example:
+            type: urn:trefoil:problem:replication-refused
+            title: The number of copies cannot change now
+            status: 409
+            detail: >-
+              5 copies need 5 active members, but the cluster has 4.
             outcome: refused
     CouncilNotLost:
       description: The council still has its majority, or the names differ from the lost members.
@@ -1334,6 +1370,17 @@ components:
           type: array
           items: {type: string}
         steward: {type: [string, 'null'], description: Id of the member that proposes changes.}
+        replication: {type: integer, description: How many copies each key should have; 0 while no map is known.}
+        outage:
+          description: The keys that wait for members that are away; null if none waits.
+          type: [object, 'null']
+          properties:
+            share: {type: number, description: 'Their part of all keys, up to 1.'}
+            secondsLeft:
+              description: About how long until they go on without these members; null if they never do.
+              type: [integer, 'null']
+            commands: {type: array, items: {type: string}, description: What ends the wait now.}
+            sentence: {type: string, description: 'All of this, with the risk of the commands.'}
         waitingFor:
           description: Names of the members that unavailable partitions wait for.
           type: array
@@ -1486,6 +1533,12 @@ components:
         primaries: {type: integer, description: 'Partitions it is, or will be, the first replica of.'}
         replicas: {type: integer, description: 'Partitions that it keeps, or will keep.'}
         share: {type: number, description: 'Its part of all copies, 0 to 1.'}
+    Replication:
+      description: The number of copies.
+      type: object
+      required: [copies]
+      properties:
+        copies: {type: integer, enum: [3, 5], description: How many copies each key should have.}
     GiveUp:
       description: The members to give up.
       type: object

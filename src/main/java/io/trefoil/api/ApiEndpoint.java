@@ -25,6 +25,7 @@ enum ApiEndpoint {
   EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
   PREVIEW(PreviewResource.ROOT, "POST", Need.of(Role.READER)),
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
+  REPLICATION(ClusterResource.ROOT + "/replication", "POST", Need.of(Role.OPERATOR)),
   COUNCIL(ClusterResource.ROOT + "/council:force", "POST", Need.of(Role.OPERATOR)),
   /// The keys of partitions, and every unknown path: the router may read it differently.
   OTHER("/*", "GET, HEAD", Need.of(Role.OPERATOR));

@@ -13,6 +13,7 @@ import io.trefoil.cli.cluster.ExplainCommand;
 import io.trefoil.cli.cluster.PrepareStopCommand;
 import io.trefoil.cli.cluster.PreviewCommand;
 import io.trefoil.cli.cluster.RecommissionCommand;
+import io.trefoil.cli.cluster.ReplicationCommand;
 import io.trefoil.cli.cluster.RingCommand;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.CompletionCommand;
@@ -143,6 +144,7 @@ public final class CommandRunner {
         new CommandGroup(new PreviewCommand(console)),
         new CommandGroup(new DecommissionCommand(console)),
         new CommandGroup(new RecommissionCommand(console)),
+        new CommandGroup(new ReplicationCommand(console)),
         new CommandGroup(new PrepareStopCommand(console)),
         new CommandGroup(new CouncilCommand(), new CouncilForceCommand(console)),
         new CommandGroup(

@@ -228,6 +228,13 @@ public class NodeFacade {
     return command(number -> new Command.GiveUp(number, name), millis);
   }
 
+  /// Changes the number of copies of each key. They are made or erased after the answer.
+  ///
+  /// @param millis how long to wait for the map to change; 25,000 at most
+  public Uni<CommandResult> setReplication(int copies, long millis) {
+    return command(number -> new Command.SetReplication(number, copies), millis);
+  }
+
   /// Waits until the cluster can do without a member for a while.
   ///
   /// @param millis how long to wait; then the result says what is missing

@@ -140,6 +140,16 @@ class OperatorCommandsTest {
   }
 
   @Test
+  void anImpossibleNumberOfCopiesIsRefused() {
+    assertEquals(2, captured.run("replication", "4", "-e", store.endpoint()));
+    assertTrue(captured.err().contains("is 4; a key has 3 copies"), captured.err());
+    assertEquals(2, captured.run("local", "--replication", "2"));
+    assertTrue(captured.err().contains("--replication is 2; a key has"), captured.err());
+    assertEquals(2, captured.run("local", "--replication", "5", "--nodes", "4"));
+    assertTrue(captured.err().contains("5 copies need as many nodes"), captured.err());
+  }
+
+  @Test
   void aRecommissionIsSaid() {
     next(202, member("active", 7));
     assertEquals(0, captured.run("recommission", "n", "-e", store.endpoint()));

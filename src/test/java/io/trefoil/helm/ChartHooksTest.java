@@ -55,7 +55,7 @@ class ChartHooksTest {
     PodSpec spec = job.getSpec().getTemplate().getSpec();
     Container run = spec.getContainers().getFirst();
     assertEquals(
-        List.of("hand-over", "birch-trefoil", "4", "900"),
+        List.of("hand-over", "birch-trefoil", "4", "900", "3"),
         run.getCommand().subList(3, run.getCommand().size()));
     assertEquals("TREFOIL_ENDPOINT", run.getEnv().getFirst().getName());
     assertEquals(

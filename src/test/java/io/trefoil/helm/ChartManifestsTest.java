@@ -199,6 +199,10 @@ class ChartManifestsTest {
   void onePodMayBeEvictedAtATime() {
     var budget = Chart.of("").one(PodDisruptionBudget.class, "birch-trefoil");
     assertEquals(new IntOrString(1), budget.getSpec().getMaxUnavailable());
+    var ofFive =
+        Chart.of("replicas: 5\ncluster: {replication: 5}")
+            .one(PodDisruptionBudget.class, "birch-trefoil");
+    assertEquals(new IntOrString(2), ofFive.getSpec().getMaxUnavailable());
     assertEquals(List.of(), Chart.of(Chart.MINIMAL).all(PodDisruptionBudget.class));
   }
 

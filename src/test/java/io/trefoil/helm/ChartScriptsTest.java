@@ -24,7 +24,7 @@ class ChartScriptsTest {
 
   private static final String CLUSTER =
       """
-      {"name":"wood.oak","epoch":7,"stable":true,"members":[
+      {"name":"wood.oak","epoch":7,"stable":true,"replication":3,"members":[
         {"name":"oak-0","id":"a0","standing":"active","state":"alive"},
         {"name":"oak-1","id":"a1","standing":"draining","state":"alive"},
         {"name":"oak-2","id":"a2","standing":null,"state":"alive"},
@@ -76,6 +76,14 @@ class ChartScriptsTest {
   void aClusterWithTheRightPodsIsLeftAlone() throws Exception {
     standIn("trefoil", "echo 'oak-0 a0 active alive'");
     assertExit(0, script("hand-over", "oak", "3", "90"));
+    assertEquals("trefoil cluster\n", calls());
+  }
+
+  @Test
+  void aClusterWithThreeCopiesDoesNotGetTheBudgetForFive() throws Exception {
+    Files.writeString(folder.resolve("members"), table(CLUSTER));
+    standIn("trefoil", "cat '" + folder.resolve("members") + "'");
+    assertExit(1, script("hand-over", "oak", "5", "90", "5"));
     assertEquals("trefoil cluster\n", calls());
   }
 

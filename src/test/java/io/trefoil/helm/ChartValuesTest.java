@@ -77,6 +77,8 @@ class ChartValuesTest {
         "extraArgs: [--seeds, 'a:1']                    | extraArgs has --seeds",
         "podLabels: {app.kubernetes.io/name: a}         | invalid propertyName",
         "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: a}] | use javaOptions",
+        "cluster: {replication: 4}                      | a key has 3 copies",
+        "cluster: {replication: 5}                      | five copies need five pods",
         "cluster: {seeds: three}                        | /cluster/seeds",
         "cluster: {name: 'two words'}                   | /cluster/name",
         "cluster: {externalSeeds: [alder]}              | /cluster/externalSeeds/0",

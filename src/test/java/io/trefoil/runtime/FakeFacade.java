@@ -263,6 +263,11 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
+  public Uni<CommandResult> setReplication(int copies, long millis) {
+    return command("replication " + copies + " " + millis);
+  }
+
+  @Override
   public Uni<CommandResult> giveUp(String name, long millis) {
     return command("give-up " + name + " " + millis);
   }

@@ -3,6 +3,7 @@ package io.trefoil.api.cluster;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.runtime.view.Outage;
 import io.trefoil.service.problem.JsonFormat;
 import java.util.List;
 
@@ -12,10 +13,12 @@ import java.util.List;
 /// @param id the cluster's id, 16 hexadecimal digits; null while no map is known
 /// @param epoch the cluster map's version; 0 while none is known
 /// @param stable whether every partition is fully replicated, and no node has a surplus copy
+/// @param replication how many copies each key should have; 0 while no map is known
 /// @param council ids of the members that decide the next map
 /// @param steward id of the council member that proposes changes; null while there is none
 /// @param partitions how many partitions are in each condition
 /// @param waitingFor names of the members that unavailable partitions wait for
+/// @param outage the keys that wait, and what ends the wait; null if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 if this never
 ///   happened
 /// @param damaged partitions whose copy on the answering node is damaged; it does not vote for them
@@ -28,15 +31,26 @@ public record ClusterAnswer(
     String id,
     long epoch,
     boolean stable,
+    int replication,
     List<String> council,
     String steward,
     PartitionCounts partitions,
     List<String> waitingFor,
+    Wait outage,
     long forcedEpoch,
     List<Integer> damaged,
     List<String> outdated,
     List<String> awaited,
     List<Member> members) {
+
+  /// An [Outage] as JSON.
+  public record Wait(double share, Long secondsLeft, List<String> commands, String sentence) {
+
+    static Wait of(Outage outage) {
+      return new Wait(
+          outage.share(), outage.secondsLeft().orElse(null), outage.commands(), outage.sentence());
+    }
+  }
 
   /// One member.
   ///
@@ -104,10 +118,12 @@ public record ClusterAnswer(
         view.id().orElse(null),
         view.epoch(),
         view.stable(),
+        view.replication(),
         view.council().stream().map(NodeId::toString).toList(),
         view.steward().map(NodeId::toString).orElse(null),
         view.partitions(),
         view.waitingFor(),
+        view.outage().map(Wait::of).orElse(null),
         view.forcedEpoch(),
         view.damaged(),
         view.outdated(),

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 record MemberOrder(String name, Verb verb, long timeoutMillis) {
 
   private static final String TIMEOUT = "timeout";
-  private static final long DEFAULT_MILLIS = 8_000;
+  static final long DEFAULT_MILLIS = 8_000;
 
   /// The possible orders.
   enum Verb {

@@ -6,6 +6,7 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
@@ -20,10 +21,11 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
-/// Operators' orders about members and the council. Every node takes them.
+/// Operators' orders about members, copies and the council. Every node takes them.
 @Singleton
 @Path(ClusterResource.ROOT)
 public class OperatorResource {
@@ -33,6 +35,7 @@ public class OperatorResource {
 
   private static final Logger LOG = Logger.getLogger(OperatorResource.class);
   private static final String GIVE_UP = "giveUp";
+  private static final String COPIES = "copies";
 
   private final NodeFacade node;
   private final KeyService service;
@@ -69,6 +72,29 @@ public class OperatorResource {
           requireDone(node.prepareStop(name, millis), ProblemKind.NOT_SAFE_TO_STOP)
               .map(_ -> Response.noContent().build());
     };
+  }
+
+  /// Changes the number of copies of each key.
+  @POST
+  @Path("replication")
+  public Uni<Response> replicate(@Context RoutingContext http) {
+    return JsonBody.read(http, service, List.of(COPIES))
+        .map(OperatorResource::copies)
+        .chain(
+            copies ->
+                requireDone(
+                    node.setReplication(copies, MemberOrder.DEFAULT_MILLIS),
+                    ProblemKind.REPLICATION_REFUSED))
+        .map(_ -> Response.noContent().build());
+  }
+
+  private static int copies(JsonBody body) {
+    Optional<Integer> copies = body.number(COPIES);
+    Optional<String> refusal = copies.map(Replication::refusalOf).orElse(Optional.of("is missing"));
+    if (refusal.isPresent()) {
+      throw ProblemException.badRequest("The field '" + COPIES + "' " + refusal.get() + ".");
+    }
+    return copies.orElseThrow();
   }
 
   /// Lets the remaining members of a council continue without the lost ones.

@@ -8,6 +8,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OutputOptions;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +33,7 @@ public final class ClusterCommand implements Callable<Integer> {
           "id",
           "epoch",
           "stable",
+          "replication",
           "council",
           "steward",
           "partitions",
@@ -87,10 +89,29 @@ public final class ClusterCommand implements Callable<Integer> {
       JsonTable.lines(view, FIELDS).forEach(console::print);
       console.print("");
       JsonTable.byName(view.path("members"), COLUMNS).lines().forEach(console::print);
+      remark(view).ifPresent(sentence -> List.of("", sentence).forEach(console::print));
     }
     if (watch) {
       new EventWatch(console, output.json()).follow(nodes);
     }
     return ExitCode.OK.code();
+  }
+
+  /// What the operator must know first: that keys wait, or that there is no place for their copies.
+  private static Optional<String> remark(JsonNode view) {
+    if (view.hasNonNull("outage")) {
+      return Optional.of(JsonTable.text(view.path("outage").path("sentence")));
+    }
+    int copies = view.path("replication").asInt();
+    long active =
+        view.path("members")
+            .valueStream()
+            .filter(member -> member.path("standing").asText().equals("active"))
+            .count();
+    return active >= copies
+        ? Optional.empty()
+        : Optional.of(
+            "Each key has only %d of %d copies: there are too few members."
+                .formatted(active, copies));
   }
 }

@@ -6,11 +6,13 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.files.FileErrors;
+import io.trefoil.runtime.settings.Replication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,19 +30,29 @@ import picocli.CommandLine.Option;
       "  trefoil local kill node-1                 # in another terminal",
       "  trefoil local start node-1",
       "  trefoil local --nodes 5 --data /tmp/five --fresh",
+      "  trefoil local --replication 5             # any two of five may fail",
       "  trefoil local --http-port 9080 --peer-port 9400",
       "  trefoil local -Dquarkus.log.level=DEBUG   # any setting, for every node"
     })
 public final class LocalCommand implements Callable<Integer> {
+
+  private static final int USUAL_COPIES = 3;
 
   @Mixin private OutputOptions output;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      defaultValue = "3",
-      description = "The number of nodes. Default: ${DEFAULT-VALUE}.")
-  private int nodes;
+      description = "The number of nodes. Default: as many as copies.")
+  private Integer nodes;
+
+  @Option(
+      names = "--replication",
+      paramLabel = "COPIES",
+      defaultValue = "" + USUAL_COPIES,
+      description =
+          "The copies of each key in a new cluster: with 3 any one node may fail, with 5 any two. Default: ${DEFAULT-VALUE}.")
+  private int replication;
 
   @Option(
       names = "--data",
@@ -121,8 +133,24 @@ public final class LocalCommand implements Callable<Integer> {
     if (memory) {
       all.put("trefoil.storage.engine", "memory");
     }
+    int size = nodes == null ? replication : nodes;
+    if (replication != USUAL_COPIES) {
+      checkReplication(size);
+      all.put(Replication.KEY, Integer.toString(replication));
+    }
     all.putAll(settings);
-    return new LocalPlan(nodes, data.toAbsolutePath().normalize(), httpPort, peerPort, all);
+    return new LocalPlan(size, data.toAbsolutePath().normalize(), httpPort, peerPort, all);
+  }
+
+  private void checkReplication(int size) {
+    Optional<String> refusal = Replication.refusalOf(replication);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException("--replication " + refusal.get());
+    }
+    if (size < replication) {
+      throw new IllegalArgumentException(
+          "--nodes is %d, but %d copies need as many nodes".formatted(size, replication));
+    }
   }
 
   private Duration patience() {

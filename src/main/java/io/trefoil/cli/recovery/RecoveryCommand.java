@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
     name = "recovery",
     header = "Show the values that lost after a split.",
     description =
-        "If two of a key's three nodes are away for long, the third goes on alone. When the two"
+        "If most of a key's nodes are away for long, the others go on alone. When the former"
             + " return, the key may have been written on both sides. Then the later value counts,"
             + " and the other one is kept here until you discard it.",
     synopsisSubcommandLabel = "COMMAND",

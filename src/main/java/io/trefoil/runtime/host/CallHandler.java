@@ -9,6 +9,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.node.Node;
+import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -43,7 +44,7 @@ final class CallHandler {
   private static final long SURVEY_MILLIS = 300;
 
   private final Vertx vertx;
-  private final String cluster;
+  private final NodeSettings settings;
   private final Node node;
   private final NodeHost host;
   private final CommandTracker commands;
@@ -57,18 +58,17 @@ final class CallHandler {
   private boolean departed;
 
   /// A handler for one node.
-  ///
-  /// @param cluster the cluster's name
+
   CallHandler(
       Vertx vertx,
-      String cluster,
+      NodeSettings settings,
       Node node,
       NodeHost host,
       CommandTracker commands,
       WatchHub watches) {
     this.watches = watches;
     this.vertx = vertx;
-    this.cluster = cluster;
+    this.settings = settings;
     this.node = node;
     this.host = host;
     this.commands = commands;
@@ -149,7 +149,11 @@ final class CallHandler {
     return new ClusterViewBuilder(node.map(), node.membership().members())
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
-        .build(cluster, node.id(), node.clock().skewMillis(), node.registers().damaged());
+        .absences(
+            settings.policy(),
+            id -> Duration.ofNanos(node.membership().unreachableNanos(id, host.now())))
+        .build(
+            settings.cluster(), node.id(), node.clock().skewMillis(), node.registers().damaged());
   }
 
   /// Without the steward's data, only this node's own usage is known.

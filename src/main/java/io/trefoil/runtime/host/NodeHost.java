@@ -231,7 +231,7 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
       return;
     }
     try {
-      node.on(input, new Now(nanos(), System.currentTimeMillis()), effects);
+      node.on(input, now(), effects);
     } catch (RuntimeException | Error thrown) {
       LOG.errorf(thrown, "The node failed while it handled %s", input.getClass().getSimpleName());
       fail("The node failed: " + thrown);
@@ -271,5 +271,10 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
 
   private long nanos() {
     return System.nanoTime() - origin;
+  }
+
+  /// The time, as the node is told it.
+  Now now() {
+    return new Now(nanos(), System.currentTimeMillis());
   }
 }

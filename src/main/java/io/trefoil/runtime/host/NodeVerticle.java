@@ -2,6 +2,7 @@ package io.trefoil.runtime.host;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Key;
@@ -21,6 +22,7 @@ import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.observe.OperationLog;
 import io.trefoil.runtime.observe.OperationTracing;
 import io.trefoil.runtime.settings.NodeConfiguration;
+import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.settings.SeedResolver;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.storage.DataDirectory;
@@ -73,6 +75,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private NodeHost host;
   private PeerNetwork transport;
   private NodeTicker ticker;
+  private int seenReplication;
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
   private CommandTracker commands;
   private WatchHub watches;
@@ -118,7 +121,15 @@ public final class NodeVerticle extends AbstractVerticle {
       store.close();
       throw new IOException(conflict.get() + ".");
     }
+    store.recovered().map().ifPresent(this::warnOfOtherReplication);
     return store;
+  }
+
+  private void warnOfOtherReplication(ClusterMap map) {
+    if (map.replication() != seenReplication) {
+      seenReplication = map.replication();
+      Replication.difference(configuration.node().replication(), map).ifPresent(LOG::warn);
+    }
   }
 
   private static void warnOfUnusedData(Path directory) {
@@ -180,8 +191,7 @@ public final class NodeVerticle extends AbstractVerticle {
                 listener,
                 onFailure));
     warnOfDamage(recoveredState.damaged());
-    callHandler =
-        new CallHandler(vertx, configuration.node().cluster(), node, host, commands, watches);
+    callHandler = new CallHandler(vertx, configuration.node(), node, host, commands, watches);
     calls = vertx.eventBus().localConsumer(services.address(), callHandler::handle);
     operations =
         vertx.eventBus().localConsumer(OperationCall.addressOf(services.address()), host::execute);
@@ -238,6 +248,7 @@ public final class NodeVerticle extends AbstractVerticle {
         case Event.MapAdopted _ -> {
           reportSoon();
           node.map().flatMap(configuration.fixed()::conflict).ifPresent(NodeVerticle.this::fail);
+          node.map().ifPresent(NodeVerticle.this::warnOfOtherReplication);
         }
         case Event.MemberChanged _, Event.Isolated _, Event.LeaseHeld _, Event.LeaseLost _ ->
             reportSoon();

@@ -128,7 +128,7 @@ public final class NodeMetrics implements NodeListener {
         damaged);
     gauge(
         "trefoil.stable",
-        "1 if every partition is on its three nodes with complete and equal copies, otherwise 0",
+        "1 if every partition is on all its nodes with complete and equal copies, otherwise 0",
         stable);
     gauge(
         "trefoil.pending.keys",

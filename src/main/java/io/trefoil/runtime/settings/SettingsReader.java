@@ -97,7 +97,7 @@ public final class SettingsReader {
         clientAddress(http, advertised.host()),
         seeds(),
         partitions(),
-        ClusterMap.DEFAULT_REPLICATION,
+        replication(),
         settings.ring().tokens().orElse(ClusterMap.DEFAULT_TOKENS),
         settings.limits().openOperations(),
         remembered(settings.idempotencyTime()),
@@ -105,6 +105,15 @@ public final class SettingsReader {
         membership(),
         policy(),
         copies());
+  }
+
+  private int replication() {
+    int copies = settings.cluster().replication();
+    Optional<String> refusal = Replication.refusalOf(copies);
+    if (refusal.isPresent()) {
+      throw new InvalidSettingException(Replication.KEY, refusal.get());
+    }
+    return copies;
   }
 
   /// How long outcomes are remembered if operations may be repeated for some time. It is twice as

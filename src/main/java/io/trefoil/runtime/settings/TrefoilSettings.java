@@ -53,7 +53,7 @@ public interface TrefoilSettings {
   Recovery recovery();
 
   /// How long a member must be dead before its data moves to other nodes. It must be longer than
-  /// `lease`. After a crash there are three copies again after detection (about 2 s) + this delay +
+  /// `lease`. After a crash all copies are there again after detection (about 2 s) + this delay +
   /// bytes / copy rate. A shorter delay also copies data for nodes that would have come back.
   @Bounds(min = "1s", max = "24h")
   @WithDefault("30s")
@@ -158,6 +158,11 @@ public interface TrefoilSettings {
     /// about 50 nodes. Aim at 80 or more per node. More enlarge the map.
     @Bounds(min = "1", max = "" + Partitions.MAX_COUNT)
     OptionalInt partitions();
+
+    /// Copies of each key in a new cluster: with 3 any one node may fail, with 5 any two. Five take
+    /// two thirds more disk space and disk writes. `trefoil replication` changes a running cluster.
+    @WithDefault("3")
+    int replication();
   }
 
   /// The connection to other nodes.

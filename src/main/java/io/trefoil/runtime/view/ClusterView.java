@@ -18,10 +18,12 @@ import java.util.function.Predicate;
 /// @param epoch the cluster map's version; 0 while none is known
 /// @param stable whether every partition is fully replicated, and no node has a surplus copy; false
 ///   while no map is known
+/// @param replication how many copies each key should have; 0 while no map is known
 /// @param council the members that decide on the next map, at most five
 /// @param steward the council member that proposes map changes; empty if there is none
 /// @param partitions how many partitions are in which state
 /// @param waitingFor the names of the members that unavailable partitions wait for, in order
+/// @param outage the keys that wait, and what ends the wait; empty if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 for never
 /// @param damaged the partitions whose copy on the asked node is damaged, so that it does not vote
 ///   for them
@@ -35,10 +37,12 @@ public record ClusterView(
     Optional<String> id,
     long epoch,
     boolean stable,
+    int replication,
     List<NodeId> council,
     Optional<NodeId> steward,
     PartitionCounts partitions,
     List<String> waitingFor,
+    Optional<Outage> outage,
     long forcedEpoch,
     List<Integer> damaged,
     List<String> outdated,

@@ -2,6 +2,7 @@ package io.trefoil.runtime.view;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
@@ -11,6 +12,7 @@ import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /// Builds a [ClusterView] from what one node knows: its cluster map, its membership, and what the
 /// council reported.
@@ -30,6 +32,8 @@ public final class ClusterViewBuilder {
   private Optional<NodeId> steward = Optional.empty();
   private List<NodeUsage> nodeUsages = List.of();
   private List<NodeId> outdated = List.of();
+  private MapPolicy policy = MapPolicy.DEFAULT;
+  private Function<NodeId, Duration> awayFor = _ -> Duration.ZERO;
 
   /// A builder that knows nothing from the council.
   ///
@@ -59,6 +63,15 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds what tells when the cluster goes on without members that are away.
+  ///
+  /// @param awayFor how long such a member has been in its present state
+  public ClusterViewBuilder absences(MapPolicy policy, Function<NodeId, Duration> awayFor) {
+    this.policy = policy;
+    this.awayFor = awayFor;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -67,33 +80,23 @@ public final class ClusterViewBuilder {
   /// @param damaged the partitions of which its copy is damaged
   public ClusterView build(
       String cluster, NodeId self, long skewMillis, Collection<Integer> damaged) {
+    var forecast = map.map(known -> new OutageForecast(known, policy, this::isAlive, awayFor));
     return new ClusterView(
         cluster,
         map.map(known -> "%016x".formatted(known.clusterId())),
         map.map(ClusterMap::epoch).orElse(0L),
         map.map(known -> health.isStableIn(known.epoch())).orElse(false),
+        map.map(ClusterMap::replication).orElse(0),
         map.map(ClusterMap::council).orElse(List.of()),
         steward,
         PartitionCounts.of(map, health, this::isAlive),
-        map.map(this::waitingFor).orElse(List.of()),
+        forecast.map(OutageForecast::waitingFor).orElse(List.of()),
+        forecast.flatMap(OutageForecast::outage),
         map.map(ClusterMap::forced).orElse(0L),
         List.copyOf(damaged),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
         members(self, skewMillis));
-  }
-
-  /// The members that are missing where a partition has no majority of live voters.
-  private List<String> waitingFor(ClusterMap known) {
-    return known.replicaSets().stream()
-        .flatMap(set -> Stream.of(set.old(), set.target()))
-        .filter(voters -> !PartitionCounts.hasQuorum(voters, this::isAlive))
-        .flatMap(List::stream)
-        .filter(voter -> !isAlive(voter))
-        .distinct()
-        .map(this::nameOf)
-        .sorted()
-        .toList();
   }
 
   private List<String> awaited(ClusterMap known) {

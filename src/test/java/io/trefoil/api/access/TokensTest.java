@@ -118,6 +118,7 @@ class TokensTest extends ApiTest {
     "writer,   GET,    /v1/kv/k,                                404",
     "writer,   PUT,    /v1/kv/k,                                204",
     "writer,   POST,   /v1/cluster/members/node-b:decommission, 403",
+    "writer,   POST,   /v1/cluster/replication,                 403",
     "writer,   POST,   /v1/cluster/council:force,               403",
     "writer,   POST,   /v1/unheard-of,                          403",
     "operator, PUT,    /v1/kv/k,                                204",

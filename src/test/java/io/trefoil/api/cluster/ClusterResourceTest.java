@@ -53,6 +53,9 @@ class ClusterResourceTest extends ApiTest {
         .body("partitions.underReplicated", equalTo(4))
         .body("partitions.unavailable", equalTo(2))
         .body("partitions.forced", equalTo(0))
+        .body("replication", equalTo(3))
+        .body("outage.secondsLeft", equalTo(540))
+        .body("outage.sentence", equalTo("Keys wait."))
         .body("waitingFor", contains("node-b"));
   }
 

@@ -73,10 +73,12 @@ class OperatorResourceTest extends ApiTest {
         view.id(),
         view.epoch(),
         view.stable(),
+        view.replication(),
         view.council(),
         view.steward(),
         view.partitions(),
         view.waitingFor(),
+        view.outage(),
         view.forcedEpoch(),
         view.damaged(),
         view.outdated(),
@@ -124,6 +126,16 @@ class OperatorResourceTest extends ApiTest {
     assertProblem(answer, 404, "no-such-member", "refused")
         .body("detail", containsString("'node-9'"));
     assertEquals(List.of(), node.commands());
+  }
+
+  @Test
+  void onlyAPossibleNumberOfCopiesIsOrdered() {
+    String path = "/v1/cluster/replication";
+    assertProblem(request().body("{\"copies\": 4}").post(path).then(), 400, "bad-request", "none")
+        .body("detail", containsString("'copies' is 4; a key has 3 copies"));
+    request().body("{}").post(path).then().statusCode(400);
+    request().body("{\"copies\": 5}").post(path).then().statusCode(204);
+    assertEquals(List.of("replication 5 8000"), node.commands());
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.ClusterView.Standing;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeyView.Replica;
+import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.RingView;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,17 @@ public final class ExampleViews {
           Optional.of("00000000000000ff"),
           7,
           false,
+          3,
           List.of(FakeFacade.ID, FakeFacade.PEER),
           Optional.of(FakeFacade.ID),
           new PartitionCounts(16, 9, 1, 1, 4, 2, 0),
           List.of("node-b"),
+          Optional.of(
+              new Outage(
+                  0.125,
+                  Optional.of(540L),
+                  List.of("trefoil decommission node-b --lost"),
+                  "Keys wait.")),
           5,
           List.of(3),
           List.of("node-c"),
@@ -82,10 +90,12 @@ public final class ExampleViews {
           Optional.empty(),
           0,
           false,
+          0,
           List.of(),
           Optional.empty(),
           PartitionCounts.NONE,
           List.of(),
+          Optional.empty(),
           0,
           List.of(),
           List.of(),

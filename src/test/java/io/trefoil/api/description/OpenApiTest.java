@@ -92,6 +92,7 @@ class OpenApiTest extends ApiTest {
   void theJsonThatIsDescribedIsTheJsonThatIsAnswered() {
     assertProperties("Cluster", ClusterAnswer.class);
     assertProperties("Cluster.properties.partitions", PartitionCounts.class);
+    assertProperties("Cluster.properties.outage", ClusterAnswer.Wait.class);
     assertProperties("Member", ClusterAnswer.Member.class);
     assertProperties("KeyPlace", KeyAnswer.class);
     assertProperties("Replica", KeyAnswer.Replica.class);

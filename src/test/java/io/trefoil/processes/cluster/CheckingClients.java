@@ -75,6 +75,8 @@ public final class CheckingClients implements AutoCloseable {
 
   private volatile boolean running;
 
+  private boolean repeats = true;
+
   /// Clients that have not written anything yet.
   ///
   /// @param endpoints the addresses of the nodes, separated by commas
@@ -87,10 +89,21 @@ public final class CheckingClients implements AutoCloseable {
   /// @param name the start of the group's keys; different for each group
   /// @param keysOfEach the number of keys of each client
   public CheckingClients(String name, int keysOfEach, String endpoints) {
+    this(name, keysOfEach, endpoints, ANSWER);
+  }
+
+  /// Clients for which each failed request is an error. Their requests have the longest deadline.
+  public static CheckingClients withoutRepetition(int keysOfEach, String endpoints) {
+    var clients = new CheckingClients("client", keysOfEach, endpoints, PATIENCE);
+    clients.repeats = false;
+    return clients;
+  }
+
+  private CheckingClients(String name, int keysOfEach, String endpoints, Duration answer) {
     this.name = name;
     this.keysOfEach = keysOfEach;
     List<URI> uris = Arrays.stream(endpoints.split(",")).map(Endpoint::parse).toList();
-    this.http = new StoreClient(uris, ANSWER);
+    this.http = new StoreClient(uris, answer);
     for (int i = 0; i < CLIENTS; i++) {
       known.add(new TreeMap<>());
     }
@@ -231,10 +244,12 @@ public final class CheckingClients implements AutoCloseable {
       while (true) {
         URI endpoint = endpoints.get(nodeIndex[client] % endpoints.size());
         Instant begun = Instant.now();
-        Answer answer = http.send(endpoint, call);
+        Answer answer =
+            http.send(endpoint, repeats ? call : call.with(WaitLimit.HEADER, WaitLimit.DEADLINE));
         note(begun, endpoint, call, answer);
         if (!(answer instanceof Answer.Failed(RequestProblem problem))
             || problem.outcome() == OutcomeKind.REFUSED
+            || !repeats
             || System.nanoTime() > end) {
           return answer;
         }

@@ -34,6 +34,7 @@ public record DeclaredSetting(String key, Method method) {
           "node.data-dir",
           "cluster.name",
           "cluster.seeds",
+          "cluster.replication",
           "health-port",
           "peer.host",
           "peer.port",
