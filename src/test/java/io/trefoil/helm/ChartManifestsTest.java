@@ -89,6 +89,7 @@ class ChartManifestsTest {
                 entry("TREFOIL_NODE_DATA_DIR", "/data"),
                 entry("TREFOIL_CLUSTER_NAME", "wood.birch-trefoil"),
                 entry("TREFOIL_CLUSTER_SEEDS", SEEDS),
+                entry("TREFOIL_CLUSTER_REPLICATION", "3"),
                 entry("TREFOIL_HEALTH_PORT", "9000"),
                 entry("TREFOIL_SHUTDOWN_DELAY", "5s"),
                 entry("TREFOIL_PEER_KEYS_FILE", "/peers/keys"),

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
     name = "replication",
     header = "Change the number of copies of each key: 3 or 5.",
     description =
-        "With 3 copies any one node may fail, with 5 any two. Clients are served while copies are made or erased. 5 copies need 5 active members.",
+        "With 3 copies any one node may fail, with 5 any two. Clients are served while"
+            + " copies are made or erased. 5 copies need 5 active members.",
     footer = {
       "  trefoil replication 5",
       "  trefoil await-stable --wait 600   # until the copies are made"

@@ -51,7 +51,8 @@ public final class LocalCommand implements Callable<Integer> {
       paramLabel = "COPIES",
       defaultValue = "" + USUAL_COPIES,
       description =
-          "The copies of each key in a new cluster: with 3 any one node may fail, with 5 any two. Default: ${DEFAULT-VALUE}.")
+          "The copies of each key in a new cluster: with 3 any one node may fail, with 5 any"
+              + " two. Default: ${DEFAULT-VALUE}.")
   private int replication;
 
   @Option(

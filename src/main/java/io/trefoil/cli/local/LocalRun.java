@@ -9,6 +9,7 @@ import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.Table;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.runtime.settings.Replication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ final class LocalRun {
     PortCheck.check(plan);
     try (LocalFolder folder = LocalFolder.lock(plan.folder(), fresh);
         LocalCluster cluster = new LocalCluster(STOP_TIMEOUT)) {
+      noteEarlierReplication(plan);
       Thread onSignal = new Thread(() -> stop(cluster));
       Runtime.getRuntime().addShutdownHook(onSignal);
       try {
@@ -50,6 +52,17 @@ final class LocalRun {
       } finally {
         removeHook(onSignal);
       }
+    }
+  }
+
+  private void noteEarlierReplication(LocalPlan plan) {
+    String copies = plan.settings().get(Replication.KEY);
+    if (copies != null && Files.exists(plan.nodes().getFirst().data())) {
+      console.message(
+          "the cluster of the earlier run keeps its number of copies; if that is another one,"
+              + " run 'trefoil replication "
+              + copies
+              + "'");
     }
   }
 

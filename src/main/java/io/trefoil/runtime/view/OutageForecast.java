@@ -68,7 +68,8 @@ final class OutageForecast {
     String end =
         ", because the council has no majority; '"
             + command
-            + "' goes on without them, at the risk of losing writes that only they have, and of two clusters if they still run.";
+            + "' goes on without them, at the risk of losing writes that only they have, and"
+            + " of two clusters if they still run.";
     return new Outage(1, Optional.empty(), List.of(command), beginning(1, lost) + end);
   }
 

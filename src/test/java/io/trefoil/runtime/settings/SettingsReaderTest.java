@@ -270,7 +270,8 @@ class SettingsReaderTest {
           quarkus.http.port | 70000 | is 70000; it must be between 0 and 65535.
           trefoil.peer.port | -1 | is -1; it must be between 0 and 65535.
           trefoil.cluster.partitions | 1000 | is 1000; it must be a power of two, such as 512.
-          trefoil.cluster.replication | 4 | is 4; a key has 3 copies, to survive one failure, or 5, to survive two.
+          trefoil.cluster.replication | 4 | is 4; a key has 3 copies, to survive one failure, \
+          or 5, to survive two.
           trefoil.cluster.partitions | 0 | is 0; it must be between 1 and 1048576.
           trefoil.cluster.seeds | a:1,b | is wrong: 'b' is not of the form host:port.
           trefoil.cluster.seeds | a:x | is wrong: 'a:x' does not end in a port from 1 to 65535.

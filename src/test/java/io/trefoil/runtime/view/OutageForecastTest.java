@@ -33,7 +33,10 @@ class OutageForecastTest {
     Outage outage = outage(1, 2).orElseThrow();
     assertEquals(Optional.of(599L), outage.secondsLeft());
     assertEquals(
-        "25 % of the keys wait for n1 and n2 until enough of them return, or for about 10 min more, when the remaining copies go on alone; 'trefoil decommission n1 --lost && trefoil decommission n2 --lost' ends the wait now, but writes that only they have are then lost for good.",
+        "25 % of the keys wait for n1 and n2 until enough of them return, or for about"
+            + " 10 min more, when the remaining copies go on alone; 'trefoil decommission"
+            + " n1 --lost && trefoil decommission n2 --lost' ends the wait now,"
+            + " but writes that only they have are then lost for good.",
         outage.sentence());
   }
 
