@@ -108,7 +108,9 @@ public final class KeyWatch implements AutoCloseable {
   }
 
   private void count(WatchNews news) {
-    isCaughtUp |= news instanceof WatchNews.CaughtUp;
+    isCaughtUp |=
+        news instanceof WatchNews.CaughtUp
+            || news instanceof WatchNews.Began began && !began.isResumed();
     if (!isCaughtUp && news instanceof WatchNews.Changed changed) {
       replayed += changed.records().size();
       if (replayed > counted) {

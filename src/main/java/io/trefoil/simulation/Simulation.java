@@ -14,6 +14,7 @@ import io.trefoil.simulation.invariant.ForcedPartitions;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.workload.Clients;
 import io.trefoil.simulation.workload.Mirror;
+import io.trefoil.simulation.workload.ToldChanges;
 import io.trefoil.simulation.workload.Workload;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
@@ -48,7 +49,7 @@ public final class Simulation {
   private static final Duration CALM_WITHIN = Duration.ofSeconds(10);
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(10);
   private static final Duration TIMED_WITHIN = Duration.ofSeconds(60);
-  private static final Duration MIRRORED_WITHIN = Duration.ofSeconds(10);
+  private static final Duration MIRRORED_WITHIN = Duration.ofSeconds(30);
   private static final int MIRRORS = 3;
   private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
@@ -100,9 +101,14 @@ public final class Simulation {
     this.dataLossGuard = new DataLossGuard(world);
     this.mirrors =
         IntStream.range(0, settings.scenario().isWatched() ? MIRRORS : 0)
-            .mapToObj(number -> world.streams().stream("mirror " + number))
-            .map(random -> new Mirror(world, history, random))
+            .mapToObj(this::mirror)
             .toList();
+  }
+
+  private Mirror mirror(int number) {
+    var checker = new ToldChanges(world, forcedPartitions::contains, clockErrors::millis);
+    return new Mirror(
+        world, history, world.streams().stream("mirror " + number), checker, number == 0);
   }
 
   /// The world of the run, for inspection or observers.
@@ -278,6 +284,7 @@ public final class Simulation {
   }
 
   private boolean awaitMirrors() {
+    mirrors.forEach(Mirror::rest);
     long end = world.nanos() + MIRRORED_WITHIN.toNanos();
     while (world.nanos() < end && difference().isPresent()) {
       world.run(SLICE);

@@ -222,7 +222,7 @@ public class FakeFacade extends NodeFacade {
         script.poll() instanceof Outcome.NotDone(var reason)
             ? new WatchNews.Failed(reason)
             : new WatchNews.Began(position.isPresent(), "1.a-1-1"));
-    watcher.accept(new WatchNews.CaughtUp());
+    watcher.accept(new WatchNews.CaughtUp("1.a-1-1"));
     return Uni.createFrom().item(1L);
   }
 

@@ -75,7 +75,8 @@ public final class RandomMessages {
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
           case Message.OfListing(HeldKeys _) ->
-              new Message.OfWatch(new WatchMessage.Follow(values.count(0), values.count(0)));
+              new Message.OfWatch(
+                  new WatchMessage.Follow(values.count(0), values.count(0), values.count(0)));
           case Message.OfListing(var listing) -> new Message.OfListing(after(listing));
           case Message.OfWatch(WatchMessage.Follow _) -> new Message.OfWatch(changes());
           case Message.OfWatch(WatchMessage.Changes _) ->
@@ -153,7 +154,9 @@ public final class RandomMessages {
         first,
         List.of(heldKey(), heldKey()),
         first + 1,
-        List.of(values.partition()));
+        List.of(values.partition()),
+        values.count(1),
+        values.count(0));
   }
 
   private HeldKey heldKey() {

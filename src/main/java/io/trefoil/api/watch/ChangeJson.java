@@ -2,7 +2,6 @@ package io.trefoil.api.watch;
 
 import io.trefoil.api.kv.ValueJson;
 import io.trefoil.core.model.Record;
-import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -18,11 +17,9 @@ final class ChangeJson {
     return change.kind().name().toLowerCase(Locale.ROOT);
   }
 
-  /// The change. With a record, it shows that one, which may be newer.
+  /// The change, with the value of its record if there is one.
   static JsonObject of(KeyChange change, Optional<Record> record) {
-    long expires = record.map(Record::expiresAtMillis).orElse(change.expiresAtMillis());
-    Version version = record.map(Record::version).orElse(change.version());
-    JsonObject json = ValueJson.of(change.key(), version, expires);
+    JsonObject json = ValueJson.of(change.key(), change.version(), change.expiresAtMillis());
     record.flatMap(Record::value).ifPresent(value -> ValueJson.put(json, value));
     return json;
   }

@@ -34,6 +34,11 @@ final class EventText {
         "begin", new JsonObject().put("resumed", began.isResumed()), Optional.of(began.position()));
   }
 
+  /// A new position without an event. Browsers remember it, too.
+  static String id(String position) {
+    return "id:" + position + "\n\n";
+  }
+
   /// The last event of a watch that broke off.
   static Buffer end(JsonObject problem) {
     return event("end", problem, Optional.empty());

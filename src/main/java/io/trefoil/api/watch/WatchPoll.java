@@ -26,7 +26,7 @@ final class WatchPoll {
   private static final int JSON_SHARE = 2;
 
   /// How long the node may take to begin, even if the client waits for less.
-  private static final long BEGIN_MILLIS = 1_000;
+  private static final long BEGIN_MILLIS = 3_000;
 
   private final Vertx vertx;
   private final KeyWatch watch;
@@ -40,8 +40,10 @@ final class WatchPoll {
   private long bytes;
   private Optional<WatchNews.Began> begun = Optional.empty();
 
-  /// Whether the client was told every change that was known when it began.
-  private boolean isCaughtUp;
+  /// Where the client is; empty until it has every change that was known when it began.
+  private Optional<String> caughtUp = Optional.empty();
+
+  private boolean hasChanges;
 
   private boolean isTimeOver;
   private boolean isEnded;
@@ -84,9 +86,11 @@ final class WatchPoll {
           answer(began.position());
         }
       }
-      case WatchNews.CaughtUp _ -> {
-        isCaughtUp = true;
-        answerIfTimeIsOver();
+      case WatchNews.CaughtUp(String position) -> {
+        caughtUp = Optional.of(position);
+        if (hasChanges || isTimeOver) {
+          answer(position);
+        }
       }
       case WatchNews.Changed changed -> {
         long size = changed.records().values().stream().mapToLong(Record::valueBytes).sum();
@@ -100,6 +104,7 @@ final class WatchPoll {
                                 change, Optional.ofNullable(changed.records().get(change.key())))
                             .put("event", ChangeJson.event(change))));
         bytes += size;
+        hasChanges = true;
         if (bytes > mostBytes) {
           fail(tooMuch());
         } else if (!changed.position().isEmpty()) {
@@ -122,15 +127,11 @@ final class WatchPoll {
             .formatted(mostBytes));
   }
 
+  /// What has changed since the client asked last comes first, however short its time is.
   private void timeOver() {
     isTimeOver = true;
-    answerIfTimeIsOver();
-  }
-
-  /// What has changed since the client asked last comes first, however short its time is.
-  private void answerIfTimeIsOver() {
-    if (isTimeOver && isCaughtUp) {
-      answer(begun.orElseThrow().position());
+    if (!hasChanges) {
+      caughtUp.ifPresent(this::answer);
     }
   }
 

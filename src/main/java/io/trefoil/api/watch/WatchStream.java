@@ -97,20 +97,29 @@ final class WatchStream {
   private void take(WatchNews news) {
     switch (news) {
       case WatchNews.Began began -> {
-        position = Optional.of(began.position());
         if (!began.isResumed()) {
           told.clear();
         }
         if (!hasBegun || !began.isResumed()) {
           hasBegun = true;
+          position = Optional.of(began.position());
           response.write(EventText.begin(began));
         }
       }
-      case WatchNews.CaughtUp _ -> {
-        // The stream goes on as before.
-      }
+      case WatchNews.CaughtUp(String now) -> writePosition(now);
       case WatchNews.Changed changed -> writeChanges(changed);
       case WatchNews.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
+    }
+  }
+
+  private void writePosition(String now) {
+    told.clear();
+    if (!position.equals(Optional.of(now))) {
+      position = Optional.of(now);
+      Future<Void> sent = response.write(EventText.id(now));
+      if (response.writeQueueFull()) {
+        pause(sent, now.length());
+      }
     }
   }
 

@@ -58,8 +58,10 @@ public sealed interface Command {
   /// Asks to be told when keys change, until [Unwatch] or [Event.WatchFailed].
   ///
   /// @param position where the watcher is, as another node said; empty to begin now
+  /// @param values whether each put comes with its value
   /// @param timeoutMillis how long it waits for the beginning
-  record Watch(long number, WatchedKeys keys, Optional<String> position, long timeoutMillis)
+  record Watch(
+      long number, WatchedKeys keys, Optional<String> position, boolean values, long timeoutMillis)
       implements Command {}
 
   /// Ends a [Watch].

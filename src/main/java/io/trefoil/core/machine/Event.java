@@ -11,7 +11,9 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Outcome;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What a machine announces. Metrics, logs and the event feed come from these.
@@ -95,9 +97,20 @@ public sealed interface Event {
   /// Keys have changed. Each key comes in the order of its changes. Some changes that were soon
   /// followed by others may be left out, and a change may come twice.
   ///
-  /// @param position where the watchers are after these changes
-  record KeysChanged(List<Long> watches, List<KeyChange> changes, String position)
-      implements OfWatch {}
+  /// @param records the record of each put, for watchers that want values
+  /// @param position where the watchers are after these changes; empty text if more of them follow
+  record KeysChanged(
+      List<Long> watches, List<KeyChange> changes, Map<Key, Record> records, String position)
+      implements OfWatch {
+
+    /// Changes without values.
+    public KeysChanged(List<Long> watches, List<KeyChange> changes, String position) {
+      this(watches, changes, Collections.emptyMap(), position);
+    }
+  }
+
+  /// These watchers were told every change up to a position.
+  record WatchCaughtUp(List<Long> watches, String position) implements OfWatch {}
 
   /// These watchers are told nothing more.
   record WatchFailed(List<Long> watches, Outcome.Reason reason) implements OfWatch {}

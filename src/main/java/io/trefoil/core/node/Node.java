@@ -132,6 +132,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             clock,
             stabilizer::neverComplete,
             registers::rewrite,
+            registers::get,
             rules);
   }
 
@@ -243,6 +244,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {
           watches.changed(change.held(), turn.now, EffectAdapter.WATCHES.to(turn));
         }
+      }
+      if (watches.hasValuesToRead()) {
+        watches.readValues(turn.now, EffectAdapter.WATCHES.to(turn));
       }
     } while (!toSelf.isEmpty());
   }

@@ -59,6 +59,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
@@ -158,6 +159,11 @@ public final class RegisterMachine
   /// Has the record of a key accepted again by its voters.
   public void rewrite(Key key) {
     proposer.rewrite(key, turn);
+  }
+
+  /// Reads a key for the watchers of this node.
+  public void get(Request request, Consumer<Outcome> client) {
+    coordinator.run(request, (outcome, _) -> client.accept(outcome), turn);
   }
 
   /// Begins an input of the node. What stabilization does with the copies here belongs to that

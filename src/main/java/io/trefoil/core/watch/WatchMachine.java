@@ -3,6 +3,8 @@ package io.trefoil.core.watch;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Command;
+import io.trefoil.core.machine.Effect;
+import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -13,6 +15,8 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.watch.client.ChangeFollower;
+import io.trefoil.core.watch.client.ValueReader;
+import io.trefoil.core.watch.protocol.KeyReader;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
@@ -29,6 +33,7 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
   private final ClusterDirectory directory;
   private final ChangeFollower follower;
   private final ChangeServer server;
+  private final ValueReader values;
 
   /// @param run a number that only this run has. A node's own number of its run comes again if its
   ///   disk goes back in time
@@ -41,10 +46,12 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
       HybridClock clock,
       Supplier<List<Integer>> gaps,
       KeyRewriter rewriter,
+      KeyReader reader,
       Set<Rule> rules) {
     this.directory = directory;
-    this.follower = new ChangeFollower(directory, clock, rewriter, rules);
-    this.server = new ChangeServer(run, gaps);
+    this.follower = new ChangeFollower(run, directory, clock, rewriter, rules);
+    this.server = new ChangeServer(run, gaps, directory::epoch);
+    this.values = new ValueReader(reader);
   }
 
   /// A register here has changed, and that is on disk.
@@ -52,10 +59,35 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
     server.changed(change, new WatchTurn(now, out));
   }
 
+  /// Whether [#readValues] has something to do.
+  public boolean hasValuesToRead() {
+    return values.hasWork();
+  }
+
+  /// Tells watchers the values that were read, and reads the next ones. The registers must not be
+  /// in the middle of an input.
+  public void readValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
+    WatchTurn turn = new WatchTurn(now, out);
+    values.proceed(number -> follower.end(number, turn), turn);
+  }
+
+  /// A turn whose news get their values before they leave.
+  private WatchTurn addingValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
+    return new WatchTurn(
+        now,
+        effect -> {
+          if (effect instanceof Effect.Announce<?, ?, ?>(Event.OfWatch news)) {
+            values.take(news, new WatchTurn(now, out));
+          } else {
+            out.emit(effect);
+          }
+        });
+  }
+
   @Override
   public void on(
       Input<WatchMessage, WatchAlarm> input, Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
-    WatchTurn turn = new WatchTurn(now, out);
+    WatchTurn turn = addingValues(now, out);
     switch (input) {
       case Input.Heard(Peer from, WatchMessage.Follow question) -> {
         // A disk that may have gone back in time has forgotten promises. Its log is no vote.
@@ -68,8 +100,16 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
       case Input.Fired(WatchAlarm.AnswerDue _, _) -> server.answerDue(turn);
       case Input.Fired(WatchAlarm.RepeatDue(var node), _) -> follower.repeatDue(node, turn);
       case Input.Fired(WatchAlarm.CheckDue _, _) -> follower.checkDue(turn);
-      case Input.Told(Notice.Commanded(Command.Watch command)) -> follower.begin(command, turn);
-      case Input.Told(Notice.Commanded(Command.Unwatch(long number))) -> follower.end(number, turn);
+      case Input.Told(Notice.Commanded(Command.Watch command)) -> {
+        if (command.values()) {
+          values.add(command.number(), command.keys());
+        }
+        follower.begin(command, turn);
+      }
+      case Input.Told(Notice.Commanded(Command.Unwatch(long number))) -> {
+        values.remove(number);
+        follower.end(number, turn);
+      }
       case Input.Told(Notice.MapAdopted _) -> follower.mapAdopted(turn);
       case Input.Told(Notice _) -> {
         // Watchers depend on the map alone.

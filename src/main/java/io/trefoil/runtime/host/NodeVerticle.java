@@ -174,9 +174,7 @@ public final class NodeVerticle extends AbstractVerticle {
     node = new Node(settings, recoveredState, configuration.rules(), random.nextLong());
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport::stats);
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
-    watches =
-        new WatchHub(
-            notice -> host.deliver(notice), (request, client) -> host.execute(request, client));
+    watches = new WatchHub(notice -> host.deliver(notice));
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = this::fail;
     host =

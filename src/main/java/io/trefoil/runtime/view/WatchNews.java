@@ -16,8 +16,9 @@ public sealed interface WatchNews {
   /// @param position where the watcher is now, for any node
   record Began(boolean isResumed, String position) implements WatchNews {}
 
-  /// The watcher was told every change that was known when it began.
-  record CaughtUp() implements WatchNews {}
+  /// The watcher was told every change up to a position. This follows what a resumed watcher had
+  /// missed, and comes again while only other keys change.
+  record CaughtUp(String position) implements WatchNews {}
 
   /// Keys have changed.
   ///

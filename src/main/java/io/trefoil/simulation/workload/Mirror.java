@@ -18,7 +18,6 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +28,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// A client that keeps a copy of the store, as caches do. It watches all keys, and lists them when
-/// it may have missed something. From time to time it goes on at another node. When nothing changes
-/// any more, its copy must equal the store.
+/// A client that keeps a copy of the store, as caches do. It watches all keys or one, with or
+/// without values, and lists them when it may have missed something. From time to time it goes on
+/// at another node. When nothing changes any more, its copy must equal the store, and it must be
+/// able to go on.
 public final class Mirror {
 
-  private static final String RULE = "a watcher is told each key's changes in their order";
   private static final Duration RETRY = Duration.ofMillis(200);
   private static final Duration LONGEST_STAY = Duration.ofSeconds(20);
-  private static final long TIMEOUT_MILLIS = 2_000;
+  private static final long TIMEOUT_MILLIS = 3_000;
   private static final int PAGE = 20;
+  private static final int QUIET = 3;
 
   /// One in this many resumed connections ends before its first changes.
   private static final int SHORT = 4;
@@ -51,11 +51,15 @@ public final class Mirror {
   /// The keys of which a change was told since the last beginning.
   private final Set<Key> told = new LinkedHashSet<>();
 
-  /// The last change that was told of each key since the last beginning or connection.
-  private final Map<Key, KeyChange> last = new LinkedHashMap<>();
+  private final ToldChanges checker;
+  private final boolean values;
+  private WatchedKeys keys = new WatchedKeys.WithPrefix("");
 
-  /// The versions that were told since then and have been replaced or have expired.
-  private final Map<Key, Set<Version>> past = new LinkedHashMap<>();
+  /// Whether it watches all keys only until it is told of one, and then that one.
+  private boolean isChoosing;
+
+  /// How many more connections in a row must resume without news; see [#rest].
+  private int quietWanted;
 
   private Optional<String> position = Optional.empty();
 
@@ -82,7 +86,17 @@ public final class Mirror {
   /// A mirror of a world. [#connect] starts it.
   ///
   /// @param history records the values that it is told
-  public Mirror(World world, History history, RandomGenerator random) {
+  /// @param checker of this mirror alone
+  /// @param isOfOneKey whether it keeps only the first key that it is told of
+  public Mirror(
+      World world,
+      History history,
+      RandomGenerator random,
+      ToldChanges checker,
+      boolean isOfOneKey) {
+    this.checker = checker;
+    this.values = random.nextBoolean();
+    this.isChoosing = isOfOneKey;
     this.world = world;
     this.history = history;
     this.random = random;
@@ -91,7 +105,7 @@ public final class Mirror {
   /// Watches at any running node.
   public void connect() {
     int own = ++connection;
-    forgetOrder();
+
     Host host = world.hosts().get(random.nextInt(world.hosts().size()));
     if (host.status() == Status.DOWN) {
       retry(own);
@@ -100,7 +114,7 @@ public final class Mirror {
     long number =
         world.watch(
             host,
-            given -> new Command.Watch(given, all(), position, TIMEOUT_MILLIS),
+            given -> new Command.Watch(given, keys, position, values, TIMEOUT_MILLIS),
             news -> {
               if (own == connection) {
                 take(news, own);
@@ -111,19 +125,27 @@ public final class Mirror {
         Duration.ofNanos(random.nextLong(LONGEST_STAY.toNanos())),
         () -> {
           if (own == connection) {
-            leave.run();
-            connect();
+            move();
           }
         });
   }
 
-  private void forgetOrder() {
-    past.clear();
-    last.clear();
+  /// The cluster is at rest. The mirror now changes its node until it was resumed several times in
+  /// a row without news.
+  public void rest() {
+    quietWanted = QUIET;
+    move();
   }
 
-  private static WatchedKeys all() {
-    return new WatchedKeys.WithPrefix("");
+  private void move() {
+    leave.run();
+    connect();
+  }
+
+  /// Leaves now, as a client that polls does.
+  private void moveSoon() {
+    leave.run();
+    retry(++connection);
   }
 
   private void retry(int own) {
@@ -145,19 +167,51 @@ public final class Mirror {
           isComplete = false;
           copy.clear();
           told.clear();
-          forgetOrder();
+          checker.beginAnew();
           list(Optional.empty(), beginnings);
+          if (quietWanted > 0) {
+            quietWanted = QUIET;
+            moveSoon();
+          }
         } else if (random.nextInt(SHORT) == 0) {
-          leave.run();
-          connect();
+          move();
         }
       }
-      case Event.KeysChanged(_, var changes, String now) -> {
+      case Event.KeysChanged changed -> take(changed);
+      case Event.WatchCaughtUp(_, String now) -> {
         position = Optional.of(now);
-        changes.forEach(this::apply);
+        if (quietWanted > 0 && --quietWanted > 0) {
+          move();
+        }
       }
       case Event.WatchFailed _ -> retry(own);
       case null -> retry(own);
+    }
+  }
+
+  /// A connection may break between the changes and their position.
+  private void take(Event.KeysChanged news) {
+    for (KeyChange change : news.changes()) {
+      checker.check(change);
+      if (values) {
+        checker.checkValue(change, Optional.ofNullable(news.records().get(change.key())));
+      }
+      apply(change);
+    }
+    boolean isLeaving = random.nextInt(SHORT * SHORT) == 0;
+    if (!news.position().isEmpty() && !(isLeaving && random.nextBoolean())) {
+      position = Optional.of(news.position());
+    }
+    if (isChoosing) {
+      isChoosing = false;
+      keys = new WatchedKeys.One(news.changes().getFirst().key());
+      position = Optional.empty();
+      move();
+    } else if (quietWanted > 0 && !news.position().isEmpty()) {
+      quietWanted = QUIET;
+      moveSoon();
+    } else if (isLeaving) {
+      move();
     }
   }
 
@@ -169,17 +223,6 @@ public final class Mirror {
       history.tell(key, change.version(), world.nanos());
     } else {
       copy.remove(key);
-    }
-    KeyChange before = last.put(key, change);
-    Set<Version> replaced = past.computeIfAbsent(key, _ -> new LinkedHashSet<>());
-    if (before != null && !before.version().equals(change.version())) {
-      replaced.add(before.version());
-    }
-    if (change.kind() == KeyChange.Kind.EXPIRE) {
-      replaced.add(change.version());
-    }
-    if (change.kind() == KeyChange.Kind.PUT && replaced.contains(change.version())) {
-      world.violated(RULE, "again " + change + " after " + before);
     }
   }
 
@@ -198,8 +241,8 @@ public final class Mirror {
         number ->
             new Command.ListKeys(number, new KeyScope.WithPrefix(""), after, PAGE, TIMEOUT_MILLIS),
         answer -> {
-          if (answer.orElse(null) instanceof Event.KeysListed(_, var keys, var next)) {
-            keys.forEach(listed -> take(listed, beginning));
+          if (answer.orElse(null) instanceof Event.KeysListed(_, var page, var next)) {
+            page.forEach(listed -> take(listed, beginning));
             if (next.isPresent()) {
               list(next, beginning);
             } else {
@@ -256,6 +299,9 @@ public final class Mirror {
   /// @param wallMillis the true time, milliseconds since 1970
   /// @param errorMillis how wrong the nodes' times have been
   public Optional<String> difference(Map<Key, Record> store, long wallMillis, long errorMillis) {
+    if (quietWanted > 0) {
+      return Optional.of("it is not resumed without news at " + position.orElse(""));
+    }
     if (!isComplete) {
       return Optional.of("it has not listed the keys yet");
     }
@@ -272,6 +318,7 @@ public final class Mirror {
     all.addAll(visible.keySet());
     List<String> different =
         all.stream()
+            .filter(keys::contains)
             .filter(key -> !Objects.equals(visible.get(key), expected.get(key)))
             .filter(
                 key ->

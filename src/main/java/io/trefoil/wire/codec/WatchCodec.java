@@ -18,8 +18,9 @@ public final class WatchCodec {
   public static WatchProto.WatchMessage encode(WatchMessage message) {
     var wire = WatchProto.WatchMessage.newBuilder();
     switch (message) {
-      case Follow(long run, long after) ->
-          wire.setFollow(WatchProto.Follow.newBuilder().setRun(run).setAfter(after));
+      case Follow(long run, long after, long barrier) ->
+          wire.setFollow(
+              WatchProto.Follow.newBuilder().setRun(run).setAfter(after).setBarrier(barrier));
       case Changes changes -> wire.setChanges(encode(changes));
     }
     return wire.build();
@@ -35,7 +36,7 @@ public final class WatchCodec {
 
   private static Follow decode(WatchProto.Follow wire) throws UndecodableException {
     unless(wire.getRun() >= 0 && wire.getAfter() >= 0, "position");
-    return new Follow(wire.getRun(), wire.getAfter());
+    return new Follow(wire.getRun(), wire.getAfter(), wire.getBarrier());
   }
 
   private static WatchProto.Changes encode(Changes changes) {
@@ -44,6 +45,8 @@ public final class WatchCodec {
             .setRun(changes.run())
             .setFirst(changes.first())
             .setEnd(changes.end())
+            .setEpoch(changes.epoch())
+            .setBarrier(changes.barrier())
             .addAllGaps(changes.gaps());
     changes.changes().forEach(held -> wire.addChanges(ListingCodec.encode(held)));
     return wire.build();
@@ -61,6 +64,8 @@ public final class WatchCodec {
         wire.getFirst(),
         changes,
         wire.getEnd(),
-        ModelCodec.partitions(wire.getGapsList()));
+        ModelCodec.partitions(wire.getGapsList()),
+        wire.getEpoch(),
+        wire.getBarrier());
   }
 }

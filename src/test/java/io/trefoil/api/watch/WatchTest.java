@@ -83,7 +83,7 @@ class WatchTest {
                     json.getList("changes").size() == 2
                         && json.getList("changes.event").contains("delete"))
             .getString("position");
-    // A short poll gives the node only a second to begin.
+    // A short poll gives the node little time to begin.
     await()
         .until(
             () -> request().get("/v1/watch?prefix=polled/&wait=50ms&since=" + next),
@@ -101,7 +101,7 @@ class WatchTest {
     for (int i = 0; i < 40; i++) {
       put("brief/" + i, "v");
     }
-    String encoded = begin.replace("-", "%2D").replace("+", "%2B");
+    String encoded = begin.replace("-", "%2D");
     await()
         .until(
             () ->
@@ -172,6 +172,22 @@ class WatchTest {
     }
     assertTrue(resumed.contains("data:{\"resumed\":true}"), resumed::toString);
     assertFalse(resumed.contains("event:delete"), resumed::toString);
+  }
+
+  @Test
+  void thePositionOfAQuietKeyMovesOn() throws InterruptedException {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      Thread reader = follow(client, "/v1/watch?key=quiet", "", lines);
+      await().until(() -> lines.contains("event:begin"));
+      put("loud", "1");
+      await()
+          .until(
+              () -> lines.stream().filter(line -> line.startsWith("id:")).distinct().count() > 1);
+      client.shutdownNow();
+      reader.join();
+    }
+    assertEquals(1, lines.stream().filter(line -> line.startsWith("event:")).count());
   }
 
   /// The values are more than a connection takes at once, and more than are read together.

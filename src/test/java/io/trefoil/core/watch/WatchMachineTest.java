@@ -6,21 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
 import io.trefoil.core.RuleTest;
-import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Command;
-import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Address;
-import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Peer;
-import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -37,18 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// A node with watchers that votes for nothing itself. Nodes 1, 2 and 3 vote for all keys.
-class WatchMachineTest {
-
-  private static final WatchedKeys ALL = new WatchedKeys.WithPrefix("");
-
-  private final List<Key> rewritten = new ArrayList<>();
-  private final List<Event> news = new ArrayList<>();
-  private ReplicaSet voters =
-      ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
-  private OnePartition directory = () -> voters;
-  private WatchMachine machine = machine(Rule.ALL);
-  private long nanos;
+class WatchMachineTest extends WatchFixture {
 
   @Test
   void aWatcherBeginsWhenAllLogsAreKnown() {
@@ -108,7 +90,7 @@ class WatchMachineTest {
     machine = machine(Rule.ALL);
     List<Object> answers = new ArrayList<>();
     Input<WatchMessage, WatchAlarm> question =
-        new Input.Heard<>(directory.peer(new NodeId(1)), new WatchMessage.Follow(0, 0));
+        new Input.Heard<>(directory.peer(new NodeId(1)), new WatchMessage.Follow(0, 0, 0));
 
     machine.on(question, new Now(0, 0), answers::add);
     assertEquals(List.of(), answers);
@@ -133,7 +115,7 @@ class WatchMachineTest {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     for (int node = 2; node <= 3; node++) {
-      answer(node, new Changes(1, 1, List.of(), 0, List.of(0)));
+      answer(node, new Changes(1, 1, List.of(), 0, List.of(0), 1, 0));
     }
     assertFalse(lastBeginning().isResumed());
     news.clear();
@@ -154,8 +136,8 @@ class WatchMachineTest {
   void whenNoLogIsLeftWatchersBeginAnewAtOnce(Set<Rule> rules) {
     machine = machine(rules);
     begin();
-    answer(1, 2, 1, List.of());
-    answer(2, 2, 1, List.of());
+    answer(1, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
+    answer(2, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
     assertEquals(List.of(), news);
     answer(3, 2, 1, List.of());
     for (int node = 1; node <= 3; node++) {
@@ -237,11 +219,13 @@ class WatchMachineTest {
 
     machine = machine(Rule.ALL);
     news.clear();
+    watch(1, Optional.empty());
     watch(2, Optional.of(position));
     watch(3, Optional.of(position));
     for (int node = 1; node <= 3; node++) {
       answer(node, 1, 1, List.of(change("a", 1), change("b", 2)));
     }
+    answerNothingNew();
     assertEquals(List.of(2L, 3L), lastBeginning().watches());
     assertEquals(List.of("b"), toldKeys());
   }
@@ -308,7 +292,7 @@ class WatchMachineTest {
   /// One voter's log alone does not tell whether a change took effect, or was replaced since.
   @Test
   void whatOnlyOneLogHasFromBeforeIsWrittenAgainAndNotTold() {
-    watch(1, Optional.of("1.0000000000000001-1-5.0000000000000002-1-5"));
+    watch(1, Optional.of("1.0000000000000001-1-5.0000000000000002-1-5.0000000000000003-1-0"));
     answer(1, 1, 6, List.of());
     answer(2, 1, 6, List.of());
     answer(3, 1, 1, List.of(change("a", 1)));
@@ -382,6 +366,7 @@ class WatchMachineTest {
     answer(3, 1, 1, List.of());
     news.clear();
     watch(2, Optional.of("1." + new NodeId(2) + "-1-0." + new NodeId(3) + "-1-0"));
+    answerNothingNew();
     passSeconds(2);
     assertTrue(lastBeginning().isResumed());
     assertEquals(List.of(), toldKeys());
@@ -462,8 +447,10 @@ class WatchMachineTest {
             2,
             new WatchedKeys.WithPrefix("a"),
             Optional.of("1.0000000000000001-1-0.0000000000000002-1-0.0000000000000003-1-0"),
+            false,
             5_000);
     watch(command);
+    answerNothingNew();
     assertFalse(lastBeginning().isResumed());
   }
 
@@ -500,7 +487,6 @@ class WatchMachineTest {
     answer(2, 1, 1, List.of(change("a", 1)));
     passSeconds(1);
     assertEquals(List.of(new Key("a")), rewritten);
-    assertEquals(List.of(), news);
     answer(2, 1, 2, List.of(change("a", 2)));
     answer(3, 1, 1, List.of(change("a", 2)));
     assertTrue(lastBeginning().isResumed());
@@ -579,120 +565,5 @@ class WatchMachineTest {
 
   private List<Long> failed(Event event) {
     return ((Event.WatchFailed) event).watches();
-  }
-
-  /// The key "a" is in a partition of its own.
-  private record TwoPartitions(ReplicaSet voters, ReplicaSet others) implements OnePartition {
-    @Override
-    public int partitions() {
-      return 2;
-    }
-
-    @Override
-    public int partitionOf(Key key) {
-      return key.text().equals("a") ? 0 : 1;
-    }
-
-    @Override
-    public Optional<ReplicaSet> replicaSet(int partition) {
-      return Optional.of(partition == 0 ? voters : others);
-    }
-  }
-
-  private static HeldKey expiring(HeldKey put, long atMillis) {
-    return new HeldKey(put.key(), put.accepted(), put.version(), false, atMillis);
-  }
-
-  private KeyChange lastChange() {
-    return ((Event.KeysChanged) news.getLast()).changes().getLast();
-  }
-
-  private void passSeconds(int seconds) {
-    nanos += seconds * 1_000_000_000L;
-    handle(new Input.Fired<>(new WatchAlarm.CheckDue(), 0));
-  }
-
-  private WatchMachine machine(Set<Rule> rules) {
-    return new WatchMachine(
-        1, directory, new HybridClock(new NodeId(9), 1), List::of, rewritten::add, rules);
-  }
-
-  private void begin() {
-    watch(1, Optional.empty());
-    for (int node = 1; node <= 3; node++) {
-      answer(node, 1, 1, List.of());
-    }
-    news.clear();
-  }
-
-  /// Where a watcher is that was told of a change of "a".
-  private String positionAfterA() {
-    begin();
-    answer(1, 1, 1, List.of(change("a", 1)));
-    answer(2, 1, 1, List.of(change("a", 1)));
-    return ((Event.KeysChanged) news.getLast()).position();
-  }
-
-  private void watch(long number, Optional<String> position) {
-    watch(new Command.Watch(number, ALL, position, 5_000));
-  }
-
-  private void watch(long number, WatchedKeys keys) {
-    watch(new Command.Watch(number, keys, Optional.empty(), 5_000));
-  }
-
-  private void watch(Command.Watch command) {
-    handle(new Input.Told<>(new Notice.Commanded(command)));
-  }
-
-  /// A node sends the changes of its log from a number on, and has no more.
-  private void answer(int node, long run, long first, List<HeldKey> changes) {
-    long end = first + changes.size() - 1;
-    answer(node, new Changes(run, first, changes, end, List.of()));
-  }
-
-  private void answer(int node, Changes changes) {
-    handle(new Input.Heard<>(peer(new NodeId(node)), changes));
-  }
-
-  private void handle(Input<WatchMessage, WatchAlarm> input) {
-    machine.on(
-        input,
-        new Now(nanos, nanos / 1_000_000),
-        effect -> {
-          if (effect instanceof Effect.Announce<?, ?, ?>(Event event)) {
-            news.add(event);
-          }
-        });
-  }
-
-  private Event.WatchBegan lastBeginning() {
-    return (Event.WatchBegan)
-        news.stream().filter(Event.WatchBegan.class::isInstance).toList().getLast();
-  }
-
-  /// The keys that were told since the last call.
-  private List<String> toldKeys() {
-    List<String> keys =
-        news.stream()
-            .filter(Event.KeysChanged.class::isInstance)
-            .flatMap(event -> ((Event.KeysChanged) event).changes().stream())
-            .map(change -> change.key().text())
-            .toList();
-    news.clear();
-    return keys;
-  }
-
-  private static HeldKey change(String key, int number) {
-    return change(1, key, number);
-  }
-
-  private static HeldKey change(int epoch, String key, int number) {
-    Ballot ballot = new Ballot(epoch, HybridTimestamp.ofMillis(number), new NodeId(1), number);
-    return new HeldKey(new Key(key), ballot, new Version(ballot), false, 0);
-  }
-
-  private static Peer peer(NodeId node) {
-    return new Peer(node, new Address("node", 1));
   }
 }

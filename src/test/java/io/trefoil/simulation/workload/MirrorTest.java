@@ -52,7 +52,13 @@ class MirrorTest {
     cluster.await(
         Duration.ofSeconds(20), "one copy is complete", () -> isEachOnceComplete(cluster));
 
-    Mirror mirror = new Mirror(cluster.world, cluster.history, new Random(seed));
+    Mirror mirror =
+        new Mirror(
+            cluster.world,
+            cluster.history,
+            new Random(seed),
+            new ToldChanges(cluster.world, _ -> false, () -> 0),
+            false);
     mirror.connect();
     cluster.run(Duration.ofSeconds(3));
 

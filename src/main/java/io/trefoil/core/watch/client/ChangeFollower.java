@@ -4,11 +4,9 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
-import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -22,32 +20,32 @@ import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Follows the changes of all voters while this node has watchers, and tells these what took
 /// effect.
 ///
 /// Every record that lasts reaches all voters of its partition at some time. So the logs of a
-/// majority are enough to miss nothing. When some partition has fewer that were followed without a
-/// gap, watchers begin anew, and are told so.
+/// majority are enough to miss nothing. When a partition of a watcher has fewer that were followed
+/// without a gap, the watcher begins anew, and is told so.
 public final class ChangeFollower {
 
   private static final Duration REPEAT = Duration.ofMillis(1_500);
   private static final Duration CHECK = Duration.ofMillis(500);
 
-  private static final Duration COVERAGE = Duration.ofMillis(100);
+  /// Watchers get a new position after so many changes in the logs, or after some time. Otherwise
+  /// that of a quiet key would fall behind the beginning of the logs.
+  private static final int PROGRESS_CHANGES = 32_768;
 
-  /// How long it may take until all changes can be followed. After this time the node starts again,
-  /// because a gap at the beginning never closes.
-  private static final Duration COVERED_WITHIN = Duration.ofSeconds(1);
+  private static final Duration PROGRESS = Duration.ofSeconds(5);
 
   /// How long voters may be silent before the watchers of their keys are told that there is no
   /// quorum.
@@ -57,56 +55,64 @@ public final class ChangeFollower {
   /// connection.
   private static final Duration LINGER = Duration.ofSeconds(60);
 
-  /// A watcher that missed more begins anew: each has a list of its own.
-  private static final int MOST_MISSED = 10_000;
-
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
   private final OpenChanges open;
   private final PublishedChanges published;
   private final Map<NodeId, Feed> feeds = new LinkedHashMap<>();
   private final Coverage coverage;
-  private final Watchers watchers = new Watchers();
-  private final Map<Long, Arrival> arriving = new LinkedHashMap<>();
+  private final Watchers watchers = new Watchers(this::position);
+  private final Arrivals arriving;
 
-  /// The map's epoch when all feeds began together; 0 while none is followed.
+  /// The epoch of the map whose voters are followed; 0 while none is followed.
   private long epoch;
 
   private long begunNanos;
 
-  /// The time of the next check whether all changes can be followed.
-  private long coverageNanos;
-
+  /// Whether a watcher has begun since this node follows the logs.
   private boolean isReady;
+
+  /// Whether gaps have closed since the last [#review]. In a move that happens all the time.
+  private boolean isReviewDue;
+
   private long leftNanos;
 
-  /// What a watcher wants.
-  ///
-  /// @param from how far it has come at another node
-  private record Wish(WatchedKeys keys, Optional<WatchPosition> from) {}
+  /// The number of the next barrier. No question has had it yet.
+  private long barrier;
 
-  /// A watcher that waits until it can be served.
-  private record Arrival(Wish wish, long deadlineNanos) {}
+  private long progressNanos;
+  private long changesSinceProgress;
 
+  /// @param run a number that only this run has
   public ChangeFollower(
-      ClusterDirectory directory, HybridClock clock, KeyRewriter rewriter, Set<Rule> rules) {
+      long run,
+      ClusterDirectory directory,
+      HybridClock clock,
+      KeyRewriter rewriter,
+      Set<Rule> rules) {
     this.directory = directory;
     this.coverage = new Coverage(directory, feeds);
     this.rules = rules;
     this.open = new OpenChanges(directory, rewriter, rules, this::forget);
     this.published = new PublishedChanges(clock, this::forget);
+    this.arriving = new Arrivals(directory, feeds, coverage, open, published, watchers);
+    // Far from the numbers of other runs, whose answers may still come.
+    this.barrier = (Long.reverse(run) >>> 2) + 1;
   }
 
   /// A watcher comes.
   public void begin(Command.Watch command, WatchTurn turn) {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
-    long deadline = turn.nanos() + command.timeoutMillis() * 1_000_000;
-    arriving.put(command.number(), new Arrival(new Wish(command.keys(), from), deadline));
+    var wish = new Arrivals.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
+    arriving.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
     if (epoch == 0) {
       turn.wake(new CheckDue(), CHECK);
       follow(turn);
+    } else if (from.isPresent()) {
+      raiseBarrier(command.keys(), turn);
+    } else {
+      admit(turn);
     }
-    admit(turn);
   }
 
   /// A watcher goes.
@@ -119,8 +125,19 @@ public final class ChangeFollower {
   /// A map came into force.
   public void mapAdopted(WatchTurn turn) {
     if (epoch != 0 || !arriving.isEmpty()) {
+      forgetUnsteady();
       follow(turn);
-      require(coverage.isCovered(), turn);
+      review(_ -> true, turn);
+      admit(turn);
+    }
+  }
+
+  /// What took effect in a partition before it was forced or reunited may not hold any more.
+  private void forgetUnsteady() {
+    IntPredicate isUnsteady =
+        each -> directory.replicaSet(each).orElseThrow().steadySince() > epoch;
+    if (IntStream.range(0, directory.partitions()).anyMatch(isUnsteady)) {
+      published.removeIf(key -> isUnsteady.test(directory.partitionOf(key)));
     }
   }
 
@@ -130,22 +147,30 @@ public final class ChangeFollower {
       return;
     }
     if (epoch == 0) {
-      epoch = directory.epoch();
       begunNanos = turn.nanos();
     }
-    List<NodeId> voters = coverage.voters().toList();
+    epoch = directory.epoch();
+    coverage.changed();
+    List<NodeId> voters = coverage.voters(Coverage.ALL);
     feeds.keySet().retainAll(voters);
-    for (NodeId voter : voters) {
-      if (!feeds.containsKey(voter)) {
-        feeds.put(voter, new Feed(voter, turn.nanos()));
+    voters.forEach(voter -> feeds.computeIfAbsent(voter, _ -> new Feed(voter, turn.nanos())));
+    raiseBarrier(Coverage.ALL, turn);
+  }
+
+  /// Asks the voters of some keys where their logs end now.
+  private void raiseBarrier(WatchedKeys keys, WatchTurn turn) {
+    long number = barrier;
+    for (NodeId voter : coverage.voters(keys)) {
+      if (feeds.get(voter).await(number)) {
         ask(voter, turn);
       }
     }
   }
 
   private void ask(NodeId node, WatchTurn turn) {
-    Feed feed = feeds.get(node);
-    turn.send(directory.peer(node), new Follow(feed.run(), feed.position()));
+    Follow question = feeds.get(node).question();
+    barrier = Math.max(barrier, question.barrier() + 1);
+    turn.send(directory.peer(node), question);
     turn.wake(new RepeatDue(node), REPEAT);
   }
 
@@ -162,10 +187,19 @@ public final class ChangeFollower {
     if (feed == null) {
       return;
     }
-    boolean isSound = feed.follow(answer, !isReady, turn.nanos());
+    boolean goesOn = feed.goesOnWith(answer);
+    boolean isWorse = !goesOn || feed.hasNewGap(answer);
+    if (feed.follow(answer, turn.nanos())) {
+      coverage.changed();
+      isReviewDue = true;
+    }
+    if (isWorse) {
+      review(node -> goesOn || !node.equals(feed.node), turn);
+    }
     long number = answer.first();
     for (HeldKey held : answer.changes()) {
       if (feed.advance(number)) {
+        changesSinceProgress++;
         if (published.isKnown(held)) {
           published.reportedAlso(feed.node, new Place(feed.run(), number), held);
         } else {
@@ -179,18 +213,21 @@ public final class ChangeFollower {
     }
     ask(from.id(), turn);
     if (open.isOverfull()) {
-      beginAnew(turn);
-    } else if (!isSound) {
-      require(coverage.isCovered(), turn);
+      beginAnew((_, _) -> true, turn);
+      forgetAll();
+      follow(turn);
+    }
+    watchers.tell(turn);
+    if (changesSinceProgress >= PROGRESS_CHANGES) {
+      tellProgress(turn);
     }
     admit(turn);
-    tell(turn);
   }
 
-  private void tell(WatchTurn turn) {
-    if (watchers.hasNews()) {
-      watchers.tell(this::position, turn);
-    }
+  private void tellProgress(WatchTurn turn) {
+    changesSinceProgress = 0;
+    progressNanos = turn.nanos();
+    watchers.tellPositions(turn);
   }
 
   private void forget(NodeId node, Place place) {
@@ -201,173 +238,75 @@ public final class ChangeFollower {
   }
 
   /// Where a watcher is that was told everything so far.
-  private String position(Origin origin) {
+  private String position(WatchedKeys keys, Origin origin) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>();
     for (Feed feed : feeds.values()) {
       if (feed.run() != 0) {
-        marks.put(feed.node, feed.mark(origin.lacking().contains(feed.node)));
+        marks.put(
+            feed.node,
+            new Mark(feed.run(), open.decided(feed, keys), origin.whole().contains(feed.node)));
       }
     }
-    return new WatchPosition(origin.epoch(), marks).toString();
+    return new WatchPosition(origin.epoch(), origin.joined(), marks).toString();
   }
 
-  /// The origin of watchers that begin here. They list the keys, so they need no earlier change.
-  private Origin here() {
-    return new Origin(epoch, Collections.emptySet());
-  }
-
-  /// Serves the watchers that wait, if it is possible now. When a node has died, thousands of its
-  /// watchers may wait here, so those that want the same are looked at together.
+  /// At first this waits for all nodes, but not long for those that a quorum can do without.
   private void admit(WatchTurn turn) {
     if (arriving.isEmpty() || epoch == 0) {
       return;
     }
-    isReady = isReady || isCaughtUp(turn) && isCoveredNow(turn);
-    if (!isReady) {
-      return;
-    }
-    tell(turn);
-    boolean isUndecided = open.isUndecided();
-    Map<Wish, List<Long>> wishes = new LinkedHashMap<>();
-    arriving.forEach(
-        (number, arrival) ->
-            wishes.computeIfAbsent(arrival.wish(), _ -> new ArrayList<>()).add(number));
-    BiPredicate<WatchedKeys, Origin> goesOn = coverage.goesOn();
-    List<Long> fresh = new ArrayList<>();
-    wishes.forEach(
-        (wish, numbers) -> {
-          Optional<WatchPosition> from =
-              wish.from().filter(each -> goesOn.test(wish.keys(), Origin.of(each, feeds.values())));
-          if (from.isEmpty()) {
-            numbers.forEach(number -> admit(number, wish.keys(), here()));
-            fresh.addAll(numbers);
-          } else if (!isUndecided && !isBehind(from.get(), wish.keys())) {
-            resume(numbers, wish.keys(), from.get(), turn);
-          }
-        });
-    if (!fresh.isEmpty()) {
-      turn.announce(new Event.WatchBegan(fresh, false, position(here())));
+    if (isReady
+        || turn.nanos() >= begunNanos + CHECK.toNanos()
+        || feeds.values().stream().allMatch(Feed::isCaughtUp)) {
+      arriving.admit(isHeard(turn), turn);
+      isReady |= !watchers.isEmpty();
     }
   }
 
-  private void admit(long number, WatchedKeys keys, Origin origin) {
-    arriving.remove(number);
-    watchers.add(number, keys, origin);
+  private static Predicate<Feed> isHeard(WatchTurn turn) {
+    return feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos());
   }
 
-  /// Waits for all nodes, but not long for those that a quorum can do without.
-  private boolean isCaughtUp(WatchTurn turn) {
-    boolean isPatient = turn.nanos() < begunNanos + CHECK.toNanos();
-    return isPatient
-        ? feeds.values().stream().allMatch(Feed::isCaughtUp)
-        : coverage.isQuorum(Coverage.ALL, Feed::isCaughtUp);
-  }
-
-  /// While copies are being made, a partition may have no such voter for some time.
-  private boolean isCoveredNow(WatchTurn turn) {
-    if (turn.nanos() < coverageNanos) {
-      return false;
-    }
-    coverageNanos = turn.nanos() + COVERAGE.toNanos();
-    return isCovered();
-  }
-
-  private void resume(List<Long> numbers, WatchedKeys keys, WatchPosition from, WatchTurn turn) {
-    List<KeyChange> missed = published.since(from, keys);
-    List<Key> ignored = open.ignoredSince(from, keys);
-    boolean isResumed = missed.size() + ignored.size() <= MOST_MISSED;
-    if (isResumed) {
-      ignored.forEach(key -> open.resolve(key, turn.nanos()));
-    }
-    Origin origin = isResumed ? Origin.of(from, feeds.values()) : here();
-    numbers.forEach(number -> admit(number, keys, origin));
-    boolean isBehind = isResumed && !missed.isEmpty();
-    // The watchers keep their old position until they have received the changes that they missed.
-    String begin = isBehind ? from.toString() : position(origin);
-    turn.announce(new Event.WatchBegan(numbers, isResumed, begin));
-    if (isBehind) {
-      turn.announce(new Event.KeysChanged(numbers, missed, position(origin)));
-    }
-  }
-
-  /// Whether this node has not yet seen all that the watcher has. A node that has died will never
-  /// tell the rest of its log. But another voter has also reported every change that the watcher
-  /// knows from that log. So it is enough if all these changes are decided.
-  private boolean isBehind(WatchPosition from, WatchedKeys keys) {
-    Predicate<Feed> isBehind =
-        feed -> Optional.ofNullable(from.marks().get(feed.node)).filter(feed::isBehind).isPresent();
-    return feeds.values().stream().anyMatch(isBehind)
-        && (open.isAnyKnownTo(from, keys) || !coverage.isQuorum(keys, isBehind.negate()));
-  }
-
-  private boolean isCovered() {
-    return coverage.isCovered().test(Coverage.ALL, here());
-  }
-
-  /// Lets those watchers begin anew for which too few logs were followed without a gap.
+  /// Watchers no longer count on logs with gaps, and begin anew if too few are left. While some are
+  /// left, they wait until a new beginning has enough.
   ///
-  /// @param rule whether there are enough
-  private void require(BiPredicate<WatchedKeys, Origin> rule, WatchTurn turn) {
-    if (!isReady || !rules.contains(Rule.BEGIN_ANEW_AFTER_GAPS)) {
-      return;
+  /// @param goesOn whether nothing of a node's log was skipped
+  private void review(Predicate<NodeId> goesOn, WatchTurn turn) {
+    isReviewDue = false;
+    watchers.revise((keys, origin) -> coverage.withoutGaps(keys, origin.keeping(goesOn)));
+    if (rules.contains(Rule.BEGIN_ANEW_AFTER_GAPS)) {
+      beginAnew(
+          (keys, origin) ->
+              switch (coverage.level(keys, origin)) {
+                case NONE -> true;
+                case SOME -> coverage.isSure(keys, coverage.beginning(keys));
+                case MAJORITY -> false;
+              },
+          turn);
     }
-    if (rule.test(Coverage.ALL, here())) {
-      arriveAnew(watchers.take(rule.negate()), turn);
-      admit(turn);
-    } else {
-      beginAnew(turn);
-    }
   }
 
-  private boolean isStuck(WatchTurn turn) {
-    return !isReady
-        && turn.nanos() >= begunNanos + COVERED_WITHIN.toNanos()
-        && isCaughtUp(turn)
-        && !isCovered();
-  }
-
-  /// Lets all watchers begin anew, because a change may have been missed.
-  private void beginAnew(WatchTurn turn) {
-    arriveAnew(watchers.take((_, _) -> true), turn);
-    forgetAll();
-    follow(turn);
-    admit(turn);
-  }
-
-  private void arriveAnew(Map<Long, WatchedKeys> all, WatchTurn turn) {
-    long deadline = turn.nanos() + SILENCE.toNanos();
-    all.forEach(
-        (number, keys) ->
-            arriving.put(number, new Arrival(new Wish(keys, Optional.empty()), deadline)));
+  private void beginAnew(BiPredicate<WatchedKeys, Origin> which, WatchTurn turn) {
+    watchers
+        .take(which)
+        .forEach(
+            (number, keys) ->
+                arriving.add(
+                    number, new Arrivals.Wish(keys, Optional.empty(), 0), SILENCE, turn.nanos()));
   }
 
   /// Looks after everything that waits for too long.
   public void checkDue(WatchTurn turn) {
     open.check(turn.nanos());
+    if (isReviewDue) {
+      review(_ -> true, turn);
+    }
     admit(turn);
-    if (isStuck(turn)) {
-      beginAnew(turn);
+    arriving.expire(turn);
+    endWithoutQuorum(turn);
+    if (changesSinceProgress > 0 && turn.nanos() >= progressNanos + PROGRESS.toNanos()) {
+      tellProgress(turn);
     }
-    long silent = turn.nanos() - SILENCE.toNanos();
-    Predicate<Feed> isHeard = feed -> !feed.isSilent(silent);
-    if (!coverage.isQuorum(Coverage.ALL, isHeard)) {
-      var lost = watchers.take((keys, _) -> !coverage.isQuorum(keys, isHeard));
-      fail(List.copyOf(lost.keySet()), turn);
-    }
-    // A new beginning helps only when the copies are complete. Until then they may still get
-    // records that no log shows.
-    if (feeds.values().stream().filter(isHeard).allMatch(Feed::isComplete)) {
-      require(coverage.isSure(), turn);
-    }
-    List<Long> late = new ArrayList<>();
-    arriving.forEach(
-        (number, arrival) -> {
-          if (arrival.deadlineNanos() <= turn.nanos()) {
-            late.add(number);
-          }
-        });
-    late.forEach(arriving::remove);
-    fail(late, turn);
     boolean isNeeded = !arriving.isEmpty() || !watchers.isEmpty();
     if (isNeeded || turn.nanos() < leftNanos + LINGER.toNanos()) {
       turn.wake(new CheckDue(), CHECK);
@@ -384,19 +323,22 @@ public final class ChangeFollower {
   private void forgetAll() {
     feeds.clear();
     open.clear();
-    published.clear();
+    published.removeIf(_ -> true);
+    arriving.startOver();
     epoch = 0;
     isReady = false;
   }
 
-  private void fail(List<Long> numbers, WatchTurn turn) {
-    if (!numbers.isEmpty()) {
-      List<NodeId> missing =
-          feeds.values().stream()
-              .filter(feed -> feed.isSilent(turn.nanos() - REPEAT.toNanos()))
-              .map(feed -> feed.node)
-              .toList();
-      turn.announce(new Event.WatchFailed(numbers, new Outcome.Reason.NoQuorum(missing)));
+  private void endWithoutQuorum(WatchTurn turn) {
+    Predicate<Feed> isHeard = isHeard(turn);
+    if (!feeds.values().stream().allMatch(isHeard)) {
+      watchers
+          .take((keys, _) -> !coverage.isQuorum(keys, isHeard))
+          .forEach(
+              (number, keys) -> {
+                var reason = new Outcome.Reason.NoQuorum(coverage.missing(keys, isHeard));
+                turn.announce(new Event.WatchFailed(List.of(number), reason));
+              });
     }
   }
 }

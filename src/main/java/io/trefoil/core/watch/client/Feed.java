@@ -3,6 +3,7 @@ package io.trefoil.core.watch.client;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.util.BitSet;
 import java.util.TreeSet;
@@ -23,17 +24,17 @@ final class Feed {
   /// The last change that the log had when this node began to follow it.
   private long history;
 
-  /// Whether no change was missed since all feeds began together.
-  private boolean isWhole = true;
+  /// The partitions for which the log lacked changes at the last answer.
+  private BitSet gaps = new BitSet();
 
-  /// Whether the node's copies were complete when it answered last.
-  private boolean isComplete;
+  /// The epoch of the node's map at that time.
+  private long epoch;
 
-  /// The partitions for which the log lacked changes at some time since then.
-  private final BitSet gaps = new BitSet();
+  /// The first and the last barrier that were awaited, and the last one that was passed.
+  private long firstBarrier;
 
-  /// The same since [#start].
-  private final BitSet gapsSinceStart = new BitSet();
+  private long awaited;
+  private long passed;
 
   /// The numbers of the changes of which it is not known whether they took effect.
   private final TreeSet<Long> open = new TreeSet<>();
@@ -45,29 +46,63 @@ final class Feed {
     this.heardNanos = nowNanos;
   }
 
+  /// Whether an answer continues what was followed so far.
+  boolean goesOnWith(Changes answer) {
+    return answer.run() == run && answer.first() <= position + 1;
+  }
+
+  boolean hasNewGap(Changes answer) {
+    return !answer.gaps().stream().allMatch(gaps::get);
+  }
+
   /// Takes note of an answer.
   ///
-  /// @param isBeginning whether no watcher has begun yet. The first answer of a node that comes
-  ///   later may be from a new run, whose log lacks what the node had accepted before
-  /// @return whether nothing is missing that was not missing before
-  boolean follow(Changes answer, boolean isBeginning, long nowNanos) {
+  /// @return whether the gaps of the log may have changed
+  boolean follow(Changes answer, long nowNanos) {
     heardNanos = nowNanos;
-    boolean isFirst = run == 0;
-    boolean goesOn = answer.run() == run && answer.first() <= position + 1;
+    boolean goesOn = goesOnWith(answer);
     if (!goesOn) {
       run = answer.run();
       start = answer.first() - 1;
       position = start;
       history = answer.end();
+      passed = 0;
+      epoch = 0;
       open.clear();
-      gapsSinceStart.clear();
-      isWhole &= isFirst && isBeginning;
     }
-    isComplete = answer.gaps().isEmpty();
-    int before = gaps.cardinality();
+    boolean isAtEnd = answer.first() + answer.changes().size() > answer.end();
+    if (isAtEnd && answer.barrier() >= firstBarrier && answer.barrier() <= awaited) {
+      passed = Math.max(passed, answer.barrier());
+    }
+    if (answer.epoch() < epoch) {
+      return false;
+    }
+    BitSet before = gaps;
+    gaps = new BitSet();
     answer.gaps().forEach(gaps::set);
-    answer.gaps().forEach(gapsSinceStart::set);
-    return (goesOn || isFirst) && gaps.cardinality() == before;
+    boolean isSame = goesOn && epoch == answer.epoch() && gaps.equals(before);
+    epoch = answer.epoch();
+    return !isSame;
+  }
+
+  /// Has the next question carry a barrier.
+  ///
+  /// @return whether to ask now. Otherwise an answer is due at once, and a question follows it
+  boolean await(long barrier) {
+    boolean isIdle = passed == awaited;
+    firstBarrier = firstBarrier == 0 ? barrier : firstBarrier;
+    awaited = barrier;
+    return isIdle;
+  }
+
+  /// Whether the log was read up to where it ended at a barrier. That says nothing if the node has
+  /// a later map than the known one: other voters may have taken over.
+  boolean hasPassed(long barrier, long knownEpoch) {
+    return passed >= barrier && epoch <= knownEpoch;
+  }
+
+  Follow question() {
+    return new Follow(run, position, passed == awaited ? 0 : awaited);
   }
 
   /// Moves on to a change.
@@ -99,18 +134,9 @@ final class Feed {
     return heardNanos < sinceNanos;
   }
 
-  boolean isComplete() {
-    return isComplete;
-  }
-
-  /// Whether every change of a partition since the beginning was seen, or will be.
-  boolean covers(int partition) {
-    return isWhole && run != 0 && !gaps.get(partition);
-  }
-
-  /// Whether the log lacked changes of a partition since this node follows it without a gap.
-  boolean hasGapSinceStart(int partition) {
-    return gapsSinceStart.get(partition);
+  /// Whether the log may lack changes of a partition that its node joined in some epoch.
+  boolean hasGap(int partition, long since) {
+    return gaps.get(partition) || epoch < since;
   }
 
   /// Whether a watcher that has come to this mark can go on here, with all partitions without gaps.
@@ -118,17 +144,9 @@ final class Feed {
     return mark.isWhole() && run == mark.run() && start <= mark.after();
   }
 
-  /// Whether this node has not yet seen all that the watcher has.
-  boolean isBehind(Mark mark) {
-    return run == mark.run() && position < mark.seen();
-  }
-
-  /// Where a watcher is that was told everything so far.
-  ///
-  /// @param isLacking whether the watcher may lack an earlier change of this log
-  Mark mark(boolean isLacking) {
-    long after = open.isEmpty() ? position : Math.min(position, open.first() - 1);
-    return new Mark(run, after, position, isWhole && gaps.isEmpty() && !isLacking);
+  /// The last change up to which all are decided.
+  long decided() {
+    return open.isEmpty() ? position : Math.min(position, open.first() - 1);
   }
 
   long run() {

@@ -11,7 +11,6 @@ import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchPosition;
-import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /// The changes that some voters have reported, but no quorum of the key's voters: then it is not
 /// known whether they took effect.
@@ -103,6 +103,24 @@ final class OpenChanges {
     long dueNanos;
     int rewrites;
 
+    /// The latest of all reports, and the one with the latest version.
+    HeldKey newest;
+
+    HeldKey written;
+
+    /// No change before this one is told: a watcher may know it from another node.
+    Optional<HeldKey> floor = Optional.empty();
+
+    Open(HeldKey first) {
+      newest = first;
+      written = first;
+    }
+
+    void note(HeldKey held) {
+      newest = PublishedChanges.isLater(held, newest) ? held : newest;
+      written = PublishedChanges.laterWrite(held, written);
+    }
+
     void become(State next, long nanos) {
       if (next == State.IGNORED) {
         reports.values().forEach(ReportedChange::close);
@@ -115,7 +133,7 @@ final class OpenChanges {
 
     /// Where the newest change is in the log of each voter that reported it.
     Map<NodeId, Place> places() {
-      Ballot newest =
+      Ballot highest =
           reports.values().stream()
               .map(report -> report.held.accepted())
               .max(Comparator.naturalOrder())
@@ -123,7 +141,7 @@ final class OpenChanges {
       Map<NodeId, Place> places = new LinkedHashMap<>(4);
       reports.forEach(
           (node, report) -> {
-            if (report.held.accepted().equals(newest)) {
+            if (report.held.accepted().equals(highest)) {
               places.put(node, report.place);
             }
           });
@@ -139,7 +157,8 @@ final class OpenChanges {
   /// A change that took effect.
   ///
   /// @param places where it is in the log of each voter that reported it
-  record Chosen(HeldKey held, Map<NodeId, Place> places) {}
+  /// @param written the latest version of the key that any voter has reported
+  record Chosen(HeldKey held, HeldKey written, Map<NodeId, Place> places) {}
 
   /// Takes a voter's report.
   ///
@@ -147,7 +166,8 @@ final class OpenChanges {
   /// @return the change, if a quorum has now reported it
   Optional<Chosen> add(Feed feed, long number, HeldKey held, boolean isNew, long nowNanos) {
     makeRoom();
-    Open one = open.computeIfAbsent(held.key(), _ -> new Open());
+    Open one = open.computeIfAbsent(held.key(), _ -> new Open(held));
+    one.note(held);
     if (one.reports.isEmpty()) {
       one.dueNanos = nowNanos + PATIENCE.toNanos();
     }
@@ -171,11 +191,13 @@ final class OpenChanges {
             places.put(node, report.place);
           }
         });
-    if (!isQuorum(held, places.keySet())) {
+    if (!isQuorum(held, places.keySet())
+        || one.floor.filter(floor -> PublishedChanges.isLater(floor, held)).isPresent()) {
       return Optional.empty();
     }
+    one.floor = Optional.empty();
     closeUpTo(held);
-    return Optional.of(new Chosen(held, places));
+    return Optional.of(new Chosen(held, one.written, places));
   }
 
   /// Whether these voters are a quorum for a change. A ballot of an earlier epoch does not count,
@@ -224,37 +246,67 @@ final class OpenChanges {
   }
 
   /// Whether it is too early to say which changes a watcher may have missed.
-  boolean isUndecided() {
-    return open.values().stream().anyMatch(one -> one.state == State.OLD);
+  boolean isUndecided(WatchedKeys keys) {
+    return of(keys).anyMatch(one -> one.state == State.OLD);
   }
 
-  /// Whether a watcher may have been told a change that is not decided here.
+  private Stream<Open> of(WatchedKeys keys) {
+    return keys instanceof WatchedKeys.One(Key key)
+        ? Stream.ofNullable(open.get(key))
+        : open.values().stream().filter(one -> keys.contains(one.newest.key()));
+  }
+
+  boolean contains(Key key) {
+    return open.containsKey(key);
+  }
+
+  /// The latest undecided change of each of some keys.
+  List<HeldKey> newest(WatchedKeys keys) {
+    return of(keys).map(one -> one.newest).toList();
+  }
+
+  /// Leaves out the changes of a key before an undecided one.
   ///
-  /// @param position how far it has come
-  boolean isAnyKnownTo(WatchPosition position, WatchedKeys keys) {
-    return open.entrySet().stream()
-        .filter(each -> each.getValue().state != State.IGNORED && keys.contains(each.getKey()))
-        .map(Map.Entry::getValue)
-        .flatMap(one -> one.reports.values().stream())
-        .anyMatch(
-            report -> {
-              Mark mark = position.marks().get(report.feed.node);
-              return mark != null && report.place.run == mark.run() && report.since <= mark.seen();
-            });
+  /// @return false if an earlier call is still in force. Otherwise a busy key might never be told
+  boolean skipTo(HeldKey held) {
+    Open one = open.get(held.key());
+    HeldKey floor = one.floor.orElse(held);
+    one.floor = Optional.of(floor);
+    return !PublishedChanges.isLater(held, floor);
+  }
+
+  /// A place in a log up to which the changes of some keys are decided. A single key does not wait
+  /// for others: they may have no quorum.
+  long decided(Feed feed, WatchedKeys keys) {
+    if (keys instanceof WatchedKeys.WithPrefix) {
+      return feed.decided();
+    }
+    return of(keys)
+        .filter(one -> one.state != State.IGNORED)
+        .flatMap(one -> Stream.ofNullable(one.reports.get(feed.node)))
+        .filter(report -> report.place.run == feed.run())
+        .mapToLong(report -> report.since - 1)
+        .reduce(feed.position(), Math::min);
   }
 
   /// The keys that were ignored, and of which a watcher may have missed a change.
   ///
   /// @param position how far it has come
-  List<Key> ignoredSince(WatchPosition position, WatchedKeys keys) {
+  List<Key> ignoredSince(WatchPosition position, Origin origin, WatchedKeys keys) {
     return keys.in(ignored)
+        .filter(
+            key ->
+                open.get(key).reports.values().stream()
+                    .anyMatch(each -> origin.shows(each.feed.node, each.place, position)))
         .filter(key -> !PublishedChanges.isSeen(open.get(key).places(), position))
         .toList();
   }
 
   /// Finds out what became of a key that was ignored.
   void resolve(Key key, long nowNanos) {
-    become(key, State.NEW, nowNanos);
+    if (open.get(key).state != State.NEW) {
+      become(key, State.NEW, nowNanos);
+    }
   }
 
   /// Looks at the changes that too few voters have reported. A new one may be a write whose

@@ -2,28 +2,23 @@ package io.trefoil.core.watch.client;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.watch.protocol.WatchPosition;
-import io.trefoil.core.watch.protocol.WatchPosition.Mark;
-import java.util.Collection;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.function.Predicate;
 
-/// Where a watcher comes from: since when it misses nothing, and in which logs.
+/// When a watcher has listed its keys, and which logs show all that happened since.
 ///
 /// @param epoch the map's epoch at that time
-/// @param lacking the nodes whose logs, as this node follows them, do not continue from the
-///   watcher's position, mostly because they were restarted. Their logs and the watcher may both
-///   lack a change of their last run
-record Origin(long epoch, Set<NodeId> lacking) {
+/// @param joined a voter counts for a partition only if it joined it in this epoch or before
+/// @param whole the nodes whose logs were followed without a gap since then, here or elsewhere
+record Origin(long epoch, long joined, List<NodeId> whole) {
 
-  /// The origin of a watcher that comes from another node.
-  static Origin of(WatchPosition from, Collection<Feed> feeds) {
-    Set<NodeId> lacking = new TreeSet<>();
-    for (Feed feed : feeds) {
-      Mark mark = from.marks().get(feed.node);
-      if (mark == null || !feed.goesOnFrom(mark)) {
-        lacking.add(feed.node);
-      }
-    }
-    return new Origin(from.epoch(), lacking);
+  /// Whether a place is in one of the whole logs of a watcher with this position.
+  boolean shows(NodeId node, OpenChanges.Place place, WatchPosition position) {
+    return whole.contains(node) && position.marks().get(node).run() == place.run();
+  }
+
+  /// The same with fewer logs.
+  Origin keeping(Predicate<NodeId> stays) {
+    return new Origin(epoch, joined, whole.stream().filter(stays).toList());
   }
 }

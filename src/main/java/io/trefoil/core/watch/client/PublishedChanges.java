@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -12,13 +13,17 @@ import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /// The last change of each key that took effect lately, in the order in which this node learned of
 /// them. Watchers that come from another node get from here what they have missed.
@@ -36,6 +41,10 @@ final class PublishedChanges {
   /// The same keys in their order. When a node dies, thousands of its watchers may come at once.
   private final NavigableSet<Key> keys = new TreeSet<>();
 
+  /// The keys whose change was kept from a watcher because none of its logs had it. It may be long
+  /// outdated. If it is not, these logs will report it, and then it is news again.
+  private final Set<Key> withheld = new LinkedHashSet<>();
+
   private final BiConsumer<NodeId, Place> forgotten;
 
   /// @param forgotten is told which change of which node is no longer here
@@ -47,7 +56,18 @@ final class PublishedChanges {
   /// Whether a report says nothing new: the change, or a later one of the same key, is known.
   boolean isKnown(HeldKey held) {
     Chosen known = latest.get(held.key());
-    return known != null && !isLater(held, known.held());
+    if (known == null) {
+      return false;
+    }
+    return withheld.contains(held.key())
+        ? isLater(known.held(), held)
+        : !isLater(held, known.held());
+  }
+
+  /// The one with the later version, or the end of the same value.
+  static HeldKey laterWrite(HeldKey one, HeldKey other) {
+    int order = one.version().compareTo(other.version());
+    return order > 0 || order == 0 && one.isDeleted() ? one : other;
   }
 
   /// Whether a change follows another one of the same key. A value that expires is forgotten under
@@ -70,36 +90,78 @@ final class PublishedChanges {
   ///
   /// @return what watchers must be told; a record that was only accepted again is no news
   Optional<KeyChange> add(Chosen chosen, Now now) {
-    HeldKey held = chosen.held();
-    Chosen before = latest.remove(held.key());
+    Chosen before = latest.remove(chosen.held().key());
+    HeldKey held =
+        withVersion(
+            chosen.held(),
+            before == null ? chosen.written() : laterWrite(chosen.written(), before.held()));
     boolean isSame = before != null && before.held().version().equals(held.version());
-    boolean hasNoValue =
-        isSame && before.held().isDeleted()
-            || !held.isVisibleAt(clock.wallMillis(now) - EXPIRED.toMillis());
-    HeldKey state = hasNoValue ? held.expired() : held;
-    latest.put(state.key(), new Chosen(state, chosen.places()));
+    HeldKey state = isSame && before.held().isDeleted() ? held.expired() : at(now, held);
+    latest.put(state.key(), new Chosen(state, state, chosen.places()));
     if (before == null) {
       keys.add(state.key());
     }
     if (latest.size() > MOST) {
       Chosen eldest = latest.remove(latest.keySet().iterator().next());
       keys.remove(eldest.held().key());
+      withheld.remove(eldest.held().key());
       eldest.places().forEach(forgotten);
     }
-    boolean isNews = !isSame || before.held().isDeleted() != state.isDeleted();
-    return isNews ? Optional.of(KeyChange.of(state)) : Optional.empty();
+    boolean isNews =
+        withheld.remove(held.key()) || !isSame || before.held().isDeleted() != state.isDeleted();
+    return isNews && isWritten(state) ? Optional.of(KeyChange.of(state)) : Optional.empty();
+  }
+
+  private HeldKey at(Now now, HeldKey held) {
+    return held.isVisibleAt(clock.wallMillis(now) - EXPIRED.toMillis()) ? held : held.expired();
+  }
+
+  private static boolean isWritten(HeldKey held) {
+    return !held.version().equals(Version.NONE);
+  }
+
+  /// A record has no version if the key was never written, or its tombstone is forgotten. In the
+  /// second case it stands for the deletion. If no voter has reported that, the record's ballot
+  /// serves as its version: it lies between the earlier and the later writes.
+  ///
+  /// @param written the latest version that was reported
+  private static HeldKey withVersion(HeldKey held, HeldKey written) {
+    if (isWritten(held) || !isWritten(written)) {
+      return held;
+    }
+    return written.isDeleted() && held.accepted().above(written.version().ballot())
+        ? new HeldKey(
+            held.key(), held.accepted(), written.version(), true, written.expiresAtMillis())
+        : new HeldKey(held.key(), held.accepted(), new Version(held.accepted()), true, 0);
   }
 
   /// The changes that a watcher has not seen.
   ///
   /// @param position how far it has come
-  List<KeyChange> since(WatchPosition position, WatchedKeys watched) {
-    return watched
+  List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched, Now now) {
+    List<KeyChange> missed = new ArrayList<>();
+    watched
         .in(keys)
-        .map(latest::get)
-        .filter(chosen -> !isSeen(chosen.places(), position))
-        .map(chosen -> KeyChange.of(chosen.held()))
-        .toList();
+        .filter(key -> !isSeen(latest.get(key).places(), position))
+        .forEach(
+            key -> {
+              if (isMissed(key, position, origin)) {
+                missed.add(KeyChange.of(at(now, latest.get(key).held())));
+              } else if (isWritten(latest.get(key).held())) {
+                withheld.add(key);
+              }
+            });
+    return missed;
+  }
+
+  /// Whether [#since] has a change of this key.
+  boolean isMissed(Key key, WatchPosition position, Origin origin) {
+    Chosen chosen = latest.get(key);
+    return chosen != null
+        && isWritten(chosen.held())
+        && !isSeen(chosen.places(), position)
+        && chosen.places().entrySet().stream()
+            .anyMatch(each -> origin.shows(each.getKey(), each.getValue(), position));
   }
 
   /// Whether a watcher has seen a change. It has if most voters had reported the change to its
@@ -123,8 +185,9 @@ final class PublishedChanges {
     return isFollowed && more > 0;
   }
 
-  void clear() {
-    latest.clear();
-    keys.clear();
+  void removeIf(Predicate<Key> which) {
+    latest.keySet().removeIf(which);
+    keys.removeIf(which);
+    withheld.removeIf(which);
   }
 }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 
 /// The watchers that are being told of changes. Those of the same keys and the same origin are told
 /// together.
@@ -27,7 +27,34 @@ final class Watchers {
 
   private final Map<WatchedKeys, Map<Key, KeyChange>> news = new LinkedHashMap<>();
 
+  private final BiFunction<WatchedKeys, Origin, String> positions;
+
   private record Watcher(WatchedKeys keys, Origin origin) {}
+
+  /// @param positions as [#position]
+  Watchers(BiFunction<WatchedKeys, Origin, String> positions) {
+    this.positions = positions;
+  }
+
+  /// Where a watcher is that was told everything so far.
+  String position(WatchedKeys keys, Origin origin) {
+    return positions.apply(keys, origin);
+  }
+
+  /// Gives each watcher a new origin.
+  void revise(BiFunction<WatchedKeys, Origin, Origin> revision) {
+    groups.replaceAll(
+        (keys, origins) -> {
+          Map<Origin, Set<Long>> revised = new LinkedHashMap<>();
+          origins.forEach(
+              (origin, group) -> {
+                Watcher next = new Watcher(keys, revision.apply(keys, origin));
+                revised.computeIfAbsent(next.origin(), _ -> new LinkedHashSet<>()).addAll(group);
+                group.forEach(number -> all.put(number, next));
+              });
+          return revised;
+        });
+  }
 
   boolean isEmpty() {
     return all.isEmpty();
@@ -107,14 +134,18 @@ final class Watchers {
     }
   }
 
-  boolean hasNews() {
-    return !news.isEmpty();
+  /// Tells everyone its position. No noted change may be untold.
+  void tellPositions(WatchTurn turn) {
+    groups.forEach(
+        (keys, origins) ->
+            origins.forEach(
+                (origin, group) ->
+                    turn.announce(
+                        new Event.WatchCaughtUp(List.copyOf(group), position(keys, origin)))));
   }
 
   /// Tells everyone the changes that were noted.
-  ///
-  /// @param position what a watcher with this origin can go on from afterwards
-  void tell(Function<Origin, String> position, WatchTurn turn) {
+  void tell(WatchTurn turn) {
     news.forEach(
         (keys, changes) ->
             groups
@@ -125,7 +156,7 @@ final class Watchers {
                             new Event.KeysChanged(
                                 List.copyOf(group),
                                 List.copyOf(changes.values()),
-                                position.apply(origin)))));
+                                position(keys, origin)))));
     news.clear();
   }
 }

@@ -11,7 +11,8 @@ public sealed interface WatchMessage {
   ///
   /// @param run the run in which the log began; 0 if it is not known yet
   /// @param after the number of the last change that is known
-  record Follow(long run, long after) implements WatchMessage {}
+  /// @param barrier unless it is 0, the answer comes at once, and repeats this number
+  record Follow(long run, long after, long barrier) implements WatchMessage {}
 
   /// The next changes of a node.
   ///
@@ -20,6 +21,15 @@ public sealed interface WatchMessage {
   /// @param end the number of the last change in the log
   /// @param gaps the partitions for which the log may lack changes, because the node's copy is
   ///   damaged or was never complete
-  record Changes(long run, long first, List<HeldKey> changes, long end, List<Integer> gaps)
+  /// @param epoch of the node's map
+  /// @param barrier as in the question
+  record Changes(
+      long run,
+      long first,
+      List<HeldKey> changes,
+      long end,
+      List<Integer> gaps,
+      long epoch,
+      long barrier)
       implements WatchMessage {}
 }

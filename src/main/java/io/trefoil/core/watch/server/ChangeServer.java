@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Sends this node's changes to the nodes that follow them. A question waits for a moment, so that
@@ -32,6 +33,7 @@ public final class ChangeServer {
 
   private final long run;
   private final Supplier<List<Integer>> gaps;
+  private final LongSupplier epoch;
   private final ChangeLog log = new ChangeLog();
   private final Map<Peer, Follow> waiting = new LinkedHashMap<>();
 
@@ -43,7 +45,9 @@ public final class ChangeServer {
 
   /// @param run as in [io.trefoil.core.watch.WatchMachine]
   /// @param gaps the partitions for which this node's log may lack changes
-  public ChangeServer(long run, Supplier<List<Integer>> gaps) {
+  /// @param epoch of this node's map
+  public ChangeServer(long run, Supplier<List<Integer>> gaps, LongSupplier epoch) {
+    this.epoch = epoch;
     this.run = run;
     this.gaps = gaps;
   }
@@ -60,7 +64,8 @@ public final class ChangeServer {
   public void asked(Peer from, Follow question, WatchTurn turn) {
     askedNanos = turn.nanos();
     long behind = log.end() - question.after();
-    if (question.run() != run || behind >= MOST_CHANGES) {
+    if (question.run() != run || behind >= MOST_CHANGES || question.barrier() != 0) {
+      waiting.remove(from);
       answer(from, question, turn);
     } else if (waiting.size() < MOST_WAITING || waiting.containsKey(from)) {
       waiting.put(from, question);
@@ -86,6 +91,15 @@ public final class ChangeServer {
 
   private void answer(Peer from, Follow question, WatchTurn turn) {
     long next = question.run() == run ? Math.max(question.after() + 1, log.first()) : log.first();
-    turn.send(from, new Changes(run, next, log.from(next, MOST_CHANGES), log.end(), gaps.get()));
+    turn.send(
+        from,
+        new Changes(
+            run,
+            next,
+            log.from(next, MOST_CHANGES),
+            log.end(),
+            gaps.get(),
+            epoch.getAsLong(),
+            question.barrier()));
   }
 }

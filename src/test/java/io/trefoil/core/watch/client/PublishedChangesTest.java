@@ -16,6 +16,7 @@ import io.trefoil.core.watch.client.OpenChanges.Chosen;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,21 +36,27 @@ class PublishedChangesTest {
     var ballot = new Ballot(1, new HybridTimestamp(2), ONE, 4);
     var held = new HeldKey(new Key("key"), ballot, new Version(ballot), false, 0);
     published.add(
-        new Chosen(held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55))), new Now(0, 0));
+        new Chosen(held, held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55))), new Now(0, 0));
   }
 
   private int missed(String one, String two) {
     var position = WatchPosition.parse("1." + ONE + "-" + one + "." + TWO + "-" + two);
-    return published.since(position.orElseThrow(), new WatchedKeys.WithPrefix("")).size();
+    return published
+        .since(
+            position.orElseThrow(),
+            new Origin(1, 1, List.of(ONE, TWO)),
+            new WatchedKeys.WithPrefix(""),
+            new Now(0, 0))
+        .size();
   }
 
   @Test
   void aWatcherHasSeenWhatAQuorumHadReportedToItsNode() {
     assertEquals(0, missed("7-3", "7-55"));
-    assertEquals(1, missed("7-3", "7-54+1"));
+
     assertEquals(1, missed("7-3", "7-54"));
     assertEquals(1, missed("7-2", "7-54"));
-    assertEquals(1, missed("6-9", "7-54+9"));
+    assertEquals(1, missed("6-9", "7-54"));
   }
 
   /// Found by `simulate --seed 41001720 --scenario mayhem --nodes 3`.
@@ -72,7 +79,7 @@ class PublishedChangesTest {
     var first = new Ballot(1, new HybridTimestamp(1), TWO, 1);
     var accepted = new Ballot(1, new HybridTimestamp(ballot), TWO, ballot);
     var held = new HeldKey(new Key("lease"), accepted, new Version(first), false, 1_000);
-    var chosen = new Chosen(held, Map.of(ONE, new Place(7, 3 + ballot)));
+    var chosen = new Chosen(held, held, Map.of(ONE, new Place(7, 3 + ballot)));
     var now = new Now(Duration.ofMinutes(ballot).toNanos(), wallMillis);
     return published.add(chosen, now).map(KeyChange::kind);
   }

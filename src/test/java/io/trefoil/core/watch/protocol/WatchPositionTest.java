@@ -16,12 +16,12 @@ class WatchPositionTest {
   @Test
   void aPositionIsReadAsItWasWritten() {
     Map<NodeId, Mark> marks = new LinkedHashMap<>();
-    marks.put(new NodeId(-1), new Mark(2, 1_041, 1_044, true));
-    marks.put(new NodeId(17), new Mark(1, 0, 0, false));
-    WatchPosition position = new WatchPosition(7, marks);
-    assertEquals("7.ffffffffffffffff-2-1041+3.0000000000000011-1-0x", position.toString());
+    marks.put(new NodeId(-1), new Mark(2, 1_041, true));
+    marks.put(new NodeId(17), new Mark(1, 0, false));
+    WatchPosition position = new WatchPosition(7, 5, marks);
+    assertEquals("7-5.ffffffffffffffff-2-1041.0000000000000011-1-0x", position.toString());
     assertEquals(Optional.of(position), WatchPosition.parse(position.toString()));
-    assertEquals(Optional.of(new WatchPosition(1, Map.of())), WatchPosition.parse("1"));
+    assertEquals(Optional.of(new WatchPosition(1, 1, Map.of())), WatchPosition.parse("1"));
   }
 
   @ParameterizedTest

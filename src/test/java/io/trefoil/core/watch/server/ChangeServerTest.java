@@ -23,9 +23,9 @@ class ChangeServerTest {
   /// A stranger can ask under as many names as it likes.
   @Test
   void tooManyQuestionsAreDropped() {
-    var server = new ChangeServer(1, List::of);
+    var server = new ChangeServer(1, List::of, () -> 1);
     for (int node = 1; node <= 2_000; node++) {
-      server.asked(new Peer(new NodeId(node), new Address("node", 1)), new Follow(1, 0), turn);
+      server.asked(new Peer(new NodeId(node), new Address("node", 1)), new Follow(1, 0, 0), turn);
     }
     effects.clear();
 

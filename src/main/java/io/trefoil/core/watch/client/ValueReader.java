@@ -1,0 +1,284 @@
+package io.trefoil.core.watch.client;
+
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.KeyChange;
+import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.watch.protocol.KeyReader;
+import io.trefoil.core.watch.protocol.WatchTurn;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/// Adds the values to the news of watchers that want them. Logs have no values, so these are read.
+///
+/// The key may have changed again by then. A newer value is told under its own version, and the
+/// changes up to it are left out. If the value is gone, its put is left out: the deletion follows.
+public final class ValueReader {
+
+  /// How many values are told together, and how many are in memory for all watchers.
+  private static final int PART = 16;
+
+  private static final int MOST_VALUES = 3 * PART;
+
+  /// How many parts may wait for the same keys, and for all.
+  static final int MOST_UNREAD = 1_000;
+
+  private static final int MOST_UNREAD_OF_ALL = 20 * MOST_UNREAD;
+
+  /// For how many keys a watcher may be ahead of the logs. Further values wait for their changes.
+  private static final int MOST_AHEAD = 256;
+
+  private static final long READ_MILLIS = 10_000;
+
+  private final KeyReader registers;
+  private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+
+  /// The news in their order. Keys without a quorum hold up only their own queue.
+  private final Map<WatchedKeys, ArrayDeque<Part>> queues = new LinkedHashMap<>();
+
+  /// The first parts of the queues, until there is room for their values.
+  private final ArrayDeque<Part> waiting = new ArrayDeque<>();
+
+  private final ArrayDeque<Answer> answers = new ArrayDeque<>();
+  private final ArrayDeque<Long> ended = new ArrayDeque<>();
+  private int values;
+  private int unread;
+
+  /// @param ahead the versions that it was told before their changes came
+  private record Watcher(WatchedKeys keys, Map<Key, Version> ahead) {}
+
+  private record Answer(Part part, KeyChange put, Consistency consistency, Outcome outcome) {}
+
+  private static final class Part {
+    final WatchedKeys keys;
+    final Event.OfWatch news;
+    final Map<Key, Record> records = new LinkedHashMap<>();
+    Optional<Outcome.Reason> failure = Optional.empty();
+    int asked;
+    int answered;
+
+    Part(WatchedKeys keys, Event.OfWatch news) {
+      this.keys = keys;
+      this.news = news;
+    }
+  }
+
+  public ValueReader(KeyReader registers) {
+    this.registers = registers;
+  }
+
+  /// A watcher wants values.
+  public void add(long number, WatchedKeys keys) {
+    watchers.put(number, new Watcher(keys, new LinkedHashMap<>()));
+  }
+
+  /// A watcher goes.
+  public void remove(long number) {
+    watchers.remove(number);
+  }
+
+  /// Takes news for watchers of the same keys. Those that want no values are told at once.
+  public void take(Event.OfWatch news, WatchTurn turn) {
+    List<Long> readers = readers(news);
+    if (readers.size() < news.watches().size()) {
+      turn.announce(
+          to(news.watches().stream().filter(each -> !watchers.containsKey(each)).toList(), news));
+    }
+    if (readers.isEmpty()) {
+      return;
+    }
+    WatchedKeys keys = watchers.get(readers.getFirst()).keys();
+    if (queues.containsKey(keys)
+        && (queues.get(keys).size() >= MOST_UNREAD || unread >= MOST_UNREAD_OF_ALL)) {
+      ended.addAll(readers);
+      enqueue(keys, new Event.WatchFailed(readers, new Outcome.Reason.Overloaded()));
+    } else if (news instanceof Event.KeysChanged(_, var changes, _, String position)) {
+      for (int i = 0; i < changes.size(); i += PART) {
+        int end = Math.min(i + PART, changes.size());
+        enqueue(
+            keys,
+            new Event.KeysChanged(
+                readers, changes.subList(i, end), end == changes.size() ? position : ""));
+      }
+    } else {
+      enqueue(keys, news);
+    }
+  }
+
+  private List<Long> readers(Event.OfWatch news) {
+    return news.watches().stream().filter(watchers::containsKey).toList();
+  }
+
+  private static Event.OfWatch to(List<Long> numbers, Event.OfWatch news) {
+    return switch (news) {
+      case Event.WatchBegan(_, boolean isResumed, String position) ->
+          new Event.WatchBegan(numbers, isResumed, position);
+      case Event.KeysChanged(_, var changes, _, String position) ->
+          new Event.KeysChanged(numbers, changes, position);
+      case Event.WatchCaughtUp(_, String position) -> new Event.WatchCaughtUp(numbers, position);
+      case Event.WatchFailed(_, var reason) -> new Event.WatchFailed(numbers, reason);
+    };
+  }
+
+  private void enqueue(WatchedKeys keys, Event.OfWatch news) {
+    ArrayDeque<Part> queue = queues.computeIfAbsent(keys, _ -> new ArrayDeque<>());
+    queue.add(new Part(keys, news));
+    unread++;
+    if (queue.size() == 1) {
+      waiting.add(queue.getFirst());
+    }
+  }
+
+  /// Whether [#proceed] has something to do.
+  public boolean hasWork() {
+    return !ended.isEmpty()
+        || !answers.isEmpty()
+        || !waiting.isEmpty() && values + PART <= MOST_VALUES;
+  }
+
+  /// Tells what was read, and begins the next reads.
+  ///
+  /// @param end takes the watchers that need no more news
+  public void proceed(LongConsumer end, WatchTurn turn) {
+    while (hasWork()) {
+      if (!ended.isEmpty()) {
+        end.accept(ended.remove());
+      } else if (!answers.isEmpty()) {
+        answered(answers.remove(), turn);
+      } else {
+        begin(waiting.remove(), turn);
+      }
+    }
+  }
+
+  private void begin(Part part, WatchTurn turn) {
+    if (part.news instanceof Event.KeysChanged changed && !readers(changed).isEmpty()) {
+      for (KeyChange change : changed.changes()) {
+        if (change.kind() == KeyChange.Kind.PUT) {
+          part.asked++;
+          read(part, change, Consistency.ONE);
+        }
+      }
+    }
+    values += part.asked;
+    finishIfRead(part, turn);
+  }
+
+  private void read(Part part, KeyChange put, Consistency consistency) {
+    registers.read(
+        Request.of(new Operation.Get(put.key(), consistency)).within(READ_MILLIS),
+        outcome -> answers.add(new Answer(part, put, consistency, outcome)));
+  }
+
+  /// The nearest voter is believed only if it has the version that is known to be chosen.
+  private void answered(Answer answer, WatchTurn turn) {
+    Part part = answer.part();
+    KeyChange put = answer.put();
+    Optional<Record> found =
+        answer.outcome() instanceof Outcome.Found(var record) ? record : Optional.empty();
+    int order = found.map(record -> record.version().compareTo(put.version())).orElse(-1);
+    if (answer.consistency() == Consistency.ONE && order != 0) {
+      read(part, put, Consistency.LINEARIZABLE);
+      return;
+    }
+    if (order >= 0) {
+      part.records.put(put.key(), found.orElseThrow());
+    } else if (answer.outcome() instanceof Outcome.NotDone(var reason)) {
+      part.failure = Optional.of(reason);
+    }
+    part.answered++;
+    finishIfRead(part, turn);
+  }
+
+  private void finishIfRead(Part part, WatchTurn turn) {
+    if (part.answered < part.asked) {
+      return;
+    }
+    values -= part.asked;
+    unread--;
+    ArrayDeque<Part> queue = queues.get(part.keys);
+    queue.removeFirst();
+    if (queue.isEmpty()) {
+      queues.remove(part.keys);
+    } else {
+      waiting.add(queue.getFirst());
+    }
+    List<Long> readers = readers(part.news);
+    if (!readers.isEmpty()) {
+      Event.OfWatch news =
+          part.failure.isPresent()
+              ? new Event.WatchFailed(readers, part.failure.get())
+              : to(readers, part.news);
+      tell(news, part.records, turn);
+    }
+  }
+
+  private void tell(Event.OfWatch news, Map<Key, Record> records, WatchTurn turn) {
+    if (news instanceof Event.KeysChanged changed) {
+      tellChanges(changed, records, turn);
+      return;
+    }
+    if (news instanceof Event.WatchFailed) {
+      news.watches().forEach(watchers::remove);
+      ended.addAll(news.watches());
+    } else if (news instanceof Event.WatchBegan) {
+      news.watches().forEach(number -> watchers.get(number).ahead().clear());
+    }
+    turn.announce(news);
+  }
+
+  private void tellChanges(Event.KeysChanged news, Map<Key, Record> records, WatchTurn turn) {
+    Map<List<KeyChange>, List<Long>> groups = new LinkedHashMap<>();
+    for (long number : news.watches()) {
+      Map<Key, Version> ahead = watchers.get(number).ahead();
+      List<KeyChange> told = new ArrayList<>();
+      news.changes().forEach(change -> inPlaceOf(change, records, ahead).ifPresent(told::add));
+      groups.computeIfAbsent(told, _ -> new ArrayList<>()).add(number);
+    }
+    groups.forEach(
+        (changes, numbers) -> {
+          if (!changes.isEmpty()) {
+            turn.announce(new Event.KeysChanged(numbers, changes, records, news.position()));
+          } else if (!news.position().isEmpty()) {
+            turn.announce(new Event.WatchCaughtUp(numbers, news.position()));
+          }
+        });
+  }
+
+  /// What one watcher is told for a change. Notes how far it is ahead then.
+  private static Optional<KeyChange> inPlaceOf(
+      KeyChange change, Map<Key, Record> records, Map<Key, Version> ahead) {
+    Key key = change.key();
+    int order = change.version().compareTo(ahead.getOrDefault(key, Version.NONE));
+    if (order < 0) {
+      return Optional.empty();
+    }
+    ahead.remove(key);
+    if (change.kind() != KeyChange.Kind.PUT) {
+      return Optional.of(change);
+    }
+    Record record = records.get(key);
+    if (order == 0 || record == null) {
+      return Optional.empty();
+    }
+    if (!record.version().equals(change.version())) {
+      if (ahead.size() == MOST_AHEAD) {
+        return Optional.empty();
+      }
+      ahead.put(key, record.version());
+    }
+    return Optional.of(
+        new KeyChange(key, KeyChange.Kind.PUT, record.version(), record.expiresAtMillis()));
+  }
+}

@@ -1,0 +1,13 @@
+package io.trefoil.core.watch.protocol;
+
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import java.util.function.Consumer;
+
+/// Reads keys as a client of this node does.
+@FunctionalInterface
+public interface KeyReader {
+
+  /// Begins a read. Its outcome comes once, perhaps at once.
+  void read(Request request, Consumer<Outcome> client);
+}

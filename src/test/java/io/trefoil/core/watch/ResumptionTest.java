@@ -1,0 +1,234 @@
+package io.trefoil.core.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.OnePartition;
+import io.trefoil.core.machine.Command;
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Input;
+import io.trefoil.core.machine.Notice;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.KeyChange;
+import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ResumptionTest extends WatchFixture {
+
+  private static final WatchedKeys A = new WatchedKeys.One(new Key("a"));
+  private static final String START =
+      "1.0000000000000001-1-0.0000000000000002-1-0.0000000000000003-1-0";
+
+  /// Another node has told the second write. This one heard of it only in the next epoch.
+  @Test
+  void noOlderChangeIsToldWhileANewerOneIsUndecided() {
+    begin();
+    answer(1, 1, 1, List.of(change("a", 1)));
+    answer(2, 1, 1, List.of(change("a", 1)));
+    voters = voters.moved(2);
+    handle(new Input.Told<>(new Notice.MapAdopted(2)));
+    answer(1, 1, 2, List.of(change("a", 2)));
+    answer(2, 1, 2, List.of(change("a", 2)));
+    news.clear();
+
+    watch(2, Optional.of(START));
+    answerNothingNew();
+    assertEquals(List.of(), toldKeys());
+
+    answer(1, 1, 3, List.of(change(2, "a", 3)));
+    answer(2, 1, 3, List.of(change(2, "a", 3)));
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(change(2, "a", 3).version(), lastChange().version());
+  }
+
+  /// The watcher got the second write, but its connection broke before the position came.
+  @Test
+  void aWatcherWaitsForWhatTheLogsHadWhenItCame() {
+    positionAfterA();
+    news.clear();
+
+    watch(2, Optional.of(START));
+    assertEquals(List.of(), toldKeys());
+
+    answer(1, 1, 2, List.of(change("a", 2)));
+    answer(2, 1, 2, List.of(change("a", 2)));
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(change("a", 2).version(), lastChange().version());
+  }
+
+  /// Nodes 1 and 3 have the second write, so the watcher may know it.
+  @Test
+  void aLateQuorumForAnOlderChangeIsNotTold() {
+    begin();
+    watch(2, Optional.of(START));
+    answer(1, 1, 1, List.of(change("a", 2)));
+    answer(2, 1, 1, List.of(change("a", 1)));
+    assertTrue(lastBeginning().isResumed());
+
+    answer(3, 1, 1, List.of(change("a", 1)));
+    assertEquals(List.of(), toldKeys());
+    answer(3, 1, 2, List.of(change("a", 2)));
+    assertEquals(change("a", 2).version(), lastChange().version());
+  }
+
+  /// As in a decommission: most nodes get new copies, but each partition only one.
+  @Test
+  void aWatcherGoesOnAfterNodesHaveGotNewCopies() {
+    var other = new AtomicReference<>(ReplicaSet.of(1, nodes(2, 3, 4)));
+    voters = ReplicaSet.of(1, nodes(1, 3, 4));
+    directory =
+        new OnePartition() {
+          @Override
+          public ReplicaSet voters() {
+            return voters;
+          }
+
+          @Override
+          public int partitions() {
+            return 2;
+          }
+
+          @Override
+          public Optional<ReplicaSet> replicaSet(int partition) {
+            return Optional.of(partition == 0 ? voters : other.get());
+          }
+        };
+    machine = machine(Rule.ALL);
+    begin();
+    answer(4, 1, 1, List.of());
+    voters = voters.moving(2, nodes(1, 2, 3)).moved(3);
+    other.set(other.get().moving(2, nodes(1, 2, 3)).moved(3));
+    handle(new Input.Told<>(new Notice.MapAdopted(3)));
+    answer(1, new Changes(1, 1, List.of(), 0, List.of(1), 3, 0));
+    answer(2, new Changes(1, 1, List.of(), 0, List.of(0), 3, 0));
+    watch(2, Optional.empty());
+    String duringTheMove = lastBeginning().position();
+    answer(1, 1, 1, List.of(change(3, "a", 1)));
+    answer(2, 1, 1, List.of(change(3, "a", 1)));
+    String afterIt = ((Event.KeysChanged) news.getLast()).position();
+
+    for (String position : List.of(START, duringTheMove, afterIt)) {
+      news.clear();
+      watch(3, Optional.of(position));
+      answerNothingNew();
+      answerNothingNew();
+      assertTrue(lastBeginning().isResumed(), position);
+      handle(new Input.Told<>(new Notice.Commanded(new Command.Unwatch(3))));
+    }
+  }
+
+  @Test
+  void aQuietKeyResumesHoweverBusyOthersWere() {
+    watch(1, A);
+    IntStream.rangeClosed(1, 3).forEach(node -> answer(node, 1, 1, List.of()));
+    caughtUp = lastBeginning().position();
+    for (int first = 1; first < 70_000; first += 1_000) {
+      var changes =
+          IntStream.range(first, first + 1_000).mapToObj(i -> change("k" + i, i)).toList();
+      answer(1, 1, first, changes);
+      answer(2, 1, first, changes);
+    }
+
+    watch(new Command.Watch(2, A, Optional.of(caughtUp), false, 5_000));
+    answerNothingNew();
+    assertTrue(lastBeginning().isResumed());
+  }
+
+  /// A refusal is kept for its Idempotency-Key, in a record without a version.
+  @Test
+  void aKeyThatNeverWasIsNotToldAsDeleted() {
+    begin();
+    answer(1, 1, 1, List.of(unwritten()));
+    answer(2, 1, 1, List.of(unwritten()));
+    watch(2, Optional.of(START));
+    answerNothingNew();
+
+    assertEquals(List.of(), toldKeys());
+  }
+
+  @Test
+  void aDeletionIsToldAlthoughItsTombstoneIsForgotten() {
+    positionAfterA();
+    answer(1, 1, 2, List.of(change("a", 2).expired(), unwritten()));
+    answer(2, 1, 2, List.of(unwritten()));
+
+    assertEquals(KeyChange.of(change("a", 2).expired()), lastChange());
+  }
+
+  /// Nodes 4 and 5 are dead before this node begins to follow. The change of "b" stays undecided.
+  @Test
+  void aKeyWithItsQuorumIsWatchedWhileOthersHaveNone() {
+    directory =
+        new TwoPartitions(ReplicaSet.of(1, nodes(2, 3, 4)), ReplicaSet.of(1, nodes(3, 4, 5)));
+    machine = machine(Rule.ALL);
+    watch(1, A);
+    answer(2, 1, 1, List.of());
+    answer(3, 1, 1, List.of());
+    passSeconds(1);
+    answer(2, 1, 1, List.of(change("a", 2)));
+    answer(3, 1, 1, List.of(change("b", 1), change("a", 2)));
+    String position = ((Event.KeysChanged) news.getLast()).position();
+    assertEquals(List.of("a"), toldKeys());
+
+    watch(new Command.Watch(2, A, Optional.of(position), false, 5_000));
+    answer(2, 1, 2, List.of());
+    answer(3, 1, 3, List.of());
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of(), toldKeys(), "a client that polls would never wait");
+  }
+
+  @Test
+  void aFailureNamesOnlySilentVotersOfTheKey() {
+    directory = new TwoPartitions(voters, ReplicaSet.of(1, nodes(3, 4, 5)));
+    machine = machine(Rule.ALL);
+    watch(new Command.Watch(1, A, Optional.empty(), false, 100));
+    watch(2, A);
+    passSeconds(1);
+    passSeconds(3);
+    answer(1, 1, 1, List.of());
+    passSeconds(1);
+
+    assertEquals(
+        List.of(
+            new Event.WatchFailed(List.of(1L), new Outcome.Reason.TimedOut()),
+            new Event.WatchFailed(List.of(2L), new Outcome.Reason.NoQuorum(nodes(2, 3)))),
+        news);
+  }
+
+  @Test
+  void aWatcherGoesOnFromThreeCopiesToFiveOfWhichTwoAreSilent() {
+    String position = positionAfterA();
+    voters = voters.moving(2, nodes(1, 2, 3, 4, 5)).moved(3);
+    handle(new Input.Told<>(new Notice.MapAdopted(3)));
+    news.clear();
+    answer(1, 1, 2, List.of(change(3, "b", 2)));
+    answer(2, 1, 2, List.of(change(3, "b", 2)));
+    assertEquals(List.of(), news);
+    answer(3, 1, 1, List.of(change(3, "b", 2)));
+    assertEquals(List.of("b"), toldKeys());
+
+    watch(2, Optional.of(position));
+    answerNothingNew();
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of("b"), toldKeys());
+  }
+
+  private static HeldKey unwritten() {
+    return new HeldKey(new Key("a"), change("a", 9).accepted(), Version.NONE, true, 0);
+  }
+
+  private static List<NodeId> nodes(int... numbers) {
+    return IntStream.of(numbers).mapToObj(NodeId::new).toList();
+  }
+}

@@ -1,0 +1,179 @@
+package io.trefoil.core.watch;
+
+import io.trefoil.core.OnePartition;
+import io.trefoil.core.clock.HybridClock;
+import io.trefoil.core.machine.Command;
+import io.trefoil.core.machine.Effect;
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Input;
+import io.trefoil.core.machine.Notice;
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.KeyChange;
+import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.watch.protocol.WatchAlarm;
+import io.trefoil.core.watch.protocol.WatchMessage;
+import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// A node with watchers that votes for nothing itself. Nodes 1, 2 and 3 vote for all keys.
+abstract class WatchFixture {
+  static final WatchedKeys ALL = new WatchedKeys.WithPrefix("");
+
+  final List<Key> rewritten = new ArrayList<>();
+  final List<Event> news = new ArrayList<>();
+  ReplicaSet voters = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
+  OnePartition directory = () -> voters;
+  WatchMachine machine = machine(Rule.ALL);
+  long nanos;
+  final Map<NodeId, WatchMessage.Follow> questions = new HashMap<>();
+  String caughtUp = "";
+
+  /// The key "a" is in a partition of its own.
+  record TwoPartitions(ReplicaSet voters, ReplicaSet others) implements OnePartition {
+    @Override
+    public int partitions() {
+      return 2;
+    }
+
+    @Override
+    public int partitionOf(Key key) {
+      return key.text().equals("a") ? 0 : 1;
+    }
+
+    @Override
+    public Optional<ReplicaSet> replicaSet(int partition) {
+      return Optional.of(partition == 0 ? voters : others);
+    }
+  }
+
+  static HeldKey expiring(HeldKey put, long atMillis) {
+    return new HeldKey(put.key(), put.accepted(), put.version(), false, atMillis);
+  }
+
+  KeyChange lastChange() {
+    return ((Event.KeysChanged) news.getLast()).changes().getLast();
+  }
+
+  void passSeconds(int seconds) {
+    nanos += seconds * 1_000_000_000L;
+    handle(new Input.Fired<>(new WatchAlarm.CheckDue(), 0));
+  }
+
+  WatchMachine machine(Set<Rule> rules) {
+    return new WatchMachine(
+        1,
+        directory,
+        new HybridClock(new NodeId(9), 1),
+        List::of,
+        rewritten::add,
+        (_, _) -> {},
+        rules);
+  }
+
+  void begin() {
+    watch(1, Optional.empty());
+    for (int node = 1; node <= 3; node++) {
+      answer(node, 1, 1, List.of());
+    }
+    news.clear();
+  }
+
+  /// Where a watcher is that was told of a change of "a".
+  String positionAfterA() {
+    begin();
+    answer(1, 1, 1, List.of(change("a", 1)));
+    answer(2, 1, 1, List.of(change("a", 1)));
+    return ((Event.KeysChanged) news.getLast()).position();
+  }
+
+  void watch(long number, Optional<String> position) {
+    watch(new Command.Watch(number, ALL, position, false, 5_000));
+  }
+
+  void watch(long number, WatchedKeys keys) {
+    watch(new Command.Watch(number, keys, Optional.empty(), false, 5_000));
+  }
+
+  void watch(Command.Watch command) {
+    handle(new Input.Told<>(new Notice.Commanded(command)));
+  }
+
+  /// A node sends the changes of its log from a number on, and has no more.
+  void answer(int node, long run, long first, List<HeldKey> changes) {
+    long end = first + changes.size() - 1;
+    long barrier = questions.get(new NodeId(node)).barrier();
+    answer(node, new Changes(run, first, changes, end, List.of(), voters.epoch(), barrier));
+  }
+
+  void answerNothingNew() {
+    for (int node = 1; node <= 3; node++) {
+      var question = questions.get(new NodeId(node));
+      answer(node, question.run(), question.after() + 1, List.of());
+    }
+  }
+
+  void answer(int node, Changes changes) {
+    handle(new Input.Heard<>(peer(new NodeId(node)), changes));
+  }
+
+  void handle(Input<WatchMessage, WatchAlarm> input) {
+    machine.on(
+        input,
+        new Now(nanos, nanos / 1_000_000),
+        effect -> {
+          if (effect instanceof Effect.Send<?, ?, ?>(Peer to, WatchMessage.Follow question)) {
+            questions.put(to.id(), question);
+          } else if (effect
+              instanceof Effect.Announce<?, ?, ?>(Event.WatchCaughtUp(_, String position))) {
+            caughtUp = position;
+          } else if (effect instanceof Effect.Announce<?, ?, ?>(Event event)) {
+            news.add(event);
+          }
+        });
+  }
+
+  Event.WatchBegan lastBeginning() {
+    return (Event.WatchBegan)
+        news.stream().filter(Event.WatchBegan.class::isInstance).toList().getLast();
+  }
+
+  /// The keys that were told since the last call.
+  List<String> toldKeys() {
+    List<String> keys =
+        news.stream()
+            .filter(Event.KeysChanged.class::isInstance)
+            .flatMap(event -> ((Event.KeysChanged) event).changes().stream())
+            .map(change -> change.key().text())
+            .toList();
+    news.clear();
+    return keys;
+  }
+
+  static HeldKey change(String key, int number) {
+    return change(1, key, number);
+  }
+
+  static HeldKey change(int epoch, String key, int number) {
+    Ballot ballot = new Ballot(epoch, HybridTimestamp.ofMillis(number), new NodeId(1), number);
+    return new HeldKey(new Key(key), ballot, new Version(ballot), false, 0);
+  }
+
+  static Peer peer(NodeId node) {
+    return new Peer(node, new Address("node", 1));
+  }
+}
