@@ -105,6 +105,7 @@ paths:
           description: The number was added. The answer is the sum.
           headers:
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             text/plain:
@@ -119,6 +120,7 @@ paths:
               schema: {type: string}
               example: /v1/kv/greetings/en
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '204':
@@ -126,6 +128,7 @@ paths:
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '403': {$ref: '#/components/responses/CrossSite'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -192,6 +195,7 @@ paths:
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '204':
@@ -199,6 +203,7 @@ paths:
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -265,6 +270,13 @@ paths:
         - name: values
           in: query
           description: Whether each key comes with its value.
+          schema: {type: boolean, default: false}
+          example: true
+        - name: partial
+          in: query
+          description: |
+            Whether keys without a quorum are left out. The answer, or the last line of a stream, then has
+            `unavailable`. Otherwise such keys make the request fail.
           schema: {type: boolean, default: false}
           example: true
         - name: count
@@ -793,7 +805,7 @@ components:
       in: query
       description: |
         `one` reads the nearest copy, which may be stale; the answer is marked
-        `Trefoil-Consistency: one`.
+        `Trefoil-Consistency: one`. A 404 is never stale, and needs a quorum.
       schema: {type: string, enum: [linearizable, one], default: linearizable}
       example: linearizable
     IfMatch:
@@ -899,6 +911,10 @@ components:
       description: How many replicas had acknowledged the write when it was answered.
       schema: {type: integer}
       example: 2
+    FencingToken:
+      description: A number that rises with each write of this key. It needs 64 bits.
+      schema: {type: integer, format: int64}
+      example: 117661336567152641
     Consistency:
       description: Marks an answer that may be stale.
       schema: {type: string, enum: [one]}
@@ -1284,6 +1300,17 @@ components:
         next:
           description: What to send as `after` for the next page; null if there is none.
           type: [string, 'null']
+        unavailable: {$ref: '#/components/schemas/UnavailableKeys'}
+    UnavailableKeys:
+      description: What a partial list or count lacks; absent if it is complete.
+      type: object
+      properties:
+        partitions: {type: integer, description: How many partitions are left out with all their keys.}
+        of: {type: integer, description: How many partitions there are.}
+        missing:
+          description: The names of their replicas that cannot be reached.
+          type: array
+          items: {type: string}
     KeyChanges:
       description: The next changes of watched keys.
       type: object
@@ -1299,6 +1326,7 @@ components:
       type: object
       properties:
         count: {type: integer, description: How many keys have a value.}
+        unavailable: {$ref: '#/components/schemas/UnavailableKeys'}
     ListedKey:
       description: A key that has a value.
       type: object

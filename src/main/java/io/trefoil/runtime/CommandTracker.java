@@ -3,8 +3,6 @@ package io.trefoil.runtime;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.model.Key;
-import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.runtime.observe.NodeListener;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
@@ -76,19 +74,19 @@ public final class CommandTracker implements NodeListener {
 
   /// Lists keys.
   ///
-  /// @param after the page starts after this key; empty to start with the first
-  /// @param most how many keys the page may have
   /// @param onEnd takes the answer, once: an [Event.KeysListed] or an [Event.ListingFailed]; empty
   ///   if there was none
-  public void listKeys(
-      KeyScope scope,
-      Optional<Key> after,
-      int most,
-      long timeoutMillis,
-      Consumer<Optional<Event>> onEnd) {
+  public void listKeys(NodeCall.ListKeys list, Consumer<Optional<Event>> onEnd) {
     submit(
-        number -> new Command.ListKeys(number, scope, after, most, timeoutMillis),
-        timeoutMillis + LIST_GRACE_MILLIS,
+        number ->
+            new Command.ListKeys(
+                number,
+                list.scope(),
+                list.after(),
+                list.most(),
+                list.timeoutMillis(),
+                list.isPartial()),
+        list.timeoutMillis() + LIST_GRACE_MILLIS,
         onEnd);
   }
 

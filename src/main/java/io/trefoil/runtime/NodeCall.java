@@ -31,7 +31,9 @@ public sealed interface NodeCall {
   ///
   /// @param after the page starts after this key; empty to start with the first
   /// @param most how many keys the page may have
-  record ListKeys(KeyScope scope, Optional<Key> after, int most, long timeoutMillis)
+  /// @param isPartial whether partitions without a quorum are left out
+  record ListKeys(
+      KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial)
       implements NodeCall {}
 
   /// Carry out many independent operations at once; the answer is an array of `Outcome`s in the

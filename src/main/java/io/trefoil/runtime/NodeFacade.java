@@ -137,9 +137,11 @@ public class NodeFacade {
   ///
   /// @param after the page starts after this key; empty to start with the first
   /// @param most how many keys the page may have
-  public Uni<KeysView> keys(KeyScope scope, Optional<Key> after, int most, long timeoutMillis) {
+  /// @param isPartial whether partitions without a quorum are left out
+  public Uni<KeysView> keys(
+      KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
     long endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
-    NodeCall call = new NodeCall.ListKeys(scope, after, most, timeoutMillis);
+    NodeCall call = new NodeCall.ListKeys(scope, after, most, timeoutMillis, isPartial);
     return call(call, timeoutMillis + GRACE_MILLIS, KeysView.class)
         .onFailure(ReplyException.class)
         .recoverWithItem(KeysView.failed(0, new Reason.NotReady()))

@@ -7,10 +7,12 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ public final class KeyCursor implements AutoCloseable {
   private Optional<Key> behindListed;
   private Optional<Key> after;
   private int left;
+  private Unavailable unavailable = Unavailable.NONE;
 
   /// The least number of keys to ask for.
   private int least;
@@ -63,8 +66,14 @@ public final class KeyCursor implements AutoCloseable {
   /// @param limit how many keys
   /// @param values whether each key comes with its value
   /// @param timeoutMillis the time for each part of the list
+  /// @param isPartial whether partitions without a quorum are left out
   public record Query(
-      String prefix, Optional<Key> after, int limit, boolean values, long timeoutMillis) {}
+      String prefix,
+      Optional<Key> after,
+      int limit,
+      boolean values,
+      long timeoutMillis,
+      boolean isPartial) {}
 
   /// A key, with its value if that was asked for.
   public record Entry(Key key, Version version, long expiresAtMillis, Optional<Value> value) {}
@@ -96,6 +105,11 @@ public final class KeyCursor implements AutoCloseable {
     return after;
   }
 
+  /// What any part so far has left out.
+  public Unavailable unavailable() {
+    return unavailable;
+  }
+
   /// Reads the next part. It may have no keys although more follow.
   ///
   /// @param sink adds an entry to the answer, and returns the bytes that this took
@@ -112,9 +126,7 @@ public final class KeyCursor implements AutoCloseable {
   public Uni<Long> count() {
     boolean isOfAll = query.prefix().isEmpty() && after.isEmpty() && left == Integer.MAX_VALUE;
     return service.admission.atRate(
-        client,
-        1,
-        _ -> isOfAll ? new TotalCount(service.node, query.timeoutMillis()).count() : count(0));
+        client, 1, _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(0));
   }
 
   @Override
@@ -168,14 +180,9 @@ public final class KeyCursor implements AutoCloseable {
   private Uni<List<ListedKey>> page(int most) {
     int wanted = Math.min(left, most);
     int asked = Math.min(most, Math.max(wanted, least));
-    return service
-        .node
-        .keys(new KeyScope.WithPrefix(query.prefix()), behindListed, asked, query.timeoutMillis())
+    return list(new KeyScope.WithPrefix(query.prefix()), behindListed, asked, query.timeoutMillis())
         .map(
             view -> {
-              if (view.failure().isPresent()) {
-                throw OutcomeProblems.readFailed(view.failure().get());
-              }
               List<ListedKey> keys = view.keys();
               least = keys.isEmpty() ? GROWTH * asked : 0;
               if (keys.size() <= wanted) {
@@ -184,6 +191,20 @@ public final class KeyCursor implements AutoCloseable {
               }
               behindListed = Optional.of(keys.get(wanted - 1).key());
               return keys.subList(0, wanted);
+            });
+  }
+
+  /// Asks the node for one page, and notes what that lacks.
+  Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most, long timeoutMillis) {
+    return service
+        .node
+        .keys(scope, behind, most, timeoutMillis, query.isPartial())
+        .invoke(
+            view -> {
+              if (view.failure().isPresent()) {
+                throw OutcomeProblems.readFailed(view.failure().get());
+              }
+              unavailable = unavailable.plus(view.unavailable());
             });
   }
 

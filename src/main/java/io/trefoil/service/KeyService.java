@@ -247,7 +247,8 @@ public class KeyService {
     caller.require(Need.of(Role.OPERATOR));
     Budget.Hold hold = listings.take(caller.client(), 1);
     return atRate(
-            caller, () -> node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis))
+            caller,
+            () -> node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis, false))
         .onTermination()
         .invoke(hold::close);
   }

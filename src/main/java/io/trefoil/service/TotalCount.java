@@ -4,9 +4,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
-import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.KeysView;
-import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -21,11 +19,11 @@ final class TotalCount {
   private static final int PAGE = 2_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final NodeFacade node;
+  private final KeyCursor cursor;
   private final long endNanos;
 
-  TotalCount(NodeFacade node, long timeoutMillis) {
-    this.node = node;
+  TotalCount(KeyCursor cursor, long timeoutMillis) {
+    this.cursor = cursor;
     this.endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
   }
 
@@ -66,12 +64,6 @@ final class TotalCount {
     if (left < 1) {
       return Uni.createFrom().failure(late());
     }
-    return node.keys(new KeyScope.OfPartition(partition), after, PAGE, left)
-        .invoke(
-            view -> {
-              if (view.failure().isPresent()) {
-                throw OutcomeProblems.readFailed(view.failure().get());
-              }
-            });
+    return cursor.list(new KeyScope.OfPartition(partition), after, PAGE, left);
   }
 }

@@ -81,6 +81,8 @@ public enum Scenario {
   WATCHES_UNDER_FIRE(FaultMix.EVERYTHING, Scenario::watchedRegisters),
   /// Clients take one lock again and again. Some freeze while they hold it.
   LOCKS(FaultMix.FREEZES, _ -> new Locks(5, 8)),
+  /// The same, while splits last so long that partitions go on with a survivor.
+  SPLIT_LOCKS(FaultMix.LONG_SPLITS, _ -> new Locks(5, 8)),
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
   /// disks lose parts of their content, strangers send false messages, and some nodes are of the
   /// next release: every fault there is. Keys have three or five copies, and the operator changes
@@ -169,7 +171,7 @@ public enum Scenario {
     if (this == MAYHEM && streams.stream("replication").nextBoolean()) {
       world = world.withReplication(ClusterMap.HIGH_REPLICATION);
     }
-    boolean isSurviving = this == REUNIONS || this == FORKS;
+    boolean isSurviving = this == SPLIT_LOCKS || this == REUNIONS || this == FORKS;
     return (isSurviving ? shape.surviving() : shape).applied(world);
   }
 

@@ -125,6 +125,7 @@ public final class FakeStore implements AutoCloseable {
     exchange.getResponseHeaders().set("ETag", "\"v1\"");
     switch (exchange.getRequestMethod()) {
       case "PUT" -> {
+        exchange.getResponseHeaders().set("Trefoil-Fencing-Token", "77");
         boolean isNew = values.put(at, body) == null;
         boolean creates = exchange.getRequestHeaders().containsKey("If-None-Match");
         answer(exchange, isNew && creates ? 201 : 204, new byte[0]);

@@ -25,7 +25,10 @@ class CommandTrackerTest {
       RecordedTimers timers = new RecordedTimers();
       CommandTracker commands = new CommandTracker(timers.in(vertx), _ -> {}, 0);
 
-      commands.listKeys(new KeyScope.OfPartition(1), Optional.empty(), 1, LONG_MILLIS, _ -> {});
+      commands.listKeys(
+          new NodeCall.ListKeys(
+              new KeyScope.OfPartition(1), Optional.empty(), 1, LONG_MILLIS, false),
+          _ -> {});
 
       assertTrue(timers.millis.getFirst() > LONG_MILLIS, timers.millis.toString());
     } finally {

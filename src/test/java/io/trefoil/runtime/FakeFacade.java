@@ -9,6 +9,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Get;
@@ -193,7 +194,7 @@ public class FakeFacade extends NodeFacade {
 
   @Override
   public synchronized Uni<KeysView> keys(
-      KeyScope scope, Optional<Key> after, int most, long timeoutMillis) {
+      KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
     return switch (scope) {
       case KeyScope.OfPartition(int partition) -> {
         commands.add("keys of " + partition + after.map(key -> " after " + key.text()).orElse(""));
@@ -205,7 +206,7 @@ public class FakeFacade extends NodeFacade {
             .item(
                 scripted instanceof Outcome.NotDone(var reason)
                     ? KeysView.failed(1, reason)
-                    : listed(prefix, after, most));
+                    : listed(prefix, after, most, isPartial));
       }
     };
   }
@@ -226,7 +227,8 @@ public class FakeFacade extends NodeFacade {
     return Uni.createFrom().item(1L);
   }
 
-  private KeysView listed(String prefix, Optional<Key> after, int most) {
+  /// A partial listing lacks what the shown page lacks.
+  private KeysView listed(String prefix, Optional<Key> after, int most, boolean isPartial) {
     List<ListedKey> all =
         new TreeMap<>(records)
             .entrySet().stream()
@@ -238,7 +240,8 @@ public class FakeFacade extends NodeFacade {
     List<ListedKey> page = all.subList(0, Math.min(most, all.size()));
     Optional<Key> next =
         page.size() == all.size() ? Optional.empty() : Optional.of(page.getLast().key());
-    return new KeysView(1, Optional.empty(), page, next);
+    return new KeysView(
+        1, Optional.empty(), page, next, isPartial ? keys.unavailable() : Unavailable.NONE);
   }
 
   private static ListedKey listed(Map.Entry<Key, Record> entry) {

@@ -44,7 +44,7 @@ class NodeFacadeTest {
 
     KeysView page =
         facade
-            .keys(new KeyScope.WithPrefix(""), Optional.empty(), 40, TIMEOUT_MILLIS)
+            .keys(new KeyScope.WithPrefix(""), Optional.empty(), 40, TIMEOUT_MILLIS, false)
             .await()
             .atMost(WaitLimit.LONGEST);
 

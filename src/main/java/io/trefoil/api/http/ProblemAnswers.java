@@ -145,7 +145,7 @@ public class ProblemAnswers {
   }
 
   /// The names of nodes, or the id where the name is unknown.
-  private Uni<List<String>> namesOf(List<NodeId> nodes) {
+  public Uni<List<String>> namesOf(List<NodeId> nodes) {
     if (names.keySet().containsAll(nodes)) {
       return Uni.createFrom().item(() -> knownNames(nodes));
     }

@@ -7,6 +7,7 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.memory.ListDocument;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.KeyCursor;
 import io.trefoil.service.KeyService;
@@ -65,9 +66,13 @@ public class KeyListRoute {
     switch (query.form()) {
       case PAGE -> {
         var page = new ListDocument("keys");
-        answer(http, keys.nextPage(entry -> page.add(json(entry))).map(_ -> page.end(end(keys))));
+        answer(
+            http,
+            keys.nextPage(entry -> page.add(json(entry))).chain(() -> end(keys)).map(page::end));
       }
-      case COUNT -> answer(http, keys.count().map(n -> end(keys).put("count", n).toBuffer()));
+      case COUNT ->
+          answer(
+              http, keys.count().chain(n -> end(keys).map(end -> end.put("count", n).toBuffer())));
       case LINES -> stream(http, keys);
     }
   }
@@ -87,8 +92,23 @@ public class KeyListRoute {
   }
 
   /// The last line or field of an answer: the list goes on behind this key; null if it has ended.
-  private static JsonObject end(KeyCursor keys) {
-    return new JsonObject().put("next", keys.position().map(Key::text).orElse(null));
+  private Uni<JsonObject> end(KeyCursor keys) {
+    return withUnavailable(
+        new JsonObject().put("next", keys.position().map(Key::text).orElse(null)), keys);
+  }
+
+  private Uni<JsonObject> withUnavailable(JsonObject end, KeyCursor keys) {
+    Unavailable lacking = keys.unavailable();
+    if (lacking.isEmpty()) {
+      return Uni.createFrom().item(end);
+    }
+    JsonObject json =
+        new JsonObject()
+            .put("partitions", lacking.partitions().cardinality())
+            .put("of", lacking.total());
+    return answers
+        .namesOf(lacking.missing())
+        .map(names -> end.put("unavailable", json.put("missing", names)));
   }
 
   /// Sends one key a line. The next part is read when the last one was written to the socket, so a
@@ -101,11 +121,12 @@ public class KeyListRoute {
               lines.appendBuffer(line);
               return line.length();
             })
+        .chain(() -> end(keys))
         .subscribe()
-        .with(_ -> write(http, keys, lines), failure -> breakOff(http, failure));
+        .with(end -> write(http, keys, lines, end), failure -> breakOff(http, keys, failure));
   }
 
-  private void write(RoutingContext http, KeyCursor keys, Buffer lines) {
+  private void write(RoutingContext http, KeyCursor keys, Buffer lines, JsonObject end) {
     HttpServerResponse response = http.response();
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_TYPE, ListQuery.LINES_TYPE).setChunked(true);
@@ -118,18 +139,19 @@ public class KeyListRoute {
     Future<Void> sent =
         keys.isWanted()
             ? response.write(lines).onSuccess(_ -> stream(http, keys))
-            : response.end(lines.appendBuffer(line(end(keys))));
+            : response.end(lines.appendBuffer(line(end)));
     unreadAnswers.sending(http.request(), Callers.of(http).client(), lines.length(), sent);
   }
 
-  private void breakOff(RoutingContext http, Throwable failure) {
+  private void breakOff(RoutingContext http, KeyCursor keys, Throwable failure) {
     HttpServerResponse response = http.response();
     Problem problem = ProblemAnswers.problemOf(failure, http.request());
     if (response.headWritten()) {
       answers
           .document(problem)
+          .chain(json -> withUnavailable(new JsonObject().put("problem", json), keys))
           .subscribe()
-          .with(json -> response.end(line(new JsonObject().put("problem", json))));
+          .with(end -> response.end(line(end)));
     } else {
       answers.send(response, problem);
     }

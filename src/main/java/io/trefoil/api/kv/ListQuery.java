@@ -33,7 +33,9 @@ record ListQuery(KeyCursor.Query keys, Form form) {
   private static final String LIMIT = "limit";
   private static final String VALUES = "values";
   private static final String COUNT = "count";
-  private static final List<String> PARAMETERS = List.of(PREFIX, AFTER, LIMIT, VALUES, COUNT);
+  private static final String PARTIAL = "partial";
+  private static final List<String> PARAMETERS =
+      List.of(PREFIX, AFTER, LIMIT, VALUES, COUNT, PARTIAL);
 
   /// How keys are answered.
   enum Form {
@@ -62,7 +64,8 @@ record ListQuery(KeyCursor.Query keys, Form form) {
             parameters.key(AFTER),
             limit,
             parameters.flag(VALUES),
-            RequestOptions.of(http.headers()).timeoutMillis()),
+            RequestOptions.of(http.headers()).timeoutMillis(),
+            parameters.flag(PARTIAL)),
         form);
   }
 

@@ -24,6 +24,9 @@ record WriteAnswers(HttpServerResponse response) {
   /// The header that says how many replicas had the write on disk at the time of the answer.
   static final String ACKNOWLEDGEMENTS = "Trefoil-Acknowledgements";
 
+  /// The header with a number that rises with each write of the key.
+  private static final String FENCING_TOKEN = "Trefoil-Fencing-Token";
+
   /// The answer to a create by POST.
   ///
   /// @throws ProblemException unless it was done
@@ -105,6 +108,7 @@ record WriteAnswers(HttpServerResponse response) {
 
   private Buffer withVersion(int status, Outcome.Done done) {
     response.putHeader(HttpHeaders.ETAG, EntityTags.write(done.version()));
+    response.putHeader(FENCING_TOKEN, Long.toString(done.version().fencingToken()));
     return withoutBody(status, done);
   }
 

@@ -6,6 +6,7 @@ import io.trefoil.cli.backup.file.RecordsReader;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.batch.BatchClient;
 import io.trefoil.cli.batch.Workers;
+import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import java.io.IOException;
@@ -17,7 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /// Writes the records of a backup into a running cluster, or compares them with it. Keys that are
-/// not in the backup are not changed.
+/// not in the backup are not changed. Locks count as expired: their holders may have freed them
+/// since.
 final class RestoreRun {
 
   private final Backup backup;
@@ -222,7 +224,8 @@ final class RestoreRun {
       if (saved.isEmpty()) {
         return group;
       }
-      if (!saved.get().isExpiredAt(soon)) {
+      if (!saved.get().isExpiredAt(soon)
+          && !LockKeys.isLock(saved.get().key(), saved.get().expiresAtMillis())) {
         group.add(saved.get());
         bytes += saved.get().bytes();
       }

@@ -1,6 +1,7 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.client.KeyListReader;
@@ -29,6 +30,7 @@ public final class CountCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private KeyScopeOptions scope;
+  @Mixin private PartialOption partial;
   @Mixin private OutputOptions output;
 
   private final Console console;
@@ -45,27 +47,28 @@ public final class CountCommand implements Callable<Integer> {
       count = isOfAll ? countAll(client) : countPages(client);
     }
     if (output.json()) {
-      console.json(JsonNodeFactory.instance.objectNode().put("count", count));
+      ObjectNode json = JsonNodeFactory.instance.objectNode().put("count", count);
+      partial.unavailable().ifPresent(lacking -> json.set(PartialOption.FIELD, lacking));
+      console.json(json);
     } else {
       console.print(String.valueOf(count));
     }
     return ExitCode.OK.code();
   }
 
-  private static long countAll(StoreClient client) throws InterruptedException {
-    return client
-        .send(HttpCall.get("/v1/kv?count=true").with(HttpCall.DEADLINE, LONGEST.toSeconds() + "s"))
-        .orThrow()
-        .json("count")
-        .path("count")
-        .asLong();
+  private long countAll(StoreClient client) throws InterruptedException {
+    HttpCall call =
+        HttpCall.get("/v1/kv?" + partial.with("count=true"))
+            .with(HttpCall.DEADLINE, LONGEST.toSeconds() + "s");
+    return partial.note(client.send(call).orThrow().json("count"), console).path("count").asLong();
   }
 
   private long countPages(StoreClient client) throws InterruptedException {
-    KeyListReader pages = new KeyListReader(client, scope.prefix(), scope.after(), "count=true");
+    KeyListReader pages =
+        new KeyListReader(client, scope.prefix(), scope.after(), partial.with("count=true"));
     long count = 0;
     while (!pages.isAtEnd()) {
-      count += pages.next(PAGE, "count").path("count").asLong();
+      count += partial.note(pages.next(PAGE, "count"), console).path("count").asLong();
     }
     return count;
   }

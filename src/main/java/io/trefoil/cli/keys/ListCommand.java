@@ -1,6 +1,7 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyListReader;
 import io.trefoil.cli.client.StoreClient;
@@ -33,6 +34,7 @@ public final class ListCommand implements Callable<Integer> {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private KeyScopeOptions scope;
+  @Mixin private PartialOption partial;
 
   @Option(
       names = "--limit",
@@ -59,7 +61,9 @@ public final class ListCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     OptionCheck.atLeast("--limit", limit, 1);
     try (StoreClient client = nodes.client()) {
-      print(new KeyListReader(client, scope.prefix(), scope.after(), values ? "values=true" : ""));
+      print(
+          new KeyListReader(
+              client, scope.prefix(), scope.after(), partial.with(values ? "values=true" : "")));
       return ExitCode.OK.code();
     }
   }
@@ -68,9 +72,21 @@ public final class ListCommand implements Callable<Integer> {
     int size = values ? PAGE_WITH_VALUES : PAGE;
     long left = limit;
     while (left > 0 && !pages.isAtEnd() && !console.isOutputClosed()) {
-      JsonNode keys = pages.next((int) Math.min(size, left), "keys").path("keys");
+      JsonNode keys =
+          partial.note(pages.next((int) Math.min(size, left), "keys"), console).path("keys");
       keys.forEach(key -> console.out().println(json ? key.toString() : line(key)));
       left -= keys.size();
+    }
+    if (json) {
+      partial
+          .unavailable()
+          .map(
+              lacking ->
+                  JsonNodeFactory.instance
+                      .objectNode()
+                      .set(PartialOption.FIELD, lacking)
+                      .toString())
+          .ifPresent(console.out()::println);
     }
     console.out().flush();
   }

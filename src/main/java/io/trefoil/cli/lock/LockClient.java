@@ -5,6 +5,7 @@ import io.trefoil.cli.batch.RetryingClient;
 import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.RequestProblem;
 import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
@@ -18,18 +19,18 @@ import java.util.UUID;
 
 /// Takes and releases one lock, with requests that any client can send (docs/guides/locks.md).
 ///
-/// The lock is a key whose value expires. Another key counts the holders. Its number is the fencing
-/// token: a later holder has a higher one.
+/// The lock is a key whose value expires. The fencing token is that of the write that took it.
 final class LockClient {
 
   private static final String ROOT = "/v1/kv";
+  private static final String TOKEN = "Trefoil-Fencing-Token";
   static final Duration LONGEST_POLL = Duration.ofSeconds(30);
   private static final Duration SHORTEST_POLL = Duration.ofMillis(50);
 
   private final RetryingClient client;
   private final RetryingClient poller;
   private final Key lock;
-  private final Key counter;
+
   private final Duration ttl;
   private final String session = UUID.randomUUID().toString();
   private String etag = "";
@@ -46,8 +47,7 @@ final class LockClient {
   LockClient(StoreClient client, StoreClient poller, String name, Duration ttl) {
     this.client = new RetryingClient(client, RetryPolicy.of(ttl, RetryPolicy.KNOWN));
     this.poller = new RetryingClient(poller, RetryPolicy.of(ttl, RetryPolicy.KNOWN));
-    this.lock = new Key("locks/" + name);
-    this.counter = new Key("lock-tokens/" + name);
+    this.lock = LockKeys.of(name);
     this.ttl = ttl;
   }
 
@@ -56,10 +56,10 @@ final class LockClient {
   /// @param deadlineNanos when to give up, as [System#nanoTime]
   /// @return empty if the time is over
   Optional<Held> acquire(long deadlineNanos) throws InterruptedException {
+    Optional<String> position = Optional.empty();
     while (true) {
-      String position = pollNow();
       // A refused write costs the nodes as much as the holder's renewal, so waiters only read.
-      Optional<Answer.Done> holder = read(lock);
+      Optional<Answer.Done> holder = unlessRefused(HttpCall.get(KeyPath.of(ROOT, lock)));
       Optional<Held> held = holder.isEmpty() ? tryAcquire() : Optional.empty();
       if (held.isPresent()) {
         return held;
@@ -68,54 +68,37 @@ final class LockClient {
       if (!left.isPositive()) {
         return Optional.empty();
       }
-      awaitChange(position, shorter(left, untilExpiry(holder)));
-    }
-  }
-
-  /// Takes the lock if it is free.
-  Optional<Held> tryAcquire() throws InterruptedException {
-    Optional<Answer.Done> before = read(counter);
-    long token = before.map(LockClient::number).orElse(0L) + 1;
-    long sent = System.nanoTime();
-    if (!take()) {
-      return Optional.empty();
-    }
-    HttpCall count = write(counter, Long.toString(token));
-    HttpCall next =
-        before.isPresent()
-            ? count.with("If-Match", before.get().header("ETag"))
-            : count.with("If-None-Match", "*");
-    boolean isCounted = false;
-    try {
-      isCounted = isDone(next);
-    } finally {
-      if (!isCounted) {
-        release();
+      if (position.isPresent()) {
+        awaitChange(position.get(), shorter(left, untilExpiry(holder)));
       }
+      // The position is from before the next read, so no release is missed.
+      position = Optional.of(pollNow());
     }
-    return isCounted ? Optional.of(new Held(token, sent)) : Optional.empty();
   }
 
-  private boolean take() throws InterruptedException {
-    return hold(write(lock, session).with("If-None-Match", "*"));
+  private Optional<Held> tryAcquire() throws InterruptedException {
+    long sent = System.nanoTime();
+    Optional<Answer.Done> taken = hold(write().with("If-None-Match", "*"));
+    try {
+      return taken.map(done -> new Held(Long.parseLong(done.header(TOKEN)), sent));
+    } catch (NumberFormatException _) {
+      release();
+      throw new CommandFailedException(
+          ExitCode.NOT_DONE, "the answer has no valid header " + TOKEN + "; a proxy may remove it");
+    }
   }
 
   /// Says that the holder is alive.
   ///
   /// @return false if the lock is lost
   synchronized boolean renew() throws InterruptedException {
-    return hold(write(lock, session).with("If-Match", etag));
+    return hold(write().with("If-Match", etag)).isPresent();
   }
 
-  private boolean hold(HttpCall call) throws InterruptedException {
-    return switch (send(call.with("Trefoil-TTL", ttl.toMillis() + "ms"))) {
-      case Answer.Done done -> {
-        etag = done.header("ETag");
-        yield true;
-      }
-      case Answer.Failed(RequestProblem problem) when isRefused(problem) -> false;
-      case Answer.Failed(RequestProblem problem) -> throw problem.failure();
-    };
+  private Optional<Answer.Done> hold(HttpCall call) throws InterruptedException {
+    Optional<Answer.Done> held = unlessRefused(call.with("Trefoil-TTL", ttl.toMillis() + "ms"));
+    held.ifPresent(done -> etag = done.header("ETag"));
+    return held;
   }
 
   /// Frees the lock, if it is still held.
@@ -156,34 +139,16 @@ final class LockClient {
     return "/v1/watch?key=" + KeyPath.parameter(lock.text()) + "&wait=" + wait;
   }
 
-  private static HttpCall write(Key key, String value) {
-    return HttpCall.put(KeyPath.of(ROOT, key), value.getBytes(StandardCharsets.UTF_8))
+  private HttpCall write() {
+    return HttpCall.put(KeyPath.of(ROOT, lock), session.getBytes(StandardCharsets.UTF_8))
         .with("Content-Type", "text/plain")
         .with("Idempotency-Key", UUID.randomUUID().toString());
   }
 
-  private static long number(Answer.Done done) {
-    String text = new String(done.body(), StandardCharsets.UTF_8);
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException _) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED, "the counter of this lock has the value '" + text + "'");
-    }
-  }
-
-  private Optional<Answer.Done> read(Key key) throws InterruptedException {
-    return switch (send(HttpCall.get(KeyPath.of(ROOT, key)))) {
+  private Optional<Answer.Done> unlessRefused(HttpCall call) throws InterruptedException {
+    return switch (send(call)) {
       case Answer.Done done -> Optional.of(done);
       case Answer.Failed(RequestProblem problem) when isRefused(problem) -> Optional.empty();
-      case Answer.Failed(RequestProblem problem) -> throw problem.failure();
-    };
-  }
-
-  private boolean isDone(HttpCall call) throws InterruptedException {
-    return switch (send(call)) {
-      case Answer.Done _ -> true;
-      case Answer.Failed(RequestProblem problem) when isRefused(problem) -> false;
       case Answer.Failed(RequestProblem problem) -> throw problem.failure();
     };
   }

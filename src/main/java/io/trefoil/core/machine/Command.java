@@ -48,8 +48,21 @@ public sealed interface Command {
   /// @param after the page begins behind this key; empty for the first page
   /// @param most how many keys the page may have
   /// @param timeoutMillis the time for an answer of any kind
-  record ListKeys(long number, KeyScope scope, Optional<Key> after, int most, long timeoutMillis)
+  /// @param isPartial whether partitions without a quorum are left out. Otherwise the listing fails
+  record ListKeys(
+      long number,
+      KeyScope scope,
+      Optional<Key> after,
+      int most,
+      long timeoutMillis,
+      boolean isPartial)
       implements Command {
+
+    /// A listing that leaves nothing out.
+    public ListKeys(
+        long number, KeyScope scope, Optional<Key> after, int most, long timeoutMillis) {
+      this(number, scope, after, most, timeoutMillis, false);
+    }
 
     /// How many of these a node works on at once. It refuses further ones.
     public static final int MOST_AT_ONCE = 256;

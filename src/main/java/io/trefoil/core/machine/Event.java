@@ -10,6 +10,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +75,9 @@ public sealed interface Event {
   /// @param number the command's number
   /// @param keys in their order
   /// @param next the next page begins behind this key; empty for the last page
-  record KeysListed(long number, List<ListedKey> keys, Optional<Key> next) implements Event {}
+  /// @param unavailable what a partial listing has left out
+  record KeysListed(long number, List<ListedKey> keys, Optional<Key> next, Unavailable unavailable)
+      implements Event {}
 
   /// A listing has no answer.
   ///

@@ -47,6 +47,8 @@ public enum Rule {
   COLLECT_WHAT_ALL_HOLD,
   /// When a tombstone is removed, the floor rises to its ballot.
   RAISE_FLOOR,
+  /// The time of a version is later than that of the key's last version, and than its horizon.
+  RAISE_FENCING_TOKENS,
   /// A council member sends its vote on a map only when the vote is on disk.
   PERSIST_COUNCIL_VOTES,
   /// A council member accepts no map under a ballot below its promise.

@@ -34,9 +34,19 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
     return withStep(Math.max(step + 1, HybridTimestamp.ofMillis(wallMillis).bits() - at.bits()));
   }
 
-  /// When it was made, in milliseconds since 1970.
+  /// The same, or a higher ballot of its term, whose [#time] is later than this.
+  public Ballot after(HybridTimestamp earlier) {
+    return time().compareTo(earlier) > 0 ? this : withStep(earlier.next().bits() - at.bits());
+  }
+
+  /// When it was made. A higher ballot of another term may have an earlier time.
+  public HybridTimestamp time() {
+    return new HybridTimestamp(at.bits() + step);
+  }
+
+  /// The same in milliseconds since 1970.
   public long millis() {
-    return new HybridTimestamp(at.bits() + step).millis();
+    return time().millis();
   }
 
   /// Whether the two differ in their steps at most.

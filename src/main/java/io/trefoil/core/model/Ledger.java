@@ -6,7 +6,8 @@ import java.util.List;
 /// together with the record. Times are milliseconds since 1970.
 ///
 /// @param receipts at most one for each coordinator
-/// @param horizonMillis receipts that were needed until this time may have been dropped
+/// @param horizonMillis receipts that were needed until this time may have been dropped, and so may
+///   versions from before it
 /// @param outcomes the newest ones, oldest first. Older ones are in [ArchiveRow]s
 /// @param archivedUntilMillis how long the last of these rows is kept; 0 if there are none
 public record Ledger(

@@ -19,6 +19,13 @@ public record Register(Ballot promised, Ballot accepted, Optional<Record> record
     return record.map(Record::valueBytes).orElse(0) + ledger.memoryBytes();
   }
 
+  /// The horizon that must stay if this register is removed: beyond its receipts and its version.
+  /// Milliseconds since 1970.
+  public long lastMillis() {
+    long written = record.map(held -> held.version().millis() + 1).orElse(0L);
+    return Math.max(ledger.receiptsUntilMillis(), written);
+  }
+
   /// The same register after a promise.
   public Register promising(Ballot ballot) {
     return new Register(ballot, accepted, record, ledger);

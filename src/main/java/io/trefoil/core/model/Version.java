@@ -45,7 +45,14 @@ public record Version(Ballot ballot) implements Comparable<Version> {
     }
   }
 
-  /// When the write was made, in milliseconds since 1970, by its proposer's clock.
+  /// The hybrid time of the write, as one positive number. It rises with each write of a key.
+  /// Unlike the epoch, it does not begin anew in another cluster (decision 0065).
+  public long fencingToken() {
+    return ballot.time().bits();
+  }
+
+  /// When the write was made, in milliseconds since 1970: by its proposer's clock, but not before
+  /// the key's previous write.
   public long millis() {
     return ballot.millis();
   }

@@ -190,18 +190,13 @@ final class CallHandler {
       answer.accept(KeysView.failed(partitions, new Outcome.Reason.NotReady()));
       return;
     }
-    commands.listKeys(
-        list.scope(),
-        list.after(),
-        list.most(),
-        list.timeoutMillis(),
-        event -> answer.accept(keysOf(partitions, event)));
+    commands.listKeys(list, event -> answer.accept(keysOf(partitions, event)));
   }
 
   private static KeysView keysOf(int partitions, Optional<Event> event) {
     return switch (event.orElse(null)) {
-      case Event.KeysListed(_, var keys, var next) ->
-          new KeysView(partitions, Optional.empty(), keys, next);
+      case Event.KeysListed(_, var keys, var next, var unavailable) ->
+          new KeysView(partitions, Optional.empty(), keys, next, unavailable);
       case Event.ListingFailed(_, var reason) -> KeysView.failed(partitions, reason);
       case null, default -> KeysView.failed(partitions, new Outcome.Reason.Late());
     };

@@ -3,6 +3,7 @@ package io.trefoil.runtime.view;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,19 @@ import java.util.Optional;
 /// @param failure why nothing is listed; empty if the page is complete
 /// @param keys in the order of their bytes, each as it was at some moment of the listing
 /// @param next the next page starts after this key; empty if this is the last page
+/// @param unavailable what a partial listing has left out
 public record KeysView(
-    int partitions, Optional<Outcome.Reason> failure, List<ListedKey> keys, Optional<Key> next) {
+    int partitions,
+    Optional<Outcome.Reason> failure,
+    List<ListedKey> keys,
+    Optional<Key> next,
+    Unavailable unavailable) {
+
+  /// A page that leaves nothing out.
+  public KeysView(
+      int partitions, Optional<Outcome.Reason> failure, List<ListedKey> keys, Optional<Key> next) {
+    this(partitions, failure, keys, next, Unavailable.NONE);
+  }
 
   /// A listing without an answer.
   public static KeysView failed(int partitions, Outcome.Reason failure) {
@@ -51,6 +63,6 @@ public record KeysView(
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }
-    return new KeysView(partitions, failure, left, next);
+    return new KeysView(partitions, failure, left, next, unavailable);
   }
 }

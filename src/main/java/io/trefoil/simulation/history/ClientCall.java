@@ -40,8 +40,9 @@ public record ClientCall(
   /// Whether its answer tells of the key at some time between request and answer.
   boolean isCertain() {
     return switch (outcome().orElse(null)) {
-      case Outcome.Found _ ->
-          !(operation instanceof Operation.Get get && get.consistency() == Consistency.ONE);
+      case Outcome.Found(var record) ->
+          record.isEmpty()
+              || !(operation instanceof Operation.Get get && get.consistency() == Consistency.ONE);
       case Outcome.Done _, Outcome.Refused _ -> true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;

@@ -1,11 +1,13 @@
 package io.trefoil.simulation.history;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.history.Identities.Contradiction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Decides exactly whether a history is linearizable: whether each key has an order of its
 /// operations that is consistent with real time and explains every answer.
@@ -14,13 +16,13 @@ import java.util.Optional;
 /// - An operation that was not done never takes effect.
 /// - A refusal shows the current version, as a read does.
 /// - Each change does what [KeyModel] says, and has its reply, or its cause for being invalid.
-/// - The versions of a key rise, also across a deletion.
+/// - The versions of a key and their fencing tokens rise, also across a deletion.
 /// - An operation that was repeated under its Idempotency-Key took effect once, and every answer
 ///   tells the same outcome.
 /// - A value that has expired counts as no value. The nodes' clocks may disagree about when that
 ///   is, but once the value is gone, it never returns.
-/// - Keys are independent (Herlihy and Wing, 1990), so each is searched alone. Reads from one voter
-///   guarantee nothing and are left out.
+/// - Keys are independent (Herlihy and Wing, 1990), so each is searched alone. A value from one
+///   voter may be stale, and is left out. If such a read finds none, it counts.
 public final class Linearizability {
 
   private Linearizability() {}
@@ -67,10 +69,25 @@ public final class Linearizability {
     }
     try {
       var search = new Search(calls, new KeyModel(clockErrorMillis), new Identities(calls));
-      return search.succeeds() ? Optional.empty() : Optional.of(report(calls, search.longest()));
+      return search.succeeds() ? fallingToken(calls) : Optional.of(report(calls, search.longest()));
     } catch (Contradiction contradiction) {
       return Optional.of(contradiction.getMessage() + lines(calls));
     }
+  }
+
+  /// The search has shown that the order of the versions is that of their writes.
+  private static Optional<String> fallingToken(List<ClientCall> calls) {
+    List<Version> versions =
+        calls.stream()
+            .filter(ClientCall::isCertain)
+            .flatMap(call -> call.version().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    return IntStream.range(1, versions.size())
+        .filter(i -> versions.get(i).fencingToken() <= versions.get(i - 1).fencingToken())
+        .mapToObj(i -> "the fencing token does not rise with " + versions.get(i) + lines(calls))
+        .findFirst();
   }
 
   private static String report(List<ClientCall> calls, List<ClientCall> longest) {

@@ -42,7 +42,7 @@ final class NoTombstones {
     long millis = Math.max(register.accepted().at().millis(), register.promised().at().millis());
     boolean isRow = register.record().filter(ArchiveRow::isRow).isPresent();
     Ledger ledger = register.ledger();
-    long untilMillis = Math.max(ledger.receiptsUntilMillis(), ledger.outcomesUntilMillis());
+    long untilMillis = Math.max(register.lastMillis(), ledger.outcomesUntilMillis());
     return isEmpty && (isRow || millis <= wallMillis) && untilMillis <= wallMillis + keptMillis;
   }
 }

@@ -1,20 +1,21 @@
 package io.trefoil.simulation.workload;
 
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.simulation.invariant.ForcedPartitions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
 /// Clients take one lock again and again, as docs/guides/locks.md describes: a key whose value
-/// expires, and a counter of the holders. Some holders freeze until long after their time.
+/// expires. Some holders freeze until long after their time.
 ///
-/// No two hold the lock at the same time, and a later holder has a higher number.
+/// A later holder has a higher fencing token. No two hold the lock at the same time, unless a
+/// forced recovery has lost it.
 public final class Locks implements Workload {
 
   private static final Key LOCK = new Key("lock");
@@ -27,18 +28,18 @@ public final class Locks implements Workload {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int ONE_FREEZES_IN = 4;
 
-  private final SharedKey counter = new SharedKey("lock/token");
+  private final ForcedPartitions forced = new ForcedPartitions();
   private final int clients;
   private final int rounds;
   private final int[] left;
-  private final TreeSet<Integer> granted = new TreeSet<>();
+  private final TreeSet<Long> granted = new TreeSet<>();
   private Optional<Holder> holder = Optional.empty();
   private Optional<String> violation = Optional.empty();
   private int attempts;
   private int busy;
 
   /// A client that believes that it holds the lock.
-  private record Holder(int client, int token, long untilNanos) {}
+  private record Holder(int client, long token, long untilNanos) {}
 
   /// @param clients how many clients want the lock
   /// @param rounds how often each takes it
@@ -50,6 +51,7 @@ public final class Locks implements Workload {
 
   @Override
   public void start(Clients users) {
+    users.world().observe(forced);
     busy = clients;
     for (int client = 0; client < clients; client++) {
       left[client] = rounds;
@@ -73,24 +75,25 @@ public final class Locks implements Workload {
   }
 
   private void acquire(Clients users, int client) {
-    counter.read(
-        users,
+    long sent = users.world().nanos();
+    long highest = granted.isEmpty() ? 0 : granted.last();
+    var take =
+        new Operation.Put(LOCK, Values.of("held by attempt " + ++attempts), new Condition.Absent());
+    users.ask(
         client,
-        before -> {
-          long sent = users.world().nanos();
-          String value = "held by attempt " + ++attempts;
-          var take = new Operation.Put(LOCK, Values.of(value), new Condition.Absent());
-          users.ask(
-              client,
-              take,
-              TTL_MILLIS,
-              outcome -> {
-                if (outcome.orElse(null) instanceof Outcome.Done(Version version, _, _)) {
-                  count(users, client, before, version, sent);
-                } else {
-                  retry(users, client);
-                }
-              });
+        take,
+        TTL_MILLIS,
+        outcome -> {
+          if (outcome.orElse(null) instanceof Outcome.Done(Version version, _, _)) {
+            hold(
+                users,
+                client,
+                new Holder(client, version.fencingToken(), sent + RELIED_NANOS),
+                highest);
+            end(users, client, version);
+          } else {
+            retry(users, client);
+          }
         });
   }
 
@@ -99,30 +102,10 @@ public final class Locks implements Workload {
     users.after(Duration.ofNanos(pause), () -> acquire(users, client));
   }
 
-  /// The counter must be as it was before the lock was taken. Else there was another holder.
-  private void count(
-      Clients users, int client, Optional<Record> before, Version version, long sent) {
-    int token = number(before) + 1;
-    int highest = granted.isEmpty() ? 0 : granted.last();
-    counter.replace(
-        users,
-        client,
-        before,
-        token + " by attempt " + ++attempts,
-        outcome -> {
-          if (outcome.orElse(null) instanceof Outcome.Done) {
-            hold(users, client, new Holder(client, token, sent + RELIED_NANOS), highest);
-            end(users, client, version);
-          } else {
-            release(users, client, version, () -> retry(users, client));
-          }
-        });
-  }
-
-  private void hold(Clients users, int client, Holder next, int highest) {
+  private void hold(Clients users, int client, Holder next, long highest) {
     boolean isRising = next.token > highest && granted.add(next.token);
     boolean isAlone = holder.filter(one -> one.untilNanos > users.world().nanos()).isEmpty();
-    if (!isRising || !isAlone) {
+    if (!isRising || !isAlone && !forced.contains(LOCK)) {
       violation = Optional.of("client %d is %s beside %s".formatted(client, next, holder));
     }
     holder = Optional.of(next);
@@ -154,12 +137,5 @@ public final class Locks implements Workload {
     } else {
       acquire(users, client);
     }
-  }
-
-  private static int number(Optional<Record> record) {
-    return record
-        .flatMap(Record::value)
-        .map(value -> Integer.parseInt(Values.text(value).split(" ")[0]))
-        .orElse(0);
   }
 }

@@ -241,7 +241,7 @@ public final class Mirror {
         number ->
             new Command.ListKeys(number, new KeyScope.WithPrefix(""), after, PAGE, TIMEOUT_MILLIS),
         answer -> {
-          if (answer.orElse(null) instanceof Event.KeysListed(_, var page, var next)) {
+          if (answer.orElse(null) instanceof Event.KeysListed(_, var page, var next, _)) {
             page.forEach(listed -> take(listed, beginning));
             if (next.isPresent()) {
               list(next, beginning);

@@ -68,17 +68,23 @@ final class PendingListing {
     return new Operation.Get(key, Consistency.LINEARIZABLE);
   }
 
-  /// The command for its node.
+  /// The command for its node. Every second one asks for what is available.
   Command.ListKeys command(long number, long timeoutMillis) {
     var scope = new KeyScope.WithPrefix(range.prefix());
-    return new Command.ListKeys(number, scope, range.after(), range.most(), timeoutMillis);
+    return new Command.ListKeys(
+        number, scope, range.after(), range.most(), timeoutMillis, isPartial());
+  }
+
+  private boolean isPartial() {
+    return range.most() % 2 == 0;
   }
 
   /// Handles the answer.
   ///
   /// @return the keys that must be read, because their voters hold different records
   List<Key> take(Optional<Event> answer) {
-    if (answer.isEmpty() || !(answer.get() instanceof Event.KeysListed(_, var keys, var next))) {
+    if (answer.isEmpty()
+        || !(answer.get() instanceof Event.KeysListed(_, var keys, var next, var unavailable))) {
       return List.of();
     }
     check(keys, next);
@@ -88,7 +94,11 @@ final class PendingListing {
         (key, call) -> {
           ListedKey shown = listed.get(key);
           boolean isCovered = next.filter(last -> key.compareTo(last) > 0).isEmpty();
-          if (isCovered && (shown == null || shown.version().isPresent())) {
+          boolean isLeftOut =
+              isPartial()
+                  && shown == null
+                  && unavailable.partitions().get(world.settings().partitions().of(key));
+          if (isCovered && !isLeftOut && (shown == null || shown.version().isPresent())) {
             complete(
                 call,
                 Optional.ofNullable(shown).flatMap(ListedKey::version).map(Record::tombstone));

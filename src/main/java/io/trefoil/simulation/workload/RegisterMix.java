@@ -255,7 +255,8 @@ public final class RegisterMix implements Workload {
   /// An operation of any kind.
   Operation operation(Key key, RandomGenerator random) {
     return switch (random.nextInt(16)) {
-      case 0, 1, 2 -> new Operation.Get(key, Consistency.LINEARIZABLE);
+      case 0, 1 -> new Operation.Get(key, Consistency.LINEARIZABLE);
+      case 2 -> new Operation.Get(key, Consistency.ONE);
       case 3, 4, 5 -> put(key, new Condition.Always());
       case 6 -> put(key, new Condition.Absent());
       case 7 -> put(key, new Condition.Present());

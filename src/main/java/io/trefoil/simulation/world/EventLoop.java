@@ -277,7 +277,7 @@ final class EventLoop {
 
   /// Other events are for observers only.
   private void announced(Host host, Event event) {
-    if (event instanceof Event.KeysListed(long number, var _, var _)) {
+    if (event instanceof Event.KeysListed(long number, _, _, _)) {
       listed(host, number, event);
     } else if (event instanceof Event.ListingFailed(long number, var _)) {
       listed(host, number, event);

@@ -13,10 +13,14 @@ import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +97,26 @@ class KeyListTest extends ApiTest {
     request().get("/v1/kv?count=true&limit=9").then().body("count", equalTo(3));
     request().get("/v1/kv?count=true&prefix=a/").then().body("count", equalTo(2));
     request().get("/v1/kv?prefix=nothing").then().body("keys", empty());
+  }
+
+  @Test
+  void eachFormOfAPartialListSaysWhatItLacks() {
+    put("a", "1");
+    request().get("/v1/kv?partial=true").then().statusCode(200).body("unavailable", nullValue());
+    var lacking = new Unavailable(BitSet.valueOf(new long[] {5}), 4, List.of(new NodeId(7)));
+    node.show(new KeysView(4, Optional.empty(), List.of(), Optional.empty(), lacking));
+    for (String form : List.of("", "&values=true", "&count=true", "&count=true&limit=9")) {
+      request()
+          .get("/v1/kv?partial=true" + form)
+          .then()
+          .body("unavailable.partitions", equalTo(2))
+          .body("unavailable.of", equalTo(4))
+          .body("unavailable.missing", hasSize(1));
+    }
+    String lines = request().accept(ListQuery.LINES_TYPE).get("/v1/kv?partial=true").asString();
+    var end = new JsonObject(lines.lines().toList().getLast());
+    assertEquals(2, end.getJsonObject("unavailable").getInteger("partitions"));
+    request().get("/v1/kv").then().body("unavailable", nullValue());
   }
 
   @Test

@@ -103,6 +103,21 @@ class CopyCommandsTest {
   }
 
   @Test
+  void aLockIsNotRestored() throws IOException {
+    ForeignBackup.write(folder, "small", "locks/job", System.currentTimeMillis() + 3_600_000);
+    assertEquals(0, restore(), captured.err());
+    assertTrue(captured.out().startsWith("0 records written"), captured.out());
+    assertTrue(captured.out().contains("1 had expired or were locks"), captured.out());
+  }
+
+  @Test
+  void aValueThatNeverExpiresIsNoLock() throws IOException {
+    ForeignBackup.write(folder, "small", "locks/door");
+    assertEquals(0, restore(), captured.err());
+    assertTrue(captured.out().startsWith("1 records written"), captured.out());
+  }
+
+  @Test
   void aCheckNeedsNoToken() throws IOException {
     ForeignBackup.write(folder, "small", "key");
     String missing = folder.resolve("missing").toString();

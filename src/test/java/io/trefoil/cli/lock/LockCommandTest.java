@@ -9,6 +9,8 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.api.RealNode;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.backup.ForeignBackup;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,12 +49,17 @@ class LockCommandTest {
     for (Future<Integer> code : codes) {
       assertEquals(0, code.get());
     }
+    List<String> lines = Files.readAllLines(log);
     List<String> expected =
-        IntStream.rangeClosed(1, 5)
-            .boxed()
-            .flatMap(i -> List.of("in " + i, "out").stream())
+        lines.stream()
+            .filter(line -> line.startsWith("in "))
+            .map(line -> Long.valueOf(line.substring(3)))
+            .distinct()
+            .sorted()
+            .flatMap(token -> Stream.of("in " + token, "out"))
             .toList();
-    assertEquals(expected, Files.readAllLines(log));
+    assertEquals(10, lines.size());
+    assertEquals(expected, lines);
   }
 
   @Test
@@ -62,12 +69,23 @@ class LockCommandTest {
     assertEquals(0, run("lock", "code", "--wait", "0", "--", "true"), "the lock was freed");
   }
 
-  /// The counter of a lock was once a key that another lock could have.
   @Test
-  void aLockCanHaveAnyName() {
-    assertEquals(0, run("lock", "any", "--", "true"));
-    assertEquals(0, run("lock", "any/token", "--wait", "0", "--", "true"));
-    assertEquals(0, run("lock", "any", "--wait", "0", "--", "true"));
+  void aRestoreBringsNoLockBackAndTokensGoOnRising() throws IOException {
+    String backup = folder.resolve("backup").toString();
+    Path log = folder.resolve("log");
+    String[] lock = {
+      "lock", "saved", "--wait=0", "--", "sh", "-c", "echo $TREFOIL_LOCK_TOKEN >> " + log
+    };
+    ForeignBackup.write(
+        Files.createDirectory(Path.of(backup)),
+        "old",
+        "locks/saved",
+        System.currentTimeMillis() + 3_600_000);
+    assertEquals(0, run(lock));
+    assertEquals(0, run("restore", backup, "--existing=overwrite", "--other-cluster", "--verify"));
+    assertEquals(0, run(lock));
+    List<Long> tokens = Files.readAllLines(log).stream().map(Long::valueOf).toList();
+    assertTrue(tokens.getLast() > tokens.getFirst());
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.Main;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LockReleaseTest {
 
-  private static final String POSITION = "{\"position\":\"1\"}";
   private static final int FAILURES = 3;
 
   private FakeStore store;
@@ -40,21 +38,27 @@ class LockReleaseTest {
   }
 
   @Test
-  void aLockWhoseCounterCannotBeWrittenIsFreed() {
-    store.next(new Reply(200, "application/json", POSITION));
-    store.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
+  void aFreeLockNeedsOnlyItsOwnKey() {
+    String script = "test $TREFOIL_LOCK_TOKEN = 77";
+    assertEquals(
+        0, new TestConsole().run("lock", "job", "-e", store.endpoint(), "--", "sh", "-c", script));
+    assertEquals(
+        List.of(),
+        store.requests().stream().filter(each -> !each.contains("/v1/kv/locks/job")).toList());
+  }
+
+  @Test
+  void aLockWithoutATokenIsFreed() {
     store.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
     store.next(new Reply(201, "text/plain", ""));
-    store.next(Reply.problem(403, "forbidden", "none", "Not for you."));
-
-    assertEquals(2, new TestConsole().run("lock", "job", "-e", store.endpoint(), "--", "true"));
+    assertEquals(3, new TestConsole().run("lock", "job", "-e", store.endpoint(), "--", "true"));
 
     assertEquals(1, deletions());
   }
 
   @Test
   void aWaiterDoesNotWriteToALockThatIsHeld() {
-    store.next(new Reply(200, "application/json", POSITION));
+
     store.values().put("/v1/kv/locks/job", new byte[] {1});
 
     assertEquals(
@@ -66,8 +70,7 @@ class LockReleaseTest {
 
   @Test
   void aProcessThatIsStoppedFreesItsLockBeforeItEnds() throws IOException, InterruptedException {
-    byte[] position = POSITION.getBytes(StandardCharsets.UTF_8);
-    store.values().put("/v1/watch?key=locks%2Fjob&wait=5s", position);
+
     Path begun = folder.resolve("begun");
     Process process =
         new ProcessBuilder(

@@ -3,10 +3,15 @@ package io.trefoil.core.register;
 import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.OtherVersion;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
@@ -206,6 +211,30 @@ class RegisterRulesTest extends RegisterScript {
     setClocks(3_600_000, 0);
     ask(GET, 0, 1, 2);
     assertEquals("a", read(1, 2));
+  }
+
+  @RuleTest(Rule.RAISE_FENCING_TOKENS)
+  void tokensRiseAfterAProposerWhoseClockWasAhead() {
+    Ballot ahead = write(put("a"), 0, 1, 2).ballot().next(network.now().wallMillis() + 3_600_000);
+    var first = new Version(ahead);
+    var held = Register.accepting(ahead, Record.of(first, Value.of(new byte[1])));
+    IntStream.range(0, 3).forEach(voter -> network.site(voter).install(KEY, held));
+    write(DELETE, 1, 2);
+    network.run(2 * COLLECTION_MILLIS, connect(0, 1, 2));
+    assertTrue(write(put("c"), 1, 2).fencingToken() > first.fencingToken());
+  }
+
+  /// The refusal writes a tombstone without a version.
+  @RuleTest(Rule.RAISE_FENCING_TOKENS)
+  void tokensRiseAfterATombstoneIsRemovedAndClocksAreSetBack() {
+    long first = write(put("a"), 0, 1, 2).fencingToken();
+    write(DELETE, 0, 1, 2);
+    network.run(COLLECTION_MILLIS);
+    assertTrue(network.site(0).keys().isEmpty());
+    setClocks(-3_600_000, 0, 1, 2);
+    adopt(FIRST.moved(2), 0, 1, 2);
+    ask(DELETE, 0, 1, 2);
+    assertTrue(write(put("b"), 0, 1, 2).fencingToken() > first);
   }
 
   @RuleTest(Rule.ARCHIVE_BEFORE_DROPPING)

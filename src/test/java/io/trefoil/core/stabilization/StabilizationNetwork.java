@@ -22,12 +22,14 @@ import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.simulation.hardware.LinkQuality;
+import io.trefoil.simulation.world.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -274,7 +276,10 @@ public final class StabilizationNetwork
       }
       onDisk(
           () -> {
-            floors.merge(partition, floor, Ballot::max);
+            floors.merge(
+                partition,
+                floor,
+                (ours, theirs) -> new PartitionCopy(partition, 1, ours).raised(theirs).floor());
             for (StoredRegister entry : entries) {
               Register theirs = entry.register();
               Register mine = held(partition).getOrDefault(entry.key(), Register.EMPTY);

@@ -115,7 +115,7 @@ final class HistoryScript {
   }
 
   Version version(String word) {
-    var at = HybridTimestamp.ofMillis(1);
+    var at = HybridTimestamp.ofMillis(1 + versions.size());
     return versions.computeIfAbsent(
         word, _ -> new Version(new Ballot(1, at, new NodeId(1), versions.size())));
   }

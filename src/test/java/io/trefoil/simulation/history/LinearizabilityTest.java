@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -230,6 +232,21 @@ class LinearizabilityTest {
     int read = on.history().invoke(0, 0, new Operation.Get(HistoryScript.KEY, Consistency.ONE), 0);
     on.found(read, "a");
     assertAccepted();
+  }
+
+  @Test
+  void aReadOfOneVoterMustNotMissAKey() {
+    on.done(on.put("a"));
+    int read = on.history().invoke(0, 0, new Operation.Get(HistoryScript.KEY, Consistency.ONE), 0);
+    on.history().complete(read, new Outcome.Found(Optional.empty()), 0);
+    assertRejected("no order explains");
+  }
+
+  @Test
+  void aHigherVersionMustHaveAHigherFencingToken() {
+    on.done(on.put("a"));
+    on.history().complete(on.put("b"), new Outcome.Done(new Version(Ballot.lowestOf(2)), 2), 0);
+    assertRejected("the fencing token does not rise");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.ReplicaSet;
@@ -20,7 +21,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// Lists keys for the clients of this node: asks all voters what they hold, and announces the page
-/// as soon as a quorum of every partition has answered.
+/// as soon as a quorum of every partition has answered. A partial listing does not wait for
+/// partitions that cannot have one.
 public final class KeyLister {
 
   private static final long FIRST_REPEAT_NANOS = 100_000_000;
@@ -62,7 +64,9 @@ public final class KeyLister {
     } else {
       Listing listing = new Listing(command, turn.nanos());
       open.put(command.number(), listing);
-      ask(listing, turn);
+      if (!command.isPartial() || !conclude(listing, turn)) {
+        ask(listing, turn);
+      }
     }
   }
 
@@ -83,7 +87,7 @@ public final class KeyLister {
   /// Too few voters answered in time.
   public void due(long number, ListingTurn turn) {
     Listing listing = open.get(number);
-    if (listing == null) {
+    if (listing == null || listing.command.isPartial() && conclude(listing, turn)) {
       return;
     }
     if (turn.nanos() >= listing.deadlineNanos) {
@@ -95,15 +99,23 @@ public final class KeyLister {
     }
   }
 
-  private void conclude(Listing listing, ListingTurn turn) {
+  /// Announces the page if the answers are enough, and says whether they are.
+  private boolean conclude(Listing listing, ListingTurn turn) {
     PageMerge merge = merge(listing);
-    if (merge.isComplete()) {
+    boolean isEnough = listing.command.isPartial() ? merge.hasAllAvailable() : merge.isComplete();
+    if (isEnough) {
       Command.ListKeys command = listing.command;
       open.remove(command.number());
       turn.cancel(new RepeatDue(command.number()));
       PageMerge.Page page = merge.page(command.most(), clock.wallMillis(turn.now()));
-      turn.announce(new Event.KeysListed(command.number(), page.keys(), page.next()));
+      turn.announce(
+          new Event.KeysListed(
+              command.number(),
+              page.keys(),
+              page.next(),
+              command.isPartial() ? merge.unavailable() : Unavailable.NONE));
     }
+    return isEnough;
   }
 
   private PageMerge merge(Listing listing) {

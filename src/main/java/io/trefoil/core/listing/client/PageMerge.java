@@ -7,12 +7,14 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.Silence;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,35 @@ final class PageMerge {
   /// Whether a quorum of every partition has answered.
   boolean isComplete() {
     return partitions(directory, scope).allMatch(partition -> isCovered(set(partition), partition));
+  }
+
+  /// Whether a quorum of every partition has answered that has enough live voters with a sound
+  /// copy.
+  boolean hasAllAvailable() {
+    return uncovered().noneMatch(this::isAvailable);
+  }
+
+  private boolean isAvailable(int partition) {
+    ReplicaSet set = set(partition);
+    return Quorum.isMet(set, set.where(voter -> isAlive(voter) && !isDamaged(voter, partition)));
+  }
+
+  private boolean isDamaged(NodeId voter, int partition) {
+    return answers.containsKey(voter) && answers.get(voter).damaged().contains(partition);
+  }
+
+  /// What the page leaves out.
+  Unavailable unavailable() {
+    BitSet partitions = uncovered().collect(BitSet::new, BitSet::set, BitSet::or);
+    List<NodeId> missing =
+        partitions.stream()
+            .mapToObj(this::set)
+            .flatMap(set -> set.where(voter -> !isAlive(voter)).stream())
+            .distinct()
+            .toList();
+    return partitions.isEmpty()
+        ? Unavailable.NONE
+        : new Unavailable(partitions, directory.partitions(), missing);
   }
 
   /// Why some partitions are not covered.
@@ -142,7 +173,7 @@ final class PageMerge {
     ReplicaSet set = set(partition);
     List<NodeId> counting = counting(set, partition);
     held.keySet().retainAll(counting);
-    if (held.isEmpty()) {
+    if (held.isEmpty() || !isCovered(set, partition)) {
       return Optional.empty();
     }
     Optional<HeldKey> agreed =

@@ -12,11 +12,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.RegisterMessage.Ask;
-import io.trefoil.core.register.protocol.RegisterMessage.Read;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.Census;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.QuorumRead;
@@ -145,8 +141,9 @@ public final class Coordinator {
     new Census(trips, operation.topic, OperationKind.INSPECT, then).ask(turn);
   }
 
-  private final class LinearizableRead extends QuorumRead {
-    private final OpenOperation operation;
+  private class LinearizableRead extends QuorumRead {
+
+    final OpenOperation operation;
 
     LinearizableRead(OpenOperation operation) {
       super(Coordinator.this.trips, operation.topic, OperationKind.READ);
@@ -169,18 +166,12 @@ public final class Coordinator {
     }
   }
 
-  /// A read that any one voter may answer.
-  private final class NearestRead extends RoundTrip {
-    private final OpenOperation operation;
+  /// A read that any one voter may answer with a value. A voter without one may still be copying,
+  /// even after its move has ended. So only a linearizable read says that a key is absent.
+  private final class NearestRead extends LinearizableRead {
 
     NearestRead(OpenOperation operation) {
-      super(Coordinator.this.trips, operation.topic);
-      this.operation = operation;
-    }
-
-    @Override
-    protected Ask question(RoundId roundId, KeyLocation location) {
-      return new Read(roundId, location, OperationKind.READ);
+      super(operation);
     }
 
     @Override
@@ -190,17 +181,16 @@ public final class Coordinator {
 
     @Override
     protected void advance(boolean late, RegisterTurn turn) {
-      if (!tally.granted().isEmpty()) {
+      long wallMillis = trips.wallMillis(turn.now());
+      Optional<Record> value = tally.newestRecord().filter(r -> r.visibleAt(wallMillis));
+      if (value.isPresent()) {
         close(turn);
-        long wallMillis = trips.wallMillis(turn.now());
-        operation.answer(
-            new Outcome.Found(tally.newestRecord().filter(r -> r.visibleAt(wallMillis))), turn);
+        found(value, turn);
+      } else if (tally.isQuorum()) {
+        super.advance(late, turn);
+      } else if (!late) {
+        askOthers(turn);
       }
-    }
-
-    @Override
-    protected void expired(RegisterTurn turn) {
-      operation.fail(obstacle(), turn);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
@@ -208,8 +209,15 @@ final class Evaluation {
 
   /// Each write takes a step, which is its version. While the partition waits for a voter, a record
   /// says what its writer knew of the key when the wait began.
+  ///
+  /// The time of a version is its fencing token, so it rises whatever the clock says (!). The
+  /// horizon stands for versions that were removed.
   private void write(Optional<Value> value, long expiresAtMillis, Record known) {
     ballot = ballot.next(wallMillis);
+    if (rules.contains(Rule.RAISE_FENCING_TOKENS)) {
+      HybridTimestamp last = record.version().ballot().time().max(known.version().ballot().time());
+      ballot = ballot.after(last.max(HybridTimestamp.ofMillis(horizonMillis)));
+    }
     Optional<Version> base =
         voters.absent().isEmpty()
             ? Optional.empty()

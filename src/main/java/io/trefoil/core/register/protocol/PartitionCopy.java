@@ -23,6 +23,11 @@ public record PartitionCopy(int partition, long epoch, Ballot floor) {
     return new PartitionCopy(partition, later, floor);
   }
 
+  /// Whether another voter's floor is higher than this one's, as a ballot or in its time.
+  public static boolean raises(Ballot theirs, Ballot ours) {
+    return theirs.above(ours) || theirs.at().compareTo(ours.at()) > 0;
+  }
+
   /// The same copy with a floor that is no lower, neither as a ballot nor in its time. The time is
   /// the horizon of the keys that were forgotten.
   public PartitionCopy raised(Ballot ballot) {

@@ -40,12 +40,12 @@ public abstract class QuorumRead extends RoundTrip {
   }
 
   @Override
-  protected final List<NodeId> recipients() {
+  protected List<NodeId> recipients() {
     return trips.live().nearestQuorumOf(tally.voters());
   }
 
   @Override
-  protected final void advance(boolean late, RegisterTurn turn) {
+  protected void advance(boolean late, RegisterTurn turn) {
     if (!tally.isQuorum()) {
       return;
     }

@@ -140,7 +140,7 @@ public final class PartitionCopies {
     Optional<PartitionCopy> copy = copies.of(partition);
     if (copy.isPresent()) {
       merge.open += entries.size();
-      if (floor.above(copy.get().floor())) {
+      if (PartitionCopy.raises(floor, copy.get().floor())) {
         merge.open++;
         PartitionCopy raised = copies.raise(partition, floor);
         store.write(new RegisterWrite.Copied(List.of(raised), List.of()), _ -> finish(merge), turn);

@@ -265,11 +265,11 @@ public final class Replica {
   }
 
   /// How long the ledger of a tombstone is still needed. Its outcomes would go with it (!). The
-  /// time of its receipts becomes the floor, so that must lie in the past for all clocks.
+  /// time of its receipts and its version becomes the floor, so that must be past for all clocks.
   private Duration ledgerNeededFor(Entry entry, Now now) {
     Ledger ledger = entry.latest.ledger();
     long receipts =
-        ledger.receiptsUntilMillis() + collector.delay().toMillis() - clock.wallMillis(now);
+        entry.latest.lastMillis() + collector.delay().toMillis() - clock.wallMillis(now);
     long outcomes =
         rules.contains(Rule.OUTLAST_OUTCOMES)
             ? retention.leftMillis(entry.key, ledger.outcomesUntilMillis(), now)
@@ -312,7 +312,7 @@ public final class Replica {
   }
 
   private void collect(Entry entry, Ballot ballot, RegisterTurn turn) {
-    var horizon = HybridTimestamp.ofMillis(entry.latest.ledger().receiptsUntilMillis());
+    var horizon = HybridTimestamp.ofMillis(entry.latest.lastMillis());
     Ballot floor = ballot.max(new Ballot(ballot.epoch(), horizon, NodeId.NONE, 0));
     store.forget(
         entry,

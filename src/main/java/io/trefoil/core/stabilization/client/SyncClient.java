@@ -8,6 +8,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Comparing;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Fetching;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Installing;
@@ -247,7 +248,8 @@ public final class SyncClient {
 
   private void install(SyncSession session, Arrival arrival, StabilizationTurn turn) {
     int partition = session.state.partition;
-    if (arrival.entries().isEmpty() && !arrival.floor().above(local.floor(partition))) {
+    if (arrival.entries().isEmpty()
+        && !PartitionCopy.raises(arrival.floor(), local.floor(partition))) {
       proceed(session, arrival.mask(), arrival.next(), turn);
     } else {
       long ticket = scanner.ticket();

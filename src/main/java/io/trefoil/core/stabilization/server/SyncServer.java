@@ -9,6 +9,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.stabilization.client.ClientPriority;
 import io.trefoil.core.stabilization.client.SyncSessions;
 import io.trefoil.core.stabilization.client.WorkQueue;
@@ -252,7 +253,7 @@ public final class SyncServer {
         state.markOutOfSync(client);
       }
       letAskerGoFirst(state, turn);
-    } else if (compare.floor().above(floor)) {
+    } else if (PartitionCopy.raises(compare.floor(), floor)) {
       queue.add(state);
     } else {
       sessions.foundEqual(state, client, sinceNanos);
