@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
     header = "Write a backup into a running cluster.",
     description =
         "The whole backup is checked before anything is written. Keys that are not in the backup"
-            + " are not changed, nor are locks. To continue an interrupted restore, run the command again."
+            + " are not changed, nor are locks. To continue an interrupted restore, run the"
+            + " command again."
             + " After a finished restore, the same command restores the backup once more.",
     footer = {
       "  trefoil restore /backups/monday --check          # only check that it is complete",

@@ -13,10 +13,7 @@ final class PartialOption {
   /// The field of an answer that says what it lacks.
   static final String FIELD = "unavailable";
 
-  @Option(
-      names = "--partial",
-      description =
-          "Leave out the keys that have no quorum, and say so. Without this, the command fails then.")
+  @Option(names = "--partial", description = "Leave out the keys that have no quorum, and say so.")
   private boolean partial;
 
   private Optional<JsonNode> largest = Optional.empty();

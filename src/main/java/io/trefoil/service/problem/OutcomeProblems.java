@@ -83,7 +83,8 @@ public final class OutcomeProblems {
       case Reason.NoQuorum(List<NodeId> missing) ->
           "Too few replicas are left: %d cannot be reached.".formatted(missing.size());
       case Reason.TimedOut _ ->
-          "The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but they may be slow, have no lease, or have just failed.";
+          "The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but"
+              + " they may be slow, have no lease, or have just failed.";
       case Reason.Contended _ -> "Nodes disagree on who changes the key, or a clock is far off.";
       case Reason.TimeUnknown _ ->
           "This node cannot tell the time: the clocks that it hears disagree, or it hears none."
