@@ -8,6 +8,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.proposer.Proposer;
@@ -74,15 +75,19 @@ public final class ExpirySweeper {
   private long restNanos = Long.MIN_VALUE;
 
   /// A key whose value has expired, and the ballots of its register here.
-  private record Expired(Expiry expiry, Ballot accepted, Ballot promised) {
+  private record Expired(Expiry expiry, Version version, Ballot accepted, Ballot promised) {
 
     static Expired of(StoredRegister stored) {
       Register register = stored.register();
-      return new Expired(expiryOf(stored), register.accepted(), register.promised());
+      return new Expired(
+          expiryOf(stored),
+          register.record().orElseThrow().version(),
+          register.accepted(),
+          register.promised());
     }
 
     boolean wasAcceptedSince() {
-      return accepted.millis() >= expiry.atMillis();
+      return accepted.at().millis() >= expiry.atMillis();
     }
   }
 
@@ -180,14 +185,16 @@ public final class ExpirySweeper {
   }
 
   /// Removes an expired value. If it was accepted in an earlier epoch, or a higher ballot was
-  /// promised since, it is first accepted again. If a voter is down, nothing can be forgotten. Then
-  /// the value is accepted again once, which tells the watchers that it has expired.
+  /// promised since, it is first accepted again. If a voter is down, or the version lies in the
+  /// future, nothing can be forgotten. Then the value is accepted again once, which tells the
+  /// watchers that it has expired.
   private void remove(Expired expired, RegisterTurn turn) {
     Key key = expired.expiry.key();
     boolean isOfToday =
         voters(key).filter(set -> set.epoch() == expired.accepted.epoch()).isPresent()
             && expired.accepted.equals(expired.promised);
-    if (!isOfToday || !proposer.repair(key, turn) && !expired.wasAcceptedSince()) {
+    boolean isAhead = expired.version.millis() > clock.wallMillis(turn.now());
+    if (!isOfToday || (isAhead || !proposer.repair(key, turn)) && !expired.wasAcceptedSince()) {
       proposer.rewrite(key, turn);
     }
   }
