@@ -18,6 +18,7 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -189,12 +190,14 @@ class ResumptionTest extends WatchFixture {
   }
 
   @Test
-  void aFailureNamesOnlySilentVotersOfTheKey() {
-    directory = new TwoPartitions(voters, ReplicaSet.of(1, nodes(3, 4, 5)));
+  void aFailureNamesOnlyDeadVotersOfTheKey() {
+    List<NodeId> down = new ArrayList<>();
+    directory = new TwoPartitions(voters, ReplicaSet.of(1, nodes(3, 4, 5)), down);
     machine = machine(Rule.ALL);
     watch(new Command.Watch(1, A, Optional.empty(), false, 100));
     watch(2, A);
     passSeconds(1);
+    down.addAll(nodes(2, 3, 4));
     passSeconds(3);
     answer(1, 1, 1, List.of());
     passSeconds(1);

@@ -44,7 +44,17 @@ abstract class WatchFixture {
   String caughtUp = "";
 
   /// The key "a" is in a partition of its own.
-  record TwoPartitions(ReplicaSet voters, ReplicaSet others) implements OnePartition {
+  record TwoPartitions(ReplicaSet voters, ReplicaSet others, List<NodeId> down)
+      implements OnePartition {
+    TwoPartitions(ReplicaSet voters, ReplicaSet others) {
+      this(voters, others, List.of());
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+      return !down.contains(node);
+    }
+
     @Override
     public int partitions() {
       return 2;

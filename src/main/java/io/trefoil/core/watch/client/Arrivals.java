@@ -211,8 +211,6 @@ final class Arrivals {
     if (feeds.isEmpty()) {
       return new Outcome.Reason.NotReady();
     }
-    List<NodeId> missing =
-        coverage.missing(keys, feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos()));
-    return missing.isEmpty() ? new Outcome.Reason.TimedOut() : new Outcome.Reason.NoQuorum(missing);
+    return coverage.obstacle(keys, feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos()));
   }
 }

@@ -8,7 +8,6 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
-import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.KeyRewriter;
@@ -336,7 +335,7 @@ public final class ChangeFollower {
           .take((keys, _) -> !coverage.isQuorum(keys, isHeard))
           .forEach(
               (number, keys) -> {
-                var reason = new Outcome.Reason.NoQuorum(coverage.missing(keys, isHeard));
+                var reason = coverage.obstacle(keys, isHeard);
                 turn.announce(new Event.WatchFailed(List.of(number), reason));
               });
     }

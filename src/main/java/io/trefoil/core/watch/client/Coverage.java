@@ -2,7 +2,9 @@ package io.trefoil.core.watch.client;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.Silence;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchPosition;
@@ -161,6 +163,13 @@ final class Coverage {
                 .flatMap(set -> set.where(voter -> !counting.contains(voter)).stream())
                 .distinct()
                 .toList());
+  }
+
+  /// Why a watch of some keys fails. A silent voter is named only if it is down.
+  Outcome.Reason obstacle(WatchedKeys keys, Predicate<Feed> isHeard) {
+    List<NodeId> heard = nodes(isHeard);
+    return Silence.reason(
+        sets(keys).toList(), voter -> heard.contains(voter) || directory.isReachable(voter));
   }
 
   /// All nodes that vote for some keys.
