@@ -6,6 +6,7 @@ import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.Ring;
 import io.trefoil.core.ring.RingMember;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -47,9 +48,25 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
                 .map(nodes -> shared.computeIfAbsent(nodes, n -> ReplicaSet.of(1, n)))
                 .toList();
     int seats = odd(Math.min(members.size(), MAX_COUNCIL));
-    var council = members.stream().map(MapMember::id).sorted().limit(seats).toList();
+    var council =
+        members.stream()
+            .sorted(
+                Comparator.<MapMember>comparingLong(member -> rankInZone(member, members))
+                    .thenComparing(MapMember::id))
+            .limit(seats)
+            .map(MapMember::id)
+            .sorted()
+            .toList();
     return new ClusterMap(
         clusterId, 1, partitions, replication, tokens, members, council, replicaSets);
+  }
+
+  /// The zones take turns to fill the seats.
+  private static long rankInZone(MapMember member, List<MapMember> all) {
+    return all.stream()
+        .filter(
+            other -> other.zone().equals(member.zone()) && other.id().compareTo(member.id()) < 0)
+        .count();
   }
 
   /// The largest odd number that is not above this one.

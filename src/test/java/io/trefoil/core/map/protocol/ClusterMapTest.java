@@ -40,6 +40,22 @@ final class ClusterMapTest {
     assertEquals(Optional.empty(), map.member(NodeId.NONE));
   }
 
+  /// Without the council, all leases end, however many copies are left.
+  @Test
+  void noZoneOfThreeHasTheMajorityOfTheFirstCouncil() {
+    List<MapMember> seeds = new ArrayList<>();
+    for (int i = 0; i < 9; i++) {
+      seeds.add(
+          MapMember.active(new NodeId(i + 1), "n" + i, "zone" + i / 3, 1, new Address("n" + i, 1)));
+    }
+
+    ClusterMap first = new GenesisSettings(9, new Partitions(4), 5, 1).found(1, seeds);
+
+    assertEquals(
+        List.of("zone0", "zone0", "zone1", "zone1", "zone2"),
+        first.council().stream().map(id -> first.member(id).orElseThrow().zone()).toList());
+  }
+
   @Test
   void theFirstMapFollowsTheRing() {
     var members = members(7);
