@@ -55,7 +55,7 @@ import java.util.Set;
 public final class Node implements Machine<Envelope, Alarm, Write> {
 
   /// The version of the protocol that this code speaks.
-  public static final int WIRE_VERSION = 2;
+  public static final int WIRE_VERSION = 3;
 
   private static final int RANDOM_BITS = 20;
 
