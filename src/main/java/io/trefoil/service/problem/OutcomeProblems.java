@@ -67,7 +67,8 @@ public final class OutcomeProblems {
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.NoQuorum _, Reason.Contended _, Reason.Forgotten _, Reason.DiskFull _ ->
+          case Reason.Contended _ -> ProblemKind.CONTENDED;
+          case Reason.NoQuorum _, Reason.Forgotten _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
         };
     return exception(kind, reason, " Nothing was read.");
