@@ -201,21 +201,48 @@ public class KeyService {
       }
     }
     return Uni.join()
-        .all(run(client, changes, waited), read(client, reads, waited, share))
+        .all(run(client, changes, waited), read(client, reads, waited, false, share))
         .andFailFast();
   }
 
   /// Reads keys, a few at a time, until the answer is full. The rest is left to another request.
+  ///
+  /// A key without a quorum takes all the time that it gets. So a group leaves half of the time to
+  /// later ones, and after such a key it gets only its even part.
+  ///
+  /// @param isOutage whether an earlier key had no quorum
   private Uni<List<Outcome>> read(
-      Admission.Client client, List<Item> left, long waited, ReadMemory.Share share) {
+      Admission.Client client,
+      List<Item> left,
+      long waited,
+      boolean isOutage,
+      ReadMemory.Share share) {
     int size = !left.isEmpty() && share.bytes() < answerBytes ? share.reserve(left.size()) : 0;
     if (size == 0) {
       left.forEach(item -> item.refused.accept(answerIsFull()));
       return Uni.createFrom().item(List.of());
     }
-    return run(client, left.subList(0, size), waited)
+    long timeout = left.getFirst().request.timeoutMillis();
+    long millis = timeout - waited;
+    if (millis <= 0) {
+      left.forEach(item -> item.refused.accept(TIME_IS_OVER));
+      return Uni.createFrom().item(List.of());
+    }
+    long part = Math.max(Math.ceilDiv(millis * size, left.size()), isOutage ? 0 : millis / 2);
+    long sinceNanos = System.nanoTime();
+    List<Item> later = left.subList(size, left.size());
+    return run(client, left.subList(0, size), timeout - part)
         .invoke(outcomes -> outcomes.forEach(each -> share.add(each.foundBytes())))
-        .chain(() -> read(client, left.subList(size, left.size()), waited, share));
+        .chain(
+            outcomes -> {
+              long used = (System.nanoTime() - sinceNanos) / 1_000_000;
+              return read(client, later, waited + used, isOutage || lackQuorum(outcomes), share);
+            });
+  }
+
+  private static boolean lackQuorum(List<Outcome> outcomes) {
+    return outcomes.stream()
+        .anyMatch(each -> each instanceof Outcome.NotDone(Outcome.Reason.NoQuorum _));
   }
 
   private Problem answerIsFull() {
