@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
+import io.trefoil.core.machine.Command;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +85,32 @@ class OneWrongClockTest {
     cluster.world.apply(new Fault.Wipe(2));
     cluster.run(Duration.ofSeconds(10));
     assertEquals(List.of(), cluster.world.violations());
+  }
+
+  @Test
+  void itAlsoCountsOnceWhileNobodyKnowsTheTime() {
+    begin(HOUR, Rule.ALL);
+    cluster.crash(2);
+    restart(0);
+    restart(2);
+    cluster.world.apply(new Fault.Wipe(2));
+    cluster.run(Duration.ofSeconds(10));
+    assertEquals(List.of(), cluster.world.violations());
+  }
+
+  /// The others are given up, so there will be no second clock.
+  @Test
+  void theLastNodeGoesByItsOwnClock() {
+    begin(HOUR, Rule.ALL);
+    cluster.crash(2);
+    restart(0);
+    cluster.run(Duration.ofSeconds(90));
+    var lost = List.of(cluster.world.host(1).id(), cluster.world.host(2).id());
+    cluster.world.tell(
+        cluster.world.host(0), new Notice.Commanded(new Command.ForceCouncil(1, lost)));
+    cluster.run(Duration.ofSeconds(90));
+    assertInstanceOf(Outcome.Done.class, create(0, new Key("a"), 0));
+    assertInstanceOf(Outcome.Done.class, create(0, new Key("b"), TTL_MILLIS));
   }
 
   private void begin(long wrongMillis, Set<Rule> rules) {

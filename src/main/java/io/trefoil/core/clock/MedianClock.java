@@ -60,6 +60,9 @@ final class MedianClock {
   /// Since when the clocks call for a step of the time; never, if they do not.
   private long stepSinceNanos = Long.MAX_VALUE;
 
+  /// Until then packets may arrive that have waited during a suspension, and look new.
+  private long backlogUntilNanos = Long.MIN_VALUE;
+
   /// Whether the cluster has other members.
   enum Company {
     UNKNOWN,
@@ -173,6 +176,7 @@ final class MedianClock {
   private void startAnew(Now now) {
     peers.values().forEach(peer -> peer.forget(now.nanos()));
     isAgreed = false;
+    backlogUntilNanos = now.nanos() + JUMP_NANOS;
     stepSinceNanos = Long.MAX_VALUE;
     ownLead = now.leadNanos();
     dueNanos = now.nanos();
@@ -189,7 +193,7 @@ final class MedianClock {
     } else if (isAgreed) {
       goOn(middle.follow(lead), now);
     } else {
-      find(middle);
+      find(middle, now);
     }
     latestLead = middle.clocks == 1 ? lead : Math.max(lead, middle.lowerTo);
     error = Math.max(lead - middle.from, middle.lowerTo - lead);
@@ -208,14 +212,21 @@ final class MedianClock {
     }
   }
 
-  private void find(Middle middle) {
+  private void find(Middle middle, Now now) {
     if (middle.clocks == 1) {
-      lead = peers.isEmpty() ? Math.clamp(lead, middle.from, middle.to) : Math.min(lead, middle.to);
-    } else {
-      boolean isNarrow = middle.to - middle.from <= AGREEMENT_NANOS;
-      isAgreed = isNarrow || middle.agreed != Long.MAX_VALUE;
-      lead = isAgreed ? middle.follow(isNarrow ? ownLead : middle.agreed) : middle.from;
+      boolean hasPeers = company == Company.PEERS || !peers.isEmpty();
+      lead = hasPeers ? Math.min(lead, middle.to) : Math.clamp(lead, middle.from, middle.to);
+      return;
     }
+    boolean isNarrow = middle.to - middle.from <= AGREEMENT_NANOS;
+    boolean canTell = isNarrow || middle.agreed != Long.MAX_VALUE;
+    long wanted = canTell ? middle.follow(isNarrow ? ownLead : middle.agreed) : middle.from;
+    if (middle.clocks > 2 && wanted > lead) {
+      goOn(wanted, now);
+    } else {
+      lead = wanted;
+    }
+    isAgreed = canTell && wanted - lead <= JUMP_NANOS && now.nanos() >= backlogUntilNanos;
   }
 
   /// The own clock, and those of the peers that were heard since then.

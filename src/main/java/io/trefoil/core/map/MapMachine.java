@@ -85,13 +85,13 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// Time between two rounds. Longer means fewer reports, and later steps when partitions move.
   static final Duration ROUND = Duration.ofMillis(500);
 
-  /// Time from the first map to the first round: until then the other nodes have the map too, and
-  /// can grant a lease.
+  /// Time from the first map to the first round: by then the others have it, and can grant a lease.
   private static final Duration FIRST_ROUND = Duration.ofMillis(100);
 
   /// The epoch grows by this much when an operator forces a council. The lost members may have
   /// decided maps that this node does not know; these have lower epochs.
   private static final long FORCED_LEAP = 1_000;
+
   private final Peer me;
   private final NodeView view;
   private final DurabilityBarrier barrier = new DurabilityBarrier();

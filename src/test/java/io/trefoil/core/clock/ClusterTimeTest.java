@@ -241,6 +241,35 @@ class ClusterTimeTest {
     assertFalse(paused.clock.knowsTime(paused.at(now)));
   }
 
+  /// The packet was sent as the suspension began, so its echo looks like that of a round trip.
+  @Test
+  void aPacketThatWaitedDuringASuspensionTellsNoTime() {
+    threeRightClocks();
+    Machine suspended = machines.getFirst();
+    Machine peer = machines.getLast();
+    suspended.clock.mapAdopted(machines.stream().map(machine -> machine.id).toList());
+    talk(10 * SECOND, (_, _) -> 1);
+    assertTrue(suspended.clock.knowsTime(suspended.at(now)));
+    suspended.wrongMillis = 3_600_000;
+    assertFalse(suspended.clock.knowsTime(suspended.at(now)));
+
+    now += 20 * MILLI;
+    suspended.clock.compare(
+        peer.id, peer.run, peer.clock.reading(suspended.id, peer.at(now)), suspended.at(now));
+
+    assertFalse(suspended.clock.knowsTime(suspended.at(now)));
+  }
+
+  @Test
+  void aMemberThatHasHeardNobodyDoesNotFollowItsClockForward() {
+    threeRightClocks();
+    Machine member = machines.getFirst();
+    member.clock.mapAdopted(machines.stream().map(machine -> machine.id).toList());
+    long before = member.clock.wallMillis(member.at(now));
+    member.wrongMillis = 3_600_000;
+    assertEquals(before, member.clock.wallMillis(member.at(now)));
+  }
+
   private void threeRightClocks() {
     for (int i = 0; i < 3; i++) {
       machines.add(new Machine(i, 0, 1));
