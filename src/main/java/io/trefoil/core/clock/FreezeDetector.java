@@ -34,15 +34,19 @@ public final class FreezeDetector {
   private long aftermathUntil;
 
   /// The process does something.
-  public void observe(Now now) {
+  ///
+  /// @return whether it stood still until now
+  public boolean observe(Now now) {
     long idle = now.nanosSince(last) / 1_000_000;
-    if (isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS) {
+    boolean stoodStill = isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS;
+    if (stoodStill) {
       stalledMillis = idle;
       thawedMillis = now.millis();
       aftermathUntil = now.millis() + AFTERMATH_MILLIS;
     }
     isWorking = true;
     last = now;
+    return stoodStill;
   }
 
   /// A pulse came late by so much.

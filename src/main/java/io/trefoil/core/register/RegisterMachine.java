@@ -170,7 +170,9 @@ public final class RegisterMachine
   /// input: to its time and its effects.
   public void begin(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {
     turn = new RegisterTurn(now, out);
-    stalls.observe(now);
+    if (stalls.observe(now)) {
+      trips.thawed(now);
+    }
   }
 
   @Override

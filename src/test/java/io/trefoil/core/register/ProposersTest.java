@@ -11,11 +11,14 @@ import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -171,6 +174,32 @@ class ProposersTest extends RegisterScript {
     forge(0, 3, new Declined(batch.number(), LAST_MILLIS, 0));
     write(put("a"), 3, 0, 1, 2);
     assertReadable();
+  }
+
+  /// After clocks were set back, the key's horizon lies in the future.
+  @Test
+  void aBatchThatWasOvertakenIsKnownToBeUnapplied() {
+    setClocks(3_600_000, 0, 1, 2);
+    write(put("a"), 0, 1, 2);
+    network.run(5_000);
+    write(put("b"), 0, 1, 2);
+    setClocks(0, 0, 1, 2);
+    connect(3, 0, 1, 2);
+    Held overtaken = submit(put("c"), 3);
+    write(Request.of(new Operation.Delete(new Key("other"), new Condition.Always())), 3, 0, 1, 2);
+
+    assertInstanceOf(Outcome.Done.class, release(overtaken, 3, 0, 1, 2));
+  }
+
+  /// Its Idempotency-Key may have been forgotten meanwhile.
+  @Test
+  void aChangeFromBeforeASuspensionStaysLateWhenTheClockIsSetBack() {
+    Held prepare = submit(put("a"), 0);
+    network.site(0).aheadMillis = 600_000;
+    network.ask(0, get(new Key("other")));
+    network.site(0).aheadMillis = 0;
+
+    assertInstanceOf(Outcome.NotDone.class, release(prepare, 0, 1, 2));
   }
 
   private void assertReadable() throws UnreadableStateException {

@@ -48,7 +48,7 @@ final class OpenOperation {
   }
 
   long waitedNanos(Now now) {
-    return now.nanos() - deadline().nanos() + request.timeoutMillis() * 1_000_000;
+    return now.nanos() - deadline().sinceNanos();
   }
 
   /// The time until the deadline, at least 1.

@@ -51,8 +51,8 @@ public final class Proposer {
   /// The last keys of which some voter has refused this node's term. Their next round prepares.
   private final SequencedSet<Key> outbid = new LinkedHashSet<>();
 
-  /// The highest number of a batch that each other node has submitted in this run.
-  private final Map<NodeId, Long> lastBatches = new LinkedHashMap<>();
+  /// The batches that each other node has submitted in this run.
+  private final Map<NodeId, ReplayWindow> lastBatches = new LinkedHashMap<>();
 
   private long startedMillis;
 
@@ -95,12 +95,8 @@ public final class Proposer {
 
   /// Whether no copy of a batch can have come before in this run.
   private boolean isFirstCopy(NodeId coordinator, Submit batch) {
-    Long last = lastBatches.get(coordinator);
-    boolean isFirst = last == null ? lastBatches.size() < MOST_COORDINATORS : batch.number() > last;
-    if (isFirst) {
-      lastBatches.put(coordinator, batch.number());
-    }
-    return isFirst;
+    return (lastBatches.size() < MOST_COORDINATORS || lastBatches.containsKey(coordinator))
+        && lastBatches.computeIfAbsent(coordinator, _ -> new ReplayWindow()).add(batch.number());
   }
 
   /// Admits the changes of another node's batch until their deadlines.
@@ -120,8 +116,8 @@ public final class Proposer {
     @Override
     public boolean admits(int place, Now now) {
       isUnapplied = false;
-      return !Deadline.after(batch.changes().get(place).timeoutMillis() - lostMillis, arrival)
-          .isOver(now);
+      long leftMillis = batch.changes().get(place).timeoutMillis() - lostMillis;
+      return !context.trips().isOver(Deadline.after(leftMillis, arrival), now);
     }
 
     @Override

@@ -4,11 +4,13 @@ import io.trefoil.core.machine.Now;
 
 /// When a client's time is over, by both clocks of this machine. A machine can be suspended with
 /// its monotonic clock, so the wall clock counts too (decision 0027).
-public record Deadline(long nanos, long wallMillis) {
+///
+/// @param sinceNanos when the time began, on the monotonic clock
+public record Deadline(long nanos, long wallMillis, long sinceNanos) {
 
   /// So many milliseconds from now.
   public static Deadline after(long millis, Now now) {
-    return new Deadline(now.nanos() + millis * 1_000_000, now.wallMillis() + millis);
+    return new Deadline(now.nanos() + millis * 1_000_000, now.wallMillis() + millis, now.nanos());
   }
 
   /// Whether one of the clocks has reached it.
@@ -23,6 +25,9 @@ public record Deadline(long nanos, long wallMillis) {
 
   /// The later of the two.
   public Deadline max(Deadline other) {
-    return new Deadline(Math.max(nanos, other.nanos), Math.max(wallMillis, other.wallMillis));
+    return new Deadline(
+        Math.max(nanos, other.nanos),
+        Math.max(wallMillis, other.wallMillis),
+        Math.max(sinceNanos, other.sinceNanos));
   }
 }

@@ -27,6 +27,7 @@ public final class RoundTrips {
   private final AnswerTimes answerTimes = new AnswerTimes();
   private final LiveVoters live;
   private final Map<Long, RoundTrip> open = new LinkedHashMap<>();
+  private Now thaw = new Now(Long.MIN_VALUE, 0);
 
   public RoundTrips(NodeId self, ClusterDirectory directory, HybridClock clock, Set<Rule> rules) {
     this.directory = directory;
@@ -62,7 +63,7 @@ public final class RoundTrips {
   /// Whether nothing may be done for a client any more. So a node that was frozen does not continue
   /// an operation that its client has given up (!).
   public boolean isTooLate(Deadline deadline, Now now) {
-    return deadline.isOver(now) && rules.contains(Rule.STOP_AT_DEADLINE);
+    return isOver(deadline, now) && rules.contains(Rule.STOP_AT_DEADLINE);
   }
 
   /// The voters as the map has them now.
@@ -83,6 +84,16 @@ public final class RoundTrips {
   /// The cluster's time, in milliseconds since 1970.
   public long wallMillis(Now now) {
     return clock.wallMillis(now);
+  }
+
+  /// This process goes on after it stood still.
+  public void thawed(Now now) {
+    thaw = now;
+  }
+
+  /// What was over after a suspension stays over, also if the wall clock is then set back.
+  public boolean isOver(Deadline deadline, Now now) {
+    return deadline.isOver(now) || deadline.sinceNanos() <= thaw.nanos() && deadline.isOver(thaw);
   }
 
   /// Whether a request sets an expiry, and this node cannot tell the time for it (!).
