@@ -249,7 +249,7 @@ class ClusterTimeTest {
     Machine peer = machines.getLast();
     suspended.clock.mapAdopted(machines.stream().map(machine -> machine.id).toList());
     talk(10 * SECOND, (_, _) -> 1);
-    assertTrue(suspended.clock.knowsTime(suspended.at(now)));
+    machines.forEach(machine -> assertTrue(machine.clock.knowsTime(machine.at(now))));
     suspended.wrongMillis = 3_600_000;
     assertFalse(suspended.clock.knowsTime(suspended.at(now)));
 
