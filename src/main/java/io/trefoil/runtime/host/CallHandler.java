@@ -3,9 +3,11 @@ package io.trefoil.runtime.host;
 import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.node.Node;
@@ -149,11 +151,17 @@ final class CallHandler {
     return new ClusterViewBuilder(node.map(), node.membership().members())
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
-        .absences(
-            settings.policy(),
-            id -> Duration.ofNanos(node.membership().unreachableNanos(id, host.now())))
+        .absences(settings.policy(), this::awayFor)
         .build(
             settings.cluster(), node.id(), node.clock().skewMillis(), node.registers().damaged());
+  }
+
+  /// A member of which membership has never heard was away for this whole run.
+  private Duration awayFor(NodeId member) {
+    Now now = host.now();
+    boolean isKnown = node.membership().claimOf(member).isPresent();
+    return Duration.ofNanos(
+        isKnown ? node.membership().unreachableNanos(member, now) : now.nanos());
   }
 
   /// Without the steward's data, only this node's own usage is known.
