@@ -5,8 +5,10 @@ import static io.trefoil.core.register.RegisterNetwork.id;
 import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Ballot;
@@ -199,7 +201,9 @@ class ProposersTest extends RegisterScript {
     network.ask(0, get(new Key("other")));
     network.site(0).aheadMillis = 0;
 
-    assertInstanceOf(Outcome.NotDone.class, release(prepare, 0, 1, 2));
+    assertInstanceOf(Outcome.NotDone.class, release(prepare, 0, 1));
+    // Its proposer gives it up, too, instead of beginning rounds at ever shorter intervals.
+    assertTimeoutPreemptively(WaitLimit.LONGEST, () -> network.run(3_000));
   }
 
   private void assertReadable() throws UnreadableStateException {

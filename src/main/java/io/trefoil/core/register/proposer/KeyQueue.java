@@ -103,7 +103,7 @@ final class KeyQueue {
     if (round.isPresent() || isPaused) {
       return;
     }
-    repair = repair.filter(waiting -> !waiting.deadline.isOver(turn.now()));
+    repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline, turn.now()));
     List<Submission> waiting = awaited(turn.now());
     wasRepair = repair.isPresent() && (waiting.isEmpty() || !wasRepair);
     if (wasRepair) {
@@ -120,7 +120,7 @@ final class KeyQueue {
   /// The batches for which a client still waits. The others are dropped.
   private List<Submission> awaited(Now now) {
     List<Submission> awaited = new ArrayList<>(batches.values());
-    awaited.removeIf(each -> each.deadline().isOver(now) && remove(each));
+    awaited.removeIf(each -> context.trips().isOver(each.deadline(), now) && remove(each));
     return awaited;
   }
 
