@@ -122,6 +122,19 @@ class CheckedFunctionsTest {
     assertVerdict(isRight);
   }
 
+  @ParameterizedTest
+  @CsvSource({"16, true", "18, false"})
+  void anUnknownExpiryMayBeginUntilItsTimeoutIsOver(long second, boolean isRight) {
+    at(0, ADD, 0, on.sum(0, 1));
+    at(
+        5,
+        new Operation.Expire(KEY, new Condition.Present()),
+        10,
+        new Outcome.Unknown(new Outcome.Reason.TimedOut()));
+    at(second, READ, 0, found(1, 17_000));
+    assertVerdict(isRight);
+  }
+
   private Outcome found(int sum, long expiresAtMillis) {
     var value = new Value(HistoryScript.value(Integer.toString(sum)).bytes(), "text/plain");
     return new Outcome.Found(
