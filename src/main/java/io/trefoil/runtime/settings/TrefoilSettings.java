@@ -73,9 +73,9 @@ public interface TrefoilSettings {
   @WithDefault("1s")
   Duration shutdownDelay();
 
-  /// Event loops for the protocols and the peers. If not set: 2 with eight processors or more, else
-  /// 1. With 2, packets are read and sent beside the protocols. That costs more CPU in all, so use
-  ///    it only with four free cores or more.
+  /// Event loops for the protocols and the peers. If not set: two with eight processors or more,
+  /// else one. With two, packets are read and sent beside the protocols. That costs more CPU in
+  /// all, so use it only with four free cores or more.
   @Bounds(min = "1", max = "" + PeerNetwork.MOST_LOOPS)
   OptionalInt loops();
 
