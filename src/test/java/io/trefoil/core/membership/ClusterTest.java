@@ -193,6 +193,23 @@ class ClusterTest {
     assertEquals(nodes - 1, count(cluster, MemberState.DEAD), "only node 2, by each other");
   }
 
+  /// Each pause drops the probe that would have told it that it is isolated.
+  @Test
+  void aNodeThatIsNotHeardAndPausesOftenDeclaresNobodyDead() {
+    MembershipNetwork cluster = MembershipNetwork.of(5, 10, SETTINGS);
+    cluster.cut((from, _) -> from.id.bits() == 2);
+    while (cluster.site(2).swim().localHealth() == 0) {
+      cluster.run(Duration.ofMillis(10));
+    }
+
+    for (int i = 0; i < 20; i++) {
+      cluster.site(2).pause(Duration.ofMillis(500));
+      cluster.run(Duration.ofMillis(1_500));
+    }
+
+    assertEquals(0, declaredDeadBy(cluster, 2));
+  }
+
   @Test
   void restartWithAHigherRunAndANewAddressIsTakenAtOnce() {
     MembershipNetwork cluster = new MembershipNetwork(11, 12, SETTINGS);

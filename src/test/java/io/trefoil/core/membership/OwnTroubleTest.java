@@ -148,6 +148,21 @@ class OwnTroubleTest {
     assertEquals(MemberState.SUSPECT, node.swim.claimOf(suspect).orElseThrow().state());
   }
 
+  /// With a bad health score, the second probe takes longer than the suspicion of the first target.
+  @Test
+  void aNodeThatHeardNothingOfItsLastProbeWaitsWithItsVerdict() {
+    OneNode node = OneNode.among(5);
+    NodeId suspect = node.failProbe().target();
+    node.pass(MAX);
+
+    node.fire(new SuspicionExpired(suspect));
+    assertEquals(MemberState.SUSPECT, node.stateOf((int) suspect.bits()));
+
+    node.hear(2, new Nack(node.probe().number()));
+    node.fire(new SuspicionExpired(suspect));
+    assertEquals(MemberState.DEAD, node.stateOf((int) suspect.bits()));
+  }
+
   @Test
   void suspectsGetTheirWholeTimeAgainWhenIsolationEnds() {
     OneNode node = isolated();

@@ -118,7 +118,7 @@ public final class ClaimRules {
     if (!suspicions.isOver(subject, turn)) {
       return;
     }
-    if (isolated) {
+    if (isolated || isolation.isInDoubt()) {
       suspicions.postpone(subject, turn);
     } else {
       declareDead(context.table.get(subject), turn);

@@ -39,6 +39,12 @@ public final class IsolationDetector {
     push(1);
   }
 
+  /// Whether nobody has answered since a probe got no answer at all. Only the next probe tells if
+  /// this node is cut off, and with a bad health score that takes longer than a suspicion lasts.
+  boolean isInDoubt() {
+    return silentProbes > 0;
+  }
+
   /// @param live the number of live members besides this node
   /// @param suspects how many of them are suspect
   boolean isIsolated(int live, int suspects) {
