@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param coordinator the number of the node that got the request, for readers of a report
 /// @param operation the operation
 /// @param ttlMillis how long after the request a written value expires; 0 for never
+/// @param timeoutMillis how long the node may work on it
 /// @param invoked the time of the request
 /// @param returned the time and the outcome of the answer; empty if there was none, which means the
 ///   same as an unknown outcome
@@ -25,6 +26,7 @@ public record ClientCall(
     int coordinator,
     Operation operation,
     long ttlMillis,
+    long timeoutMillis,
     CallTime invoked,
     Optional<Return> returned,
     List<Return> repeated) {
@@ -80,6 +82,7 @@ public record ClientCall(
         coordinator,
         operation,
         ttlMillis,
+        timeoutMillis,
         invoked,
         Optional.of(new Return(at, outcome)),
         repeated);
@@ -90,7 +93,14 @@ public record ClientCall(
     var all = new ArrayList<>(repeated);
     all.add(new Return(at, outcome));
     return new ClientCall(
-        client, coordinator, operation, ttlMillis, invoked, returned, List.copyOf(all));
+        client,
+        coordinator,
+        operation,
+        ttlMillis,
+        timeoutMillis,
+        invoked,
+        returned,
+        List.copyOf(all));
   }
 
   /// The first later answer that tells another outcome; empty if all agree.

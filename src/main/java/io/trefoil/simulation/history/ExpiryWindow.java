@@ -1,6 +1,5 @@
 package io.trefoil.simulation.history;
 
-import io.trefoil.core.operation.Request;
 import java.util.Optional;
 
 /// When a value expires. The time is computed by the node that carries out the write, and compared
@@ -25,7 +24,7 @@ record ExpiryWindow(long earliestNanos, long latestNanos, long shownMillis) {
     }
     long shortest = (call.ttlMillis() - errorMillis) * NANOS_PER_MILLI;
     // A coordinator whose clock jumps gives up early. The proposer still has the rest of the time.
-    long lateMillis = call.isUnknown() ? Request.DEFAULT_TIMEOUT_MILLIS : 0;
+    long lateMillis = call.isUnknown() ? call.timeoutMillis() : 0;
     long longest = (call.ttlMillis() + lateMillis + errorMillis) * NANOS_PER_MILLI;
     long latest = call.returned().map(end -> end.at().nanos() + longest).orElse(Long.MAX_VALUE);
     return new ExpiryWindow(call.invoked().nanos() + shortest, latest, 0);

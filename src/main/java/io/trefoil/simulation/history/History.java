@@ -6,6 +6,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,19 +30,25 @@ public final class History {
   /// @param nanos virtual time
   /// @return the call's number, for [#complete]
   public int invoke(int client, int coordinator, Operation operation, long nanos) {
-    return invoke(client, coordinator, operation, 0, nanos);
+    return invoke(client, coordinator, Request.of(operation), nanos);
   }
 
   /// Records a request.
   ///
-  /// @param ttlMillis how long after the request the value expires; 0 for never
   /// @param nanos virtual time
   /// @return the call's number, for [#complete]
-  public int invoke(int client, int coordinator, Operation operation, long ttlMillis, long nanos) {
+  public int invoke(int client, int coordinator, Request request, long nanos) {
     var invoked = new CallTime(++moments, nanos);
     calls.add(
         new ClientCall(
-            client, coordinator, operation, ttlMillis, invoked, Optional.empty(), List.of()));
+            client,
+            coordinator,
+            request.operation(),
+            request.ttlMillis(),
+            request.timeoutMillis(),
+            invoked,
+            Optional.empty(),
+            List.of()));
     return calls.size() - 1;
   }
 
@@ -88,7 +95,7 @@ public final class History {
     var read = new Operation.Get(key, Consistency.LINEARIZABLE);
     var found = new Outcome.Found(Optional.of(Record.tombstone(version)));
     var beginning = new CallTime(0, 0);
-    return new ClientCall(WATCHER, 0, read, 0, beginning, Optional.empty(), List.of())
+    return new ClientCall(WATCHER, 0, read, 0, 0, beginning, Optional.empty(), List.of())
         .returning(new CallTime(++moments, nanos), found);
   }
 

@@ -248,9 +248,7 @@ public final class Clients {
     PendingCall(int client, Host host, Request request, Consumer<Optional<Outcome>> then) {
       this.request = request;
       this.then = then;
-      this.call =
-          history.invoke(
-              client, host.number(), request.operation(), request.ttlMillis(), world.nanos());
+      this.call = history.invoke(client, host.number(), request, world.nanos());
       open++;
     }
 

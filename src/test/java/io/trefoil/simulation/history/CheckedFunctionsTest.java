@@ -10,6 +10,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +143,9 @@ class CheckedFunctionsTest {
   }
 
   private void at(long second, Operation operation, long ttlSeconds, Outcome outcome) {
-    int call = on.history().invoke(0, 0, operation, ttlSeconds * 1_000, second * SECOND);
+    int call =
+        on.history()
+            .invoke(0, 0, Request.of(operation).expiringAfter(ttlSeconds * 1_000), second * SECOND);
     on.history().complete(call, outcome, second * SECOND);
   }
 

@@ -12,6 +12,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -270,7 +271,9 @@ class LinearizabilityTest {
     var history = new History();
     var write = new Operation.Put(KEY, HistoryScript.value("a"), new Condition.Always());
     history.complete(
-        history.invoke(0, 0, write, 100, 0), new Outcome.Done(on.version("a"), 2), 1_000_000);
+        history.invoke(0, 0, Request.of(write).expiringAfter(100), 0),
+        new Outcome.Done(on.version("a"), 2),
+        1_000_000);
     for (Consumer<History> call : calls) {
       call.accept(history);
     }
