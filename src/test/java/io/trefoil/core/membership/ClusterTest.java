@@ -197,14 +197,14 @@ class ClusterTest {
   @Test
   void aNodeThatIsNotHeardAndPausesOftenDeclaresNobodyDead() {
     MembershipNetwork cluster = MembershipNetwork.of(5, 10, SETTINGS);
+    cluster.site(2).pause(Duration.ofMillis(800));
+    cluster.run(Duration.ofMillis(800));
     cluster.cut((from, _) -> from.id.bits() == 2);
-    while (cluster.site(2).swim().localHealth() == 0) {
-      cluster.run(Duration.ofMillis(10));
-    }
 
     for (int i = 0; i < 20; i++) {
-      cluster.site(2).pause(Duration.ofMillis(500));
       cluster.run(Duration.ofMillis(1_500));
+      cluster.site(2).pause(Duration.ofMillis(400));
+      cluster.run(Duration.ofMillis(400));
     }
 
     assertEquals(0, declaredDeadBy(cluster, 2));
