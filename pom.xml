@@ -37,6 +37,7 @@
     <helm-java.version>0.0.21</helm-java.version>
 
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
+    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
@@ -217,12 +218,6 @@
       <version>${commons-codec.version}</version>
     </dependency>
 
-    <!-- simulation.junit, for projects that test against simulated clusters and bring JUnit. -->
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit</artifactId>
@@ -295,6 +290,26 @@
               <goal>generate-code</goal>
               <goal>generate-code-tests</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- The command line uses the client. Its sources are compiled here too, so that one build is enough. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>add-client</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>client/src/main/java</source>
+              </sources>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -446,6 +461,9 @@
             <includes>
               <include>src/main/java/**/*.java</include>
               <include>src/test/java/**/*.java</include>
+              <include>client/src/**/*.java</include>
+              <include>testkit/src/**/*.java</include>
+              <include>examples/*/src/**/*.java</include>
             </includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>

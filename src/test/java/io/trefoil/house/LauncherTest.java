@@ -33,10 +33,12 @@ class LauncherTest {
     Files.createDirectory(home.resolve(".mvn"));
     Files.copy(Path.of(".mvn/jdk.sh"), home.resolve(".mvn/jdk.sh"));
     at(SOURCES_MILLIS, Files.writeString(home.resolve("pom.xml"), ""));
-    Path source = home.resolve("src/main/A.java");
-    Files.createDirectories(source.getParent());
-    at(SOURCES_MILLIS, Files.writeString(source, ""));
-    at(SOURCES_MILLIS, source.getParent());
+    for (String name : List.of("src/main/A.java", "client/src/main/B.java")) {
+      Path source = home.resolve(name);
+      Files.createDirectories(source.getParent());
+      at(SOURCES_MILLIS, Files.writeString(source, ""));
+      at(SOURCES_MILLIS, source.getParent());
+    }
     Files.createDirectories(home.resolve("target/quarkus-app"));
     script("mvnw", "echo built >&2; touch target/quarkus-app/app.aot");
     script("jdk/bin/javac", "");
@@ -81,6 +83,13 @@ class LauncherTest {
     at(OLDER, cache);
     assertTrue(run("local").contains("trefoil: building first"));
     assertTrue(Files.getLastModifiedTime(cache).toMillis() > NEWER);
+  }
+
+  @Test
+  void aChangeOfTheClientIsBuiltFirst() throws Exception {
+    at(NEWER, Files.writeString(home.resolve("target/quarkus-app/app.aot"), ""));
+    at(NEWER + 10_000, home.resolve("client/src/main/B.java"));
+    assertTrue(run("local").contains("trefoil: building first"));
   }
 
   /// Otherwise the first file that Java opens would take the place of standard input.

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.trefoil.house.MainClasses;
@@ -53,9 +52,7 @@ class ByNameTest {
 
   @Test
   void everyPlaceIsKnown() {
-    JavaClasses trefoil =
-        MainClasses.ALL.that(JavaClass.Predicates.resideOutsideOfPackage("..simulation.junit"));
-    assertEquals(KNOWN, ByName.places(trefoil));
+    assertEquals(KNOWN, ByName.places(MainClasses.ALL));
   }
 
   @ParameterizedTest
