@@ -6,8 +6,11 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
+import io.trefoil.core.model.table.ValueSummary;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -16,6 +19,7 @@ import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -37,10 +41,14 @@ public final class KeyCursor implements AutoCloseable {
   /// keys that it asks for by this factor.
   private static final int GROWTH = 4;
 
+  /// How many keys are asked for in place of each folder, while folders are not skipped.
+  private static final int SMALL_FOLDER = 16;
+
   private final KeyService service;
   private final Caller caller;
   private final Admission.Client client;
   private final Query query;
+  private final Level level;
   private final Budget.Hold place;
 
   /// Keys whose values are not read yet.
@@ -54,6 +62,11 @@ public final class KeyCursor implements AutoCloseable {
   /// The least number of keys to ask for.
   private int least;
 
+  /// Whether the last page ended early although folders were skipped, as it does at a folder whose
+  /// first key is in doubt. Then the next one skips nothing, and so settles many small folders at
+  /// once.
+  private boolean wasCutShort;
+
   private final long endNanos;
 
   /// How many values were read since the last wait for the rate.
@@ -61,22 +74,32 @@ public final class KeyCursor implements AutoCloseable {
 
   /// What is listed.
   ///
-  /// @param prefix the keys begin with this text; empty for all keys
-  /// @param after the list begins behind this key; empty to begin with the first
-  /// @param limit how many keys
+  /// @param level which keys, and how they form folders
+  /// @param after the list begins behind this key or folder; empty to begin with the first
+  /// @param limit how many keys and folders
   /// @param values whether each key comes with its value
   /// @param timeoutMillis the time for each part of the list
   /// @param isPartial whether partitions without a quorum are left out
   public record Query(
-      String prefix,
+      Level level,
       Optional<Key> after,
       int limit,
       boolean values,
       long timeoutMillis,
       boolean isPartial) {}
 
+  /// What a listing is made of.
+  public sealed interface Entry {}
+
   /// A key, with its value if that was asked for.
-  public record Entry(Key key, Version version, long expiresAtMillis, Optional<Value> value) {}
+  public record KeyEntry(
+      Key key, Version version, long expiresAtMillis, ValueSummary summary, Optional<Value> value)
+      implements Entry {}
+
+  /// A folder in which some key has a value.
+  ///
+  /// @param prefix its name, which ends with the delimiter
+  public record Folder(String prefix) implements Entry {}
 
   KeyCursor(KeyService service, Caller caller, Query query, Budget.Hold place) {
     this.service = service;
@@ -84,7 +107,8 @@ public final class KeyCursor implements AutoCloseable {
     this.client = service.admission.client(caller.client());
     this.place = place;
     this.query = query;
-    this.after = query.after();
+    this.level = query.level();
+    this.after = query.after().map(key -> level.isFolder(key) ? level.endOf(key) : key);
     this.behindListed = after;
     this.left = query.limit();
     this.endNanos = System.nanoTime() + query.timeoutMillis() * 1_000_000;
@@ -100,9 +124,9 @@ public final class KeyCursor implements AutoCloseable {
     return System.nanoTime() - endNanos > 0;
   }
 
-  /// The list goes on behind this key; empty if it has ended.
+  /// The list goes on behind this key or folder; empty if it has ended.
   public Optional<Key> position() {
-    return after;
+    return after.map(key -> key.equals(level.endOf(key)) ? level.folderOf(key).orElse(key) : key);
   }
 
   /// What any part so far has left out.
@@ -122,9 +146,10 @@ public final class KeyCursor implements AutoCloseable {
     return admitted(share -> fill(share, sink));
   }
 
-  /// Counts the keys.
+  /// Counts the keys and folders.
   public Uni<Long> count() {
-    boolean isOfAll = query.prefix().isEmpty() && after.isEmpty() && left == Integer.MAX_VALUE;
+    boolean isOfAll =
+        level.equals(new Level("", "")) && after.isEmpty() && left == Integer.MAX_VALUE;
     return service.admission.atRate(
         client, 1, _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(0));
   }
@@ -164,7 +189,7 @@ public final class KeyCursor implements AutoCloseable {
     Consumer<Entry> counted = entry -> share.add(sink.applyAsInt(entry));
     if (!query.values()) {
       return part()
-          .invoke(keys -> keys.stream().map(KeyCursor::entry).forEach(counted))
+          .invoke(keys -> keys.stream().map(key -> entry(key, Optional.empty())).forEach(counted))
           .replaceWithVoid();
     }
     return listed.isEmpty()
@@ -179,19 +204,29 @@ public final class KeyCursor implements AutoCloseable {
   /// Lists keys behind the last listed one.
   private Uni<List<ListedKey>> page(int most) {
     int wanted = Math.min(left, most);
-    int asked = Math.min(most, Math.max(wanted, least));
-    return list(new KeyScope.WithPrefix(query.prefix()), behindListed, asked, query.timeoutMillis())
-        .map(
+    int asked = Math.min(most, Math.max(wasCutShort ? SMALL_FOLDER * wanted : wanted, least));
+    boolean skips = !level.delimiter().isEmpty() && !wasCutShort;
+    return list(new KeyScope.WithPrefix(level, skips), behindListed, asked, query.timeoutMillis())
+        .flatMap(
             view -> {
-              List<ListedKey> keys = view.keys();
+              ListedPage page = level.fold(new ListedPage(view.keys(), view.next()), wanted);
+              List<ListedKey> keys = page.keys();
               least = keys.isEmpty() ? GROWTH * asked : 0;
-              if (keys.size() <= wanted) {
-                behindListed = view.next();
-                return keys;
+              wasCutShort = skips && keys.size() < wanted;
+              behindListed = page.next();
+              if (behindListed.filter(this::isBeginningOfFolder).isPresent()) {
+                if (keys.isEmpty()) {
+                  return page(most);
+                }
+                behindListed = Optional.of(level.endOf(keys.getLast().key()));
               }
-              behindListed = Optional.of(keys.get(wanted - 1).key());
-              return keys.subList(0, wanted);
+              return Uni.createFrom().item(keys);
             });
+  }
+
+  /// No part ends at such a key: to a client, the name of a folder means the folder's end.
+  private boolean isBeginningOfFolder(Key key) {
+    return level.isFolder(key) && !key.equals(level.endOf(key));
   }
 
   /// Asks the node for one page, and notes what that lacks.
@@ -213,9 +248,20 @@ public final class KeyCursor implements AutoCloseable {
     after = last;
   }
 
-  private static Entry entry(ListedKey key) {
-    return new Entry(
-        key.key(), key.version().orElseThrow(), key.expiresAtMillis(), Optional.empty());
+  private Optional<Entry> folder(Key key) {
+    return level.folderOf(key).map(name -> new Folder(name.text()));
+  }
+
+  private Entry entry(ListedKey key, Optional<Value> value) {
+    return folder(key.key())
+        .orElseGet(
+            () ->
+                new KeyEntry(
+                    key.key(),
+                    key.version().orElseThrow(),
+                    key.expiresAtMillis(),
+                    key.summary().orElseThrow(),
+                    value));
   }
 
   /// Reads the values of as many listed keys as there is memory for. A key that was deleted
@@ -232,6 +278,7 @@ public final class KeyCursor implements AutoCloseable {
     }
     List<Request> reads =
         keys.stream()
+            .filter(key -> level.folderOf(key).isEmpty())
             .map(key -> new Operation.Get(key, Consistency.LINEARIZABLE))
             .map(read -> Request.of(read).within(query.timeoutMillis()))
             .toList();
@@ -239,13 +286,16 @@ public final class KeyCursor implements AutoCloseable {
         .executeAll(client, reads, 0)
         .invoke(
             outcomes -> {
-              advance(keys.size(), listed.isEmpty() ? behindListed : Optional.of(keys.getLast()));
-              for (int i = 0; i < outcomes.size(); i++) {
-                Key key = keys.get(i);
-                found(outcomes.get(i))
-                    .map(
-                        each ->
-                            new Entry(key, each.version(), each.expiresAtMillis(), each.value()))
+              advance(
+                  keys.size(),
+                  listed.isEmpty() ? behindListed : Optional.of(level.endOf(keys.getLast())));
+              Iterator<Outcome> read = outcomes.iterator();
+              for (Key key : keys) {
+                folder(key)
+                    .or(
+                        () ->
+                            found(read.next())
+                                .map(each -> entry(ListedKey.of(key, each), each.value())))
                     .ifPresent(sink);
               }
             })

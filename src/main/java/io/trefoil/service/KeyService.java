@@ -264,7 +264,7 @@ public class KeyService {
 
   /// Begins a listing. It must be closed.
   public KeyCursor list(Caller caller, KeyCursor.Query query) {
-    caller.require(Need.of(Role.READER, query.prefix()));
+    caller.require(Need.of(Role.READER, query.level().prefix()));
     return new KeyCursor(this, caller, query, listings.take(caller.client(), 1));
   }
 

@@ -200,13 +200,13 @@ public class FakeFacade extends NodeFacade {
         commands.add("keys of " + partition + after.map(key -> " after " + key.text()).orElse(""));
         yield Uni.createFrom().item(keys);
       }
-      case KeyScope.WithPrefix(String prefix) -> {
+      case KeyScope.WithPrefix(var level, _) -> {
         Outcome scripted = script.poll();
         yield Uni.createFrom()
             .item(
                 scripted instanceof Outcome.NotDone(var reason)
                     ? KeysView.failed(1, reason)
-                    : listed(prefix, after, most, isPartial));
+                    : listed(level.prefix(), after, most, isPartial));
       }
     };
   }
@@ -235,18 +235,13 @@ public class FakeFacade extends NodeFacade {
                 .filter(entry -> entry.getValue().value().isPresent())
                 .filter(entry -> entry.getKey().text().startsWith(prefix))
                 .filter(entry -> after.filter(k -> entry.getKey().compareTo(k) <= 0).isEmpty())
-                .map(FakeFacade::listed)
+                .map(entry -> ListedKey.of(entry.getKey(), entry.getValue()))
                 .toList();
     List<ListedKey> page = all.subList(0, Math.min(most, all.size()));
     Optional<Key> next =
         page.size() == all.size() ? Optional.empty() : Optional.of(page.getLast().key());
     return new KeysView(
         1, Optional.empty(), page, next, isPartial ? keys.unavailable() : Unavailable.NONE);
-  }
-
-  private static ListedKey listed(Map.Entry<Key, Record> entry) {
-    Record record = entry.getValue();
-    return new ListedKey(entry.getKey(), Optional.of(record.version()), record.expiresAtMillis());
   }
 
   @Override

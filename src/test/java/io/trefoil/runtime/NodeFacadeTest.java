@@ -71,7 +71,7 @@ class NodeFacadeTest {
 
   private static List<ListedKey> disputed(int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> new ListedKey(new Key("key " + i), Optional.empty(), 0))
+        .mapToObj(i -> ListedKey.disputed(new Key("key " + i)))
         .toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -12,9 +13,11 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
@@ -169,6 +172,22 @@ public abstract class StoreContract {
     assertEquals(new ScanPage(List.of(listed("a/2", 2)), false), keys("a/", Optional.of("a/1"), 1));
     assertEquals(new ScanPage(List.of(listed("b", 4)), true), keys("b", Optional.of("a"), 10));
     assertEquals(5, keys("", Optional.empty(), 10).registers().size());
+  }
+
+  @Test
+  void theRestOfAFolderIsSkippedAfterItsFirstValue() throws IOException {
+    String last = new Key("b/").lastWithPrefix().text();
+    for (String key : List.of("a", "b/2", "b/3", last, "b0", "c/", "c/d/e")) {
+      store.commit(List.of(Samples.write(1, key, 1)), true);
+    }
+    Ballot ballot = Samples.register(1).accepted();
+    Register deleted = Register.accepting(ballot, Record.tombstone(new Version(ballot)));
+    store.commit(
+        List.of(new Write.OfRegister(new RegisterWrite.Changed(1, new Key("b/1"), deleted))), true);
+    var scope = new KeyScope.WithPrefix(new Level("", "/"), true);
+    assertEquals(
+        List.of("a", "b/1", "b/2", "b0", "c/"),
+        names(store.scan(new Selection.ByKey(scope, Optional.empty(), 10), 1 << 20)));
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -71,7 +72,8 @@ public final class RandomMessages {
               new Message.OfStabilization(new EpochMismatch(values.bits(), values.count(0)));
           case Message.OfMap(var map) -> new Message.OfMap(after(map));
           case Message.OfStabilization(Page _) ->
-              new Message.OfListing(listKeys(new KeyScope.WithPrefix(values.key().text())));
+              new Message.OfListing(
+                  listKeys(new KeyScope.WithPrefix(new Level(values.key().text(), "/"), true)));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
           case Message.OfListing(HeldKeys _) ->
@@ -160,7 +162,7 @@ public final class RandomMessages {
   }
 
   private HeldKey heldKey() {
-    return HeldKey.of(register());
+    return HeldKey.summarizing(register().withoutContent());
   }
 
   private List<StoredRegister> stored() {

@@ -17,6 +17,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -64,17 +65,27 @@ public class KeyListRoute {
     KeyCursor keys = service.list(Callers.of(http), query.keys());
     http.addEndHandler(_ -> keys.close());
     switch (query.form()) {
-      case PAGE -> {
-        var page = new ListDocument("keys");
-        answer(
-            http,
-            keys.nextPage(entry -> page.add(json(entry))).chain(() -> end(keys)).map(page::end));
-      }
+      case PAGE -> answer(http, page(keys, !query.keys().level().delimiter().isEmpty()));
       case COUNT ->
           answer(
               http, keys.count().chain(n -> end(keys).map(end -> end.put("count", n).toBuffer())));
       case LINES -> stream(http, keys);
     }
+  }
+
+  private Uni<Buffer> page(KeyCursor keys, boolean hasFolders) {
+    var page = new ListDocument("keys");
+    var prefixes = new JsonArray();
+    return keys.nextPage(
+            entry -> {
+              if (entry instanceof KeyCursor.Folder(String prefix)) {
+                prefixes.add(prefix);
+                return json(entry).toBuffer().length();
+              }
+              return page.add(json(entry));
+            })
+        .chain(() -> end(keys))
+        .map(end -> page.end(hasFolders ? JsonObject.of("prefixes", prefixes).mergeIn(end) : end));
   }
 
   private void answer(RoutingContext http, Uni<Buffer> document) {
@@ -87,8 +98,16 @@ public class KeyListRoute {
   }
 
   private static JsonObject json(KeyCursor.Entry entry) {
-    JsonObject json = ValueJson.of(entry.key(), entry.version(), entry.expiresAtMillis());
-    return entry.value().map(value -> ValueJson.put(json, value)).orElse(json);
+    return switch (entry) {
+      case KeyCursor.Folder(String prefix) -> JsonObject.of("prefix", prefix);
+      case KeyCursor.KeyEntry(Key key, var version, long expires, var summary, var value) -> {
+        JsonObject json =
+            ValueJson.of(key, version, expires)
+                .put("size", summary.size())
+                .put(ValueJson.CONTENT_TYPE, summary.contentType());
+        yield value.map(each -> ValueJson.put(json, each)).orElse(json);
+      }
+    };
   }
 
   /// The last line or field of an answer: the list goes on behind this key; null if it has ended.

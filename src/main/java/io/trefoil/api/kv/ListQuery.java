@@ -4,6 +4,7 @@ import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.service.KeyCursor;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpHeaders;
@@ -29,13 +30,14 @@ record ListQuery(KeyCursor.Query keys, Form form) {
   private static final int DEFAULT_LIMIT = 1_000;
 
   private static final String PREFIX = "prefix";
+  private static final String DELIMITER = "delimiter";
   private static final String AFTER = "after";
   private static final String LIMIT = "limit";
   private static final String VALUES = "values";
   private static final String COUNT = "count";
   private static final String PARTIAL = "partial";
   private static final List<String> PARAMETERS =
-      List.of(PREFIX, AFTER, LIMIT, VALUES, COUNT, PARTIAL);
+      List.of(PREFIX, DELIMITER, AFTER, LIMIT, VALUES, COUNT, PARTIAL);
 
   /// How keys are answered.
   enum Form {
@@ -60,7 +62,7 @@ record ListQuery(KeyCursor.Query keys, Form form) {
     int limit = limitOf(parameters, form, most);
     return new ListQuery(
         new KeyCursor.Query(
-            parameters.prefix(PREFIX),
+            new Level(parameters.prefix(PREFIX), parameters.prefix(DELIMITER)),
             parameters.key(AFTER),
             limit,
             parameters.flag(VALUES),

@@ -51,6 +51,19 @@ public record Key(String text) implements Comparable<Key> {
     return bytes;
   }
 
+  /// The last of all possible keys that begin with this one.
+  public Key lastWithPrefix() {
+    int room = MAX_BYTES + moreBytes(text) - bytes();
+    String rest =
+        switch (room % 4) {
+          case 1 -> Character.toString(0x7f);
+          case 2 -> Character.toString(0x7ff);
+          case 3 -> Character.toString(0xffff);
+          default -> "";
+        };
+    return new Key(text + Character.toString(Character.MAX_CODE_POINT).repeat(room / 4) + rest);
+  }
+
   /// The bytes that are hashed, stored and sent.
   public byte[] utf8() {
     return text.getBytes(StandardCharsets.UTF_8);

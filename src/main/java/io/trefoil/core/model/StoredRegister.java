@@ -4,19 +4,26 @@ import java.util.List;
 import java.util.Optional;
 
 /// A register with its key.
-public record StoredRegister(Key key, Register register) {
+///
+/// @param omittedBytes the size of the value, if [#withoutContent] has left it out; else 0
+public record StoredRegister(Key key, Register register, int omittedBytes) {
 
   /// Approximate size of ballots and version in bytes.
   private static final int FRAME_BYTES = 64;
 
-  private static final Value NOTHING = Value.of(new byte[0]);
+  private static final byte[] NOTHING = {};
+
+  /// A whole register.
+  public StoredRegister(Key key, Register register) {
+    this(key, register, 0);
+  }
 
   /// The same as other voters copy it in an epoch.
   public StoredRegister copiedIn(long epoch) {
     return new StoredRegister(key, register.copiedIn(epoch));
   }
 
-  /// The same without its ledger, and with an empty value if there is one.
+  /// The same without its ledger, and with an empty value of the same media type if there is one.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register
@@ -25,17 +32,23 @@ public record StoredRegister(Key key, Register register) {
                 full ->
                     new Record(
                         full.version(),
-                        full.value().map(_ -> NOTHING),
+                        full.value().map(value -> new Value(NOTHING, value.contentType())),
                         full.expiresAtMillis(),
                         full.base()));
     return new StoredRegister(
-        key, new Register(register.promised(), register.accepted(), record, Ledger.EMPTY));
+        key,
+        new Register(register.promised(), register.accepted(), record, Ledger.EMPTY),
+        valueBytes());
   }
 
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
-    int value = register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
-    return FRAME_BYTES + key.bytes() + value + register.ledger().bytes();
+
+    return FRAME_BYTES + key.bytes() + valueBytes() + register.ledger().bytes();
+  }
+
+  private int valueBytes() {
+    return register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
   }
 
   /// The sum of [#bytes] of some registers.

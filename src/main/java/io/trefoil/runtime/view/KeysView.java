@@ -1,7 +1,6 @@
 package io.trefoil.runtime.view;
 
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
@@ -48,11 +47,7 @@ public record KeysView(
       switch (reads.get(each.key())) {
         case null -> left.add(each);
         case Outcome.Found(var record) ->
-            record.ifPresent(
-                found -> {
-                  Optional<Version> version = Optional.of(found.version());
-                  left.add(new ListedKey(each.key(), version, found.expiresAtMillis()));
-                });
+            record.ifPresent(found -> left.add(ListedKey.of(each.key(), found)));
         case Outcome.NotDone(var reason) -> {
           return failed(partitions, reason);
         }

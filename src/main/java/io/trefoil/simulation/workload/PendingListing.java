@@ -6,6 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -70,9 +71,14 @@ final class PendingListing {
 
   /// The command for its node. Every second one asks for what is available.
   Command.ListKeys command(long number, long timeoutMillis) {
-    var scope = new KeyScope.WithPrefix(range.prefix());
+    var scope = new KeyScope.WithPrefix(level(), range.most() % 3 == 0);
     return new Command.ListKeys(
         number, scope, range.after(), range.most(), timeoutMillis, isPartial());
+  }
+
+  /// Every third one has folders: a digit is the delimiter.
+  private Level level() {
+    return new Level(range.prefix(), range.most() % 3 == 0 ? "1" : "");
   }
 
   private boolean isPartial() {
@@ -90,6 +96,7 @@ final class PendingListing {
     check(keys, next);
     Map<Key, ListedKey> listed = new LinkedHashMap<>();
     keys.forEach(each -> listed.put(each.key(), each));
+    Map<Key, ListedKey> folders = level().witnesses(keys);
     calls.forEach(
         (key, call) -> {
           ListedKey shown = listed.get(key);
@@ -98,7 +105,12 @@ final class PendingListing {
               isPartial()
                   && shown == null
                   && unavailable.partitions().get(world.settings().partitions().of(key));
-          if (isCovered && !isLeftOut && (shown == null || shown.version().isPresent())) {
+          boolean isFolded =
+              shown == null && level().folderOf(key).filter(folders::containsKey).isPresent();
+          if (isCovered
+              && !isFolded
+              && !isLeftOut
+              && (shown == null || shown.version().isPresent())) {
             complete(
                 call,
                 Optional.ofNullable(shown).flatMap(ListedKey::version).map(Record::tombstone));

@@ -2,6 +2,7 @@ package io.trefoil.storage.rocks;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.KeyScope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
   private final Predicate<byte[]> belongs;
   private final Source source;
   private final Queue<StoredRegister> ready = new ArrayDeque<>();
+  private Optional<KeyScope.WithPrefix> skipping = Optional.empty();
 
   /// @param first the row to begin with
   /// @param after begin behind this row instead, if it comes later
@@ -54,17 +56,34 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
     this.rows = db.newIterator(index);
     this.belongs = belongs;
     this.source = source;
-    byte[] begin = after.filter(row -> Arrays.compareUnsigned(row, first) > 0).orElse(first);
-    rows.seek(begin);
-    if (after.isPresent() && rows.isValid() && Arrays.equals(rows.key(), after.get())) {
-      rows.next();
-    }
+    after
+        .filter(row -> Arrays.compareUnsigned(row, first) >= 0)
+        .ifPresentOrElse(this::seekBehind, () -> rows.seek(first));
+  }
+
+  /// Makes the scan skip what a scope skips. Then a group ends with a key in a folder, because its
+  /// register decides where the scan goes on.
+  IndexScan skipping(KeyScope.WithPrefix scope) {
+    skipping = Optional.of(scope).filter(KeyScope.WithPrefix::skips);
+    return this;
+  }
+
+  private void seekBehind(byte... row) {
+    rows.seek(Arrays.copyOf(row, row.length + 1));
   }
 
   @Override
   public boolean hasNext() {
     while (ready.isEmpty() && hasRow()) {
-      ready.addAll(source.read(nextPlaces()));
+      for (StoredRegister stored : source.read(nextPlaces())) {
+        ready.add(stored);
+        // A seek would clear the error of an iterator that has stopped.
+        skipping
+            .flatMap(scope -> scope.skipAfter(stored))
+            .filter(_ -> rows.isValid())
+            .map(IndexTable::keyRow)
+            .ifPresent(this::seekBehind);
+      }
     }
     return !ready.isEmpty();
   }
@@ -75,10 +94,14 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
 
   private List<Place> nextPlaces() {
     List<Place> places = new ArrayList<>(AT_ONCE);
-    for (; places.size() < AT_ONCE && hasRow(); rows.next()) {
+    for (boolean isInFolder = false;
+        !isInFolder && places.size() < AT_ONCE && hasRow();
+        rows.next()) {
       int partition = IndexTable.partitionOf(rows.value());
       if (!source.isLeftOut(partition)) {
-        places.add(new Place(partition, IndexTable.keyOf(rows.key())));
+        Key key = IndexTable.keyOf(rows.key());
+        places.add(new Place(partition, key));
+        isInFolder = skipping.flatMap(scope -> scope.level().folderOf(key)).isPresent();
       }
     }
     return places;

@@ -137,15 +137,16 @@ final class IndexTable {
   IndexScan scan(Selection selection, IndexScan.Source source) {
     RocksDB db = database.db();
     return switch (selection) {
-      case Selection.ByKey(KeyScope.WithPrefix(String prefix), Optional<Key> after, _) -> {
-        byte[] first = row(KEYS, prefix.getBytes(StandardCharsets.UTF_8));
+      case Selection.ByKey(KeyScope.WithPrefix scope, Optional<Key> after, _) -> {
+        byte[] first = row(KEYS, scope.level().prefix().getBytes(StandardCharsets.UTF_8));
         yield new IndexScan(
-            db,
-            database.index(),
-            first,
-            after.map(IndexTable::keyRow),
-            row -> begins(row, first),
-            source);
+                db,
+                database.index(),
+                first,
+                after.map(IndexTable::keyRow),
+                row -> begins(row, first),
+                source)
+            .skipping(scope);
       }
       case Selection.ByExpiry(long untilMillis, Optional<Expiry> after, _) ->
           new IndexScan(

@@ -6,11 +6,15 @@ import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
+import io.trefoil.core.model.table.ValueSummary;
 import io.trefoil.wire.proto.ListingProto;
 import java.util.ArrayList;
+import java.util.Optional;
 
 /// Encodes and decodes the messages of listings.
 public final class ListingCodec {
@@ -38,7 +42,8 @@ public final class ListingCodec {
   private static ListingProto.ListKeys encode(ListKeys question) {
     var wire = ListingProto.ListKeys.newBuilder().setMost(question.most());
     switch (question.scope()) {
-      case KeyScope.WithPrefix(String prefix) -> wire.setPrefix(prefix);
+      case KeyScope.WithPrefix(Level(String prefix, String delimiter), boolean skips) ->
+          wire.setPrefix(prefix).setDelimiter(delimiter).setSkips(skips);
       case KeyScope.OfPartition(int partition) -> wire.setPartition(partition);
     }
     question.after().ifPresent(key -> wire.setAfter(key.text()));
@@ -54,13 +59,17 @@ public final class ListingCodec {
 
   private static KeyScope scope(ListingProto.ListKeys wire) throws UndecodableException {
     return switch (wire.getScopeCase()) {
-      case PREFIX -> {
-        String prefix = wire.getPrefix();
-        yield new KeyScope.WithPrefix(prefix.isEmpty() ? prefix : ModelCodec.key(prefix).text());
-      }
+      case PREFIX ->
+          new KeyScope.WithPrefix(
+              new Level(partOfKey(wire.getPrefix()), partOfKey(wire.getDelimiter())),
+              wire.getSkips());
       case PARTITION -> new KeyScope.OfPartition(ModelCodec.partition(wire.getPartition()));
       case SCOPE_NOT_SET -> throw UndecodableException.newer();
     };
+  }
+
+  private static String partOfKey(String text) throws UndecodableException {
+    return text.isEmpty() ? text : ModelCodec.key(text).text();
   }
 
   private static ListingProto.HeldKeys encode(HeldKeys answer) {
@@ -93,6 +102,11 @@ public final class ListingCodec {
             .setAccepted(ModelCodec.encode(held.accepted()))
             .setDeleted(held.isDeleted())
             .setExpiresAtMillis(held.expiresAtMillis());
+    held.summary().map(ValueSummary::size).ifPresent(wire::setSize);
+    held.summary()
+        .map(ValueSummary::contentType)
+        .filter(type -> !type.equals(Value.OCTETS))
+        .ifPresent(wire::setContentType);
     if (!held.version().ballot().equals(held.accepted())) {
       wire.setVersion(ModelCodec.encode(held.version()));
     }
@@ -101,12 +115,15 @@ public final class ListingCodec {
 
   static HeldKey decode(ListingProto.HeldKey wire) throws UndecodableException {
     unless(wire.getExpiresAtMillis() >= 0, "expiry");
+    unless(wire.getSize() >= 0, "size");
+    String type = wire.hasContentType() ? wire.getContentType() : Value.OCTETS;
     Ballot accepted = ModelCodec.drawn(wire.getAccepted());
     return new HeldKey(
         ModelCodec.key(wire.getKey()),
         accepted,
         wire.hasVersion() ? RecordCodec.version(wire.getVersion()) : new Version(accepted),
         wire.getDeleted(),
-        wire.getExpiresAtMillis());
+        wire.getExpiresAtMillis(),
+        wire.hasSize() ? Optional.of(new ValueSummary(wire.getSize(), type)) : Optional.empty());
   }
 }

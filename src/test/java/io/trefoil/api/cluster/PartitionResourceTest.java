@@ -87,6 +87,6 @@ class PartitionResourceTest extends ApiTest {
   }
 
   private static ListedKey listed(Key key) {
-    return new ListedKey(key, Optional.of(new Version(Ballot.ZERO)), 0);
+    return new ListedKey(key, Optional.of(new Version(Ballot.ZERO)), 0, Optional.empty());
   }
 }

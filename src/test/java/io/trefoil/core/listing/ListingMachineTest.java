@@ -26,6 +26,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.ReplicaSet;
@@ -44,6 +45,7 @@ class ListingMachineTest {
 
   private static final ReplicaSet VOTERS = ReplicaSet.of(1, ids(1, 2, 3));
   private static final KeyScope ALL = new KeyScope.WithPrefix("");
+  private static final KeyScope FOLDERS = new KeyScope.WithPrefix(new Level("", "/"), true);
 
   private final ListingNetwork net = new ListingNetwork(7, 5);
   private long number;
@@ -64,6 +66,32 @@ class ListingMachineTest {
     Event.KeysListed page = list(ALL, Optional.empty(), 10);
     assertEquals(List.of(listed("a", 1), listed("b", 2), listed("é", 3)), page.keys());
     assertEquals(Optional.empty(), page.next());
+  }
+
+  @Test
+  void oneRoundShowsAThousandFoldersAndSkipsALargeOne() {
+    for (int i = 0; i < 3_000; i++) {
+      hold("large/" + i, value(1), 1, 2, 3);
+      hold("small" + i / 3 + "/" + i, value(1), 1, 2, 3);
+    }
+    hold("deleted/a", tombstone(1), 1, 2, 3);
+    Event.KeysListed page = list(FOLDERS, Optional.empty(), 1_010);
+    assertEquals(1_001, page.keys().size());
+    assertEquals(Optional.empty(), page.next());
+    page = list(FOLDERS, key("e"), 1);
+    assertEquals(List.of("large/0"), names(page));
+    assertEquals(List.of("small0/0"), names(list(FOLDERS, page.next(), 1)));
+  }
+
+  @Test
+  void aPageEndsWhereVotersSkippedBehindAKeyThatMayHaveNoValue() {
+    hold("a/1", expiring(1, 1), 1, 2, 3);
+    hold("a/2", value(2), 1, 2, 3);
+    hold("b", value(3), 1, 2, 3);
+    Event.KeysListed page = list(FOLDERS, Optional.empty(), 10);
+    assertEquals(List.of(ListedKey.disputed(new Key("a/1"))), page.keys());
+    assertEquals(key("a/1"), page.next());
+    assertEquals(List.of("a/2", "b"), names(list(FOLDERS, page.next(), 10)));
   }
 
   /// The time that was left was once cut to whole milliseconds. Then a node asked without a pause
@@ -118,7 +146,7 @@ class ListingMachineTest {
     hold("a", value(1), 3);
     net.site(3).crash();
     List<ListedKey> keys = list(ALL, Optional.empty(), 10).keys();
-    assertEquals(List.of(new ListedKey(new Key("a"), Optional.empty(), 0)), keys);
+    assertEquals(List.of(ListedKey.disputed(new Key("a"))), keys);
   }
 
   @RuleTest(Rule.LIST_BY_QUORUM)
@@ -138,7 +166,7 @@ class ListingMachineTest {
     long later = MachineNetwork.WALL_MILLIS + 100_000;
     hold("kept", expiring(1, later), 1, 2, 3);
     List<ListedKey> keys = list(ALL, Optional.empty(), 10).keys();
-    assertEquals(new ListedKey(new Key("expired"), Optional.empty(), 0), keys.getFirst());
+    assertEquals(ListedKey.disputed(new Key("expired")), keys.getFirst());
     assertEquals(List.of(later), keys.stream().skip(1).map(ListedKey::expiresAtMillis).toList());
   }
 
@@ -295,7 +323,7 @@ class ListingMachineTest {
   }
 
   private static ListedKey listed(String key, long draw) {
-    return new ListedKey(new Key(key), Optional.of(new Version(ballot(draw))), 0);
+    return ListedKey.of(new Key(key), value(draw).record().orElseThrow());
   }
 
   private static Ballot ballot(long draw) {

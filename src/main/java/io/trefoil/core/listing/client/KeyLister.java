@@ -10,6 +10,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -107,7 +108,7 @@ public final class KeyLister {
       Command.ListKeys command = listing.command;
       open.remove(command.number());
       turn.cancel(new RepeatDue(command.number()));
-      PageMerge.Page page = merge.page(command.most(), clock.wallMillis(turn.now()));
+      ListedPage page = merge.page(command.most(), clock.wallMillis(turn.now()));
       turn.announce(
           new Event.KeysListed(
               command.number(),
@@ -128,7 +129,9 @@ public final class KeyLister {
     var voters = new LinkedHashSet<NodeId>();
     PageMerge.partitions(directory, command.scope())
         .forEach(partition -> voters.addAll(set(partition).all()));
-    int most = shareOf(command.most(), voters.size());
+    // Every voter may hold keys of every folder.
+    boolean hasFolders = !command.scope().level().delimiter().isEmpty();
+    int most = hasFolders ? command.most() : shareOf(command.most(), voters.size());
     var question = new ListKeys(command.number(), command.scope(), command.after(), most);
     for (NodeId voter : voters) {
       HeldKeys answer = listing.answers.get(voter);

@@ -6,7 +6,9 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Merges what voters hold into one page, as exactly as if each key had been read.
 ///
@@ -50,11 +53,6 @@ final class PageMerge {
           }
         });
   }
-
-  /// A page, or a part of it.
-  ///
-  /// @param next the next page begins behind this key; empty if this is the last one
-  record Page(List<ListedKey> keys, Optional<Key> next) {}
 
   /// Whether a quorum of every partition has answered.
   boolean isComplete() {
@@ -137,18 +135,28 @@ final class PageMerge {
   ///
   /// @param most how many keys it may have
   /// @param wallMillis the time, by which values may have expired
-  Page page(int most, long wallMillis) {
+  ListedPage page(int most, long wallMillis) {
     Optional<Key> end =
         answers.values().stream().flatMap(answer -> answer.end().stream()).min(Key::compareTo);
-    NavigableMap<Key, Map<NodeId, HeldKey>> held = held(end);
-    List<ListedKey> keys = new ArrayList<>(Math.min(most, held.size()));
-    for (Map.Entry<Key, Map<NodeId, HeldKey>> entry : held.entrySet()) {
-      if (keys.size() == most) {
-        return new Page(keys, Optional.of(keys.getLast().key()));
-      }
-      listed(entry.getKey(), entry.getValue(), wallMillis).ifPresent(keys::add);
+    List<ListedKey> keys = new ArrayList<>();
+    held(end).forEach((key, held) -> listed(key, held, wallMillis).ifPresent(keys::add));
+    Optional<Key> next = Stream.concat(end.stream(), gaps(keys)).min(Key::compareTo);
+    next.ifPresent(last -> keys.removeIf(each -> each.key().compareTo(last) > 0));
+    return scope.level().fold(new ListedPage(keys, next), most);
+  }
+
+  /// The keys behind which a voter has skipped the rest of a folder that is not known to have a
+  /// value. What was skipped may have one, so no page goes beyond them.
+  private Stream<Key> gaps(List<ListedKey> keys) {
+    if (!(scope instanceof KeyScope.WithPrefix(Level level, boolean skips)) || !skips) {
+      return Stream.empty();
     }
-    return new Page(keys, end);
+    Set<Key> shown = level.witnesses(keys).keySet();
+    return answers.values().stream()
+        .flatMap(answer -> answer.keys().stream())
+        .filter(held -> !held.isDeleted())
+        .map(HeldKey::key)
+        .filter(key -> level.folderOf(key).filter(folder -> !shown.contains(folder)).isPresent());
   }
 
   private NavigableMap<Key, Map<NodeId, HeldKey>> held(Optional<Key> end) {
@@ -167,7 +175,7 @@ final class PageMerge {
 
   /// What a page says of a key. A value that has expired may be renewed at this moment, or still be
   /// visible to a node with a slower clock. So such a key is left to a read, which decides whether
-  /// it has a value.
+  /// it has a value. So is one that a voter of an earlier release has named without a summary.
   private Optional<ListedKey> listed(Key key, Map<NodeId, HeldKey> held, long wallMillis) {
     int partition = directory.partitionOf(key);
     ReplicaSet set = set(partition);
@@ -177,12 +185,17 @@ final class PageMerge {
       return Optional.empty();
     }
     Optional<HeldKey> agreed =
-        agreed(set, held).filter(one -> one.isDeleted() || one.isVisibleAt(wallMillis));
+        agreed(set, held)
+            .filter(
+                one -> one.isDeleted() || one.isVisibleAt(wallMillis) && one.summary().isPresent());
     return agreed.isPresent()
         ? agreed
             .filter(one -> !one.isDeleted())
-            .map(one -> new ListedKey(key, Optional.of(one.version()), one.expiresAtMillis()))
-        : Optional.of(new ListedKey(key, Optional.empty(), 0));
+            .map(
+                one ->
+                    new ListedKey(
+                        key, Optional.of(one.version()), one.expiresAtMillis(), one.summary()))
+        : Optional.of(ListedKey.disputed(key));
   }
 
   /// The record that a quorum holds, if there is one.

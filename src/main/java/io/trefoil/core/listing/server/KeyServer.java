@@ -28,7 +28,7 @@ public final class KeyServer {
   /// About how much is read for one answer. The registers are read with their values.
   private static final int MAX_BYTES = 8 << 20;
 
-  /// With the longest keys these still fit into one packet.
+  /// With the longest keys and media types these still fit into one packet.
   private static final int MOST_KEYS = 2_000;
 
   private final ClusterDirectory directory;
@@ -75,7 +75,7 @@ public final class KeyServer {
     List<HeldKey> keys =
         registers.stream()
             .filter(stored -> stored.register().record().isPresent())
-            .map(HeldKey::of)
+            .map(HeldKey::summarizing)
             .filter(held -> !held.isDeleted() || rules.contains(Rule.NAME_OPEN_DELETIONS))
             .toList();
     Optional<Key> end = last ? Optional.empty() : Optional.of(registers.getLast().key());

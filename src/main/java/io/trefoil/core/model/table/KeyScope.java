@@ -1,13 +1,41 @@
 package io.trefoil.core.model.table;
 
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.StoredRegister;
+import java.util.Optional;
+
 /// Which keys a listing covers.
 public sealed interface KeyScope {
 
+  /// How the keys form folders.
+  Level level();
+
   /// All keys that begin with a text, over all partitions.
   ///
-  /// @param prefix the text; empty for all keys
-  record WithPrefix(String prefix) implements KeyScope {}
+  /// @param skips whether a voter skips the rest of a folder when it has found a value in it
+  record WithPrefix(Level level, boolean skips) implements KeyScope {
+
+    /// Without folders.
+    ///
+    /// @param prefix the text; empty for all keys
+    public WithPrefix(String prefix) {
+      this(new Level(prefix, ""), false);
+    }
+
+    /// The key behind which a voter goes on after this register; empty if it skips nothing.
+    public Optional<Key> skipAfter(StoredRegister stored) {
+      return skips && stored.register().record().flatMap(Record::value).isPresent()
+          ? level.folderOf(stored.key()).map(Key::lastWithPrefix)
+          : Optional.empty();
+    }
+  }
 
   /// The keys of one partition.
-  record OfPartition(int partition) implements KeyScope {}
+  record OfPartition(int partition) implements KeyScope {
+    @Override
+    public Level level() {
+      return new Level("", "");
+    }
+  }
 }

@@ -118,8 +118,8 @@ public final class RegisterTable {
           ScanPage.take(stored(partition, after, wanted), maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), var after, int most) ->
           ScanPage.takeKeys(stored(partition, after, _ -> true), most, maxBytes);
-      case Selection.ByKey(KeyScope.WithPrefix(String prefix), var after, int most) ->
-          ScanPage.takeKeys(stored(keys(prefix, after), without), most, maxBytes);
+      case Selection.ByKey(KeyScope.WithPrefix scope, var after, int most) ->
+          ScanPage.takeKeys(listed(scope, after, without), most, maxBytes);
       case Selection.ByExpiry(long untilMillis, var after, int most) ->
           ScanPage.takeKeys(stored(expired(untilMillis, after), without), most, maxBytes);
     };
@@ -142,15 +142,38 @@ public final class RegisterTable {
         .iterator();
   }
 
-  private Stream<Map.Entry<Key, Integer>> keys(String prefix, Optional<Key> after) {
+  private Iterator<StoredRegister> listed(
+      KeyScope.WithPrefix scope, Optional<Key> after, Set<Integer> without) {
+    String prefix = scope.level().prefix();
+    return Stream.iterate(
+            first(prefix, after, without),
+            Optional::isPresent,
+            last ->
+                first(prefix, last.map(each -> scope.skipAfter(each).orElse(each.key())), without))
+        .map(Optional::orElseThrow)
+        .iterator();
+  }
+
+  private Optional<StoredRegister> first(String prefix, Optional<Key> after, Set<Integer> without) {
+    for (Map.Entry<Key, Integer> place : rest(prefix, after).entrySet()) {
+      Key key = place.getKey();
+      if (!key.text().startsWith(prefix)) {
+        break;
+      }
+      if (!without.contains(place.getValue())) {
+        return Optional.of(new StoredRegister(key, get(place.getValue(), key)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private NavigableMap<Key, Integer> rest(String prefix, Optional<Key> after) {
     Optional<Key> first = prefix.isEmpty() ? Optional.empty() : Optional.of(new Key(prefix));
     boolean goesOn =
         after.isPresent() && first.filter(key -> key.compareTo(after.get()) > 0).isEmpty();
-    NavigableMap<Key, Integer> rest =
-        goesOn
-            ? listed.tailMap(after.get(), false)
-            : first.map(key -> listed.tailMap(key, true)).orElse(listed);
-    return rest.entrySet().stream().takeWhile(place -> place.getKey().text().startsWith(prefix));
+    return goesOn
+        ? listed.tailMap(after.get(), false)
+        : first.map(key -> listed.tailMap(key, true)).orElse(listed);
   }
 
   private Stream<Map.Entry<Key, Integer>> expired(long untilMillis, Optional<Expiry> after) {
