@@ -52,7 +52,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -63,9 +62,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /// codes.
 public final class CommandRunner {
 
-  private static final String SERVE = "serve";
   private static final String COMPLETION = "completion";
-  private static final Set<String> OPTIONS_OF_ALL = Set.of("-h", "--help", "-V", "--version");
 
   private CommandRunner() {}
 
@@ -74,7 +71,14 @@ public final class CommandRunner {
   /// @param console the streams that the command uses
   /// @return the exit code of the process
   public static int run(Console console, String... arguments) {
-    String[] command = withCommand(arguments);
+    String[] command;
+    try {
+      command =
+          ArgumentOrder.of(List.of(arguments), name -> of(name, console)).toArray(String[]::new);
+    } catch (CommandFailedException e) {
+      console.message(e.getMessage());
+      return e.exitCode().code();
+    }
     int code = of(command[0], console).execute(command);
     if (code == ExitCode.OK.code() && console.hasLostOutput()) {
       console.message("standard output could not be written completely");
@@ -87,7 +91,8 @@ public final class CommandRunner {
   private record CommandGroup(Object command, Object... subcommands) {
 
     boolean isNamed(String name) {
-      return command.getClass().getAnnotation(CommandLine.Command.class).name().equals(name);
+      var names = command.getClass().getAnnotation(CommandLine.Command.class);
+      return names.name().equals(name) || List.of(names.aliases()).contains(name);
     }
 
     CommandLine line() {
@@ -99,9 +104,11 @@ public final class CommandRunner {
 
   /// Only the command of this name, if there is one: reading the options of all commands takes
   /// longer than a request. A node does not even load the classes of the others.
-  private static CommandLine of(String name, Console console) {
+  static CommandLine of(String name, Console console) {
     List<CommandGroup> known =
-        name.equals(SERVE) ? List.of(new CommandGroup(new ServeCommand(console))) : all(console);
+        name.equals(ArgumentOrder.SERVE)
+            ? List.of(new CommandGroup(new ServeCommand(console)))
+            : all(console);
     List<CommandGroup> named = known.stream().filter(each -> each.isNamed(name)).toList();
     return of(named.isEmpty() || name.equals(COMPLETION) ? known : named, console);
   }
@@ -186,16 +193,6 @@ public final class CommandRunner {
     command.getSubcommands().values().forEach(CommandRunner::separate);
   }
 
-  /// Without a command it is `serve`, as in a container: `trefoil --name a`.
-  private static String[] withCommand(String... arguments) {
-    boolean isGiven =
-        arguments.length > 0
-            && (!arguments[0].startsWith("-") || OPTIONS_OF_ALL.contains(arguments[0]));
-    return isGiven
-        ? arguments
-        : Stream.concat(Stream.of(SERVE), Stream.of(arguments)).toArray(String[]::new);
-  }
-
   private static void listExitCodes(CommandLine command) {
     command.getCommandSpec().usageMessage().exitCodeList(exitCodes());
     command.getSubcommands().values().forEach(CommandRunner::listExitCodes);
@@ -210,6 +207,11 @@ public final class CommandRunner {
   private static int usageError(Console console, ParameterException e, List<String> arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     String sentence = e.getMessage().replace("option option", "option");
+    if (e instanceof UnmatchedArgumentException word
+        && e.getCommandLine().getParent() == null
+        && !word.isUnknownOption()) {
+      sentence = "there is no command '" + word.getUnmatched().getFirst() + "'";
+    }
     if (arguments.contains("--json")) {
       print(console, new CommandFailedException(ExitCode.USAGE, sentence));
     }

@@ -21,13 +21,15 @@ import picocli.CommandLine.ScopeType;
     commandListHeading = "%nCommands:%n",
     exitCodeListHeading = "%nExit codes:%n",
     footerHeading = "%nExamples:%n",
-    description = "Options without a command belong to 'trefoil serve', which runs one node.",
+    description =
+        "Options may stand before or after the command."
+            + " Options without a command belong to 'trefoil serve', which runs one node.",
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {
       "  trefoil local                 # a cluster on this machine, for trying things out",
       "  trefoil put greeting hello",
       "  trefoil get greeting",
-      "  trefoil put --help            # the options of a command, with examples"
+      "  trefoil help put              # the options of a command, with examples"
     })
 final class TrefoilCommand {
 

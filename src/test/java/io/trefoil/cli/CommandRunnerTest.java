@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -45,7 +46,8 @@ class CommandRunnerTest {
   @Test
   void theRootNamesEveryCommand() {
     assertEquals(0, captured.run("--help"));
-    commands().forEach(name -> assertTrue(captured.out().contains("\n  " + name + " "), name));
+    commands()
+        .forEach(name -> assertTrue(captured.out().matches("(?s).*\n  " + name + "[ ,].*"), name));
   }
 
   @ParameterizedTest
@@ -100,6 +102,9 @@ class CommandRunnerTest {
   @ValueSource(
       strings = {
         "no-such-command",
+        "help no-such-command",
+        "-e localhost:1",
+        "backup b --prefix=",
         "get",
         "get a b",
         "get a --no-such-option",
@@ -187,8 +192,35 @@ class CommandRunnerTest {
   void optionsWithoutACommandBelongToServe() {
     assertEquals(2, captured.run("--no-such-option"));
     assertTrue(captured.err().contains("Try 'trefoil serve --help'"), captured.err());
-    assertEquals(2, captured.run("-Dtrefoil.peer.keys=secret", "local"));
-    assertTrue(captured.err().contains("local"), captured.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      -e a:1 get k                  | get -e a:1 k
+      --json --endpoint=a:1 status  | status --json --endpoint=a:1
+      --context local get list      | get --context local list
+      -e a:1 recovery list k        | recovery list -e a:1 k
+      -e a:1 lock a -- ls -l        | lock -e a:1 a -- ls -l
+      --values list                 | list --values
+      -Da=b local                   | local -Da=b
+      --name get --data local       | serve --name get --data local
+      --nmae a                      | serve --nmae a
+      -e a:1 gte k                  | gte
+      help                          | --help
+      help put                      | put --help
+      --help put                    | put --help
+      -e a:1 help local kill node-1 | local kill --help
+      help ptu                      | ptu
+      put help me                   | put help me
+      """)
+  void theCommandIsFoundBehindOptions(String given, String read) {
+    assertEquals(
+        List.of(read.split(" ")),
+        ArgumentOrder.of(
+            List.of(given.split(" ")), name -> CommandRunner.of(name, captured.console())));
   }
 
   @ParameterizedTest

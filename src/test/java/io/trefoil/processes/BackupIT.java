@@ -62,7 +62,7 @@ class BackupIT {
       assertFalse(Files.exists(saved.resolve("manifest.json")));
 
       cluster.kill(1);
-      assertEquals(0, run("backup", saved, cluster.endpoints(1, 2, 3)), captured.err());
+      assertEquals(0, run("backup", saved, cluster.endpoints(1, 2, 3), "--resume"), captured.err());
       writer.interrupt();
       writer.join();
       for (Map.Entry<Path, FileTime> file : before.entrySet()) {

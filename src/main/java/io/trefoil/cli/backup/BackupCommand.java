@@ -19,19 +19,21 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trefoil backup`: saves all keys of a running cluster in a folder.
+/// `trefoil backup`: saves the keys of a running cluster in a folder.
 @Command(
     name = "backup",
-    header = "Save all keys of a running cluster in a folder.",
+    header = "Save the keys of a running cluster in a folder.",
     description =
         "Each record is the value that its key had at some moment during the backup. A key that has"
-            + " a value the whole time is always included. To continue an interrupted backup, run"
-            + " the command again. A finished backup is not changed.",
+            + " a value the whole time is always included. Each backup needs a folder of its"
+            + " own: a finished backup is never changed.",
     footer = {
       "  trefoil backup /backups/monday",
       "  trefoil backup /backups/monday -e localhost:8080,localhost:8081 --clients 64",
+      "  trefoil backup /backups/orders --prefix orders/",
       "  trefoil restore /backups/monday --check     # is it complete?"
     })
 public final class BackupCommand implements Callable<Integer> {
@@ -45,6 +47,13 @@ public final class BackupCommand implements Callable<Integer> {
       description = "The folder for the backup. It is created if it does not exist.")
   private Path directory;
 
+  @Option(
+      names = "--resume",
+      description =
+          "Continue the backup in the folder, with the values that it has saved. If it is finished,"
+              + " do nothing, and succeed.")
+  private boolean resume;
+
   private final Console console;
 
   public BackupCommand(Console console) {
@@ -54,10 +63,16 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     int clients = options.clients();
+    String prefix = options.prefix();
     try (BackupFolder folder = BackupFolder.open(directory);
         StoreClient client = nodes.client()) {
       ClusterRecords cluster = options.cluster(client);
-      Optional<Manifest> before = folder.finished(cluster.state().origin());
+      Optional<Manifest> before = folder.finished(cluster.state().origin(), prefix);
+      if (before.isPresent() && !resume) {
+        throw new CommandFailedException(
+            ExitCode.REFUSED,
+            alreadyThere(before.get()) + " For a new backup, name another folder.");
+      }
       print(
           before.isPresent() ? before.get() : createBackup(folder, cluster, clients),
           before.isPresent());
@@ -65,14 +80,15 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (DamagedBackupException | NewerFormatException e) {
       throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, directory + ": " + FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(directory, e));
     }
   }
 
   private Manifest createBackup(BackupFolder folder, ClusterRecords cluster, int clients)
       throws IOException, InterruptedException {
     try (Progress progress = Progress.of(console, "Saving", cluster.partitions())) {
-      return new BackupRun(folder, cluster, clients, new CopyProgress(progress)).run();
+      return new BackupRun(folder, cluster, options.prefix(), clients, new CopyProgress(progress))
+          .run(resume);
     }
   }
 
@@ -83,17 +99,11 @@ public final class BackupCommand implements Callable<Integer> {
       console.json(json.put("folder", directory.toString()).put("before", before));
       return;
     }
-    String summary =
-        "%,d records, %,d bytes of cluster '%s', from %s to %s"
-            .formatted(
-                manifest.records(),
-                manifest.bytes(),
-                manifest.origin().cluster(),
-                manifest.begun(),
-                manifest.finished());
-    console.print(
-        before
-            ? directory + " already holds a finished backup: " + summary + ". Nothing was done."
-            : "saved " + summary);
+    console.print(before ? alreadyThere(manifest) : "saved " + manifest.description());
+  }
+
+  private String alreadyThere(Manifest manifest) {
+    return "%s already holds a finished backup: %s. Nothing was done."
+        .formatted(directory, manifest.description());
   }
 }

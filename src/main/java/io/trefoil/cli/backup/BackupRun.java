@@ -23,8 +23,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Makes a backup of a running cluster. For each partition it lists the keys, and reads each of
-/// them.
+/// Makes a backup of a running cluster. It lists the keys of each partition, or those of a prefix,
+/// and reads each of them.
 ///
 /// Each record is the result of a linearizable read during the backup. Different keys are read at
 /// different times, so the backup is not a snapshot. A key that has a value the whole time is
@@ -39,6 +39,7 @@ final class BackupRun {
 
   private final BackupFolder folder;
   private final ClusterRecords cluster;
+  private final String prefix;
   private final int readsPerFile;
   private final Workers workers;
   private final CopyProgress progress;
@@ -46,26 +47,35 @@ final class BackupRun {
 
   /// A backup that is not started yet.
   ///
+  /// @param prefix only keys that begin with this text are saved
   /// @param clients the number of simultaneous reads
   public BackupRun(
-      BackupFolder folder, ClusterRecords cluster, int clients, CopyProgress progress) {
+      BackupFolder folder,
+      ClusterRecords cluster,
+      String prefix,
+      int clients,
+      CopyProgress progress) {
     this.folder = folder;
     this.cluster = cluster;
-    int files = Math.min(FILES, clients);
+    this.prefix = prefix;
+    int files = prefix.isEmpty() ? Math.min(FILES, clients) : 1;
     this.workers = new Workers(files);
     this.readsPerFile = clients / files;
     this.progress = progress;
   }
 
-  /// Makes the backup, or continues an interrupted one.
+  /// Makes the backup.
   ///
+  /// @param resumes whether to keep what an interrupted run has saved
   /// @throws IOException if a file cannot be read or written
-  /// @throws CommandFailedException if the cluster does not answer; a later run continues with what
-  ///   was saved
-  public Manifest run() throws IOException, InterruptedException {
+  /// @throws CommandFailedException if the cluster does not answer
+  public Manifest run(boolean resumes) throws IOException, InterruptedException {
     ClusterRecords.ClusterState first = cluster.state();
-    BackupFolder.Start start = folder.begin(first.origin(), first.epoch(), Instant.now());
-    List<PartitionRange> partitionRanges = PartitionRange.of(first.origin().partitions());
+    BackupFolder.Start start =
+        folder.begin(
+            new BackupFolder.Start(first.origin(), prefix, first.epoch(), Instant.now().toString()),
+            resumes);
+    List<PartitionRange> partitionRanges = PartitionRange.of(first.origin().partitions(), prefix);
     saveAll(first.origin(), partitionRanges);
     ClusterRecords.ClusterState last = cluster.state();
     if (!last.origin().equals(first.origin())) {
@@ -75,6 +85,7 @@ final class BackupRun {
     Manifest manifest =
         new Manifest(
             first.origin(),
+            prefix,
             start.epoch(),
             last.epoch(),
             start.at(),
@@ -113,17 +124,21 @@ final class BackupRun {
       throws IOException, InterruptedException {
     try (RecordsWriter writer =
         RecordsWriter.create(folder.file(partitionRange), origin, partitionRange)) {
-      for (int partition = partitionRange.from(); partition < partitionRange.to(); partition++) {
+      int step = prefix.isEmpty() ? 1 : origin.partitions();
+      for (int partition = partitionRange.from();
+          partition < partitionRange.to();
+          partition += step) {
         Optional<Key> after = Optional.empty();
         do {
           if (workers.haveFailed()) {
             return;
           }
-          ClusterRecords.Keys page = cluster.keys(partition, after);
+          ClusterRecords.Keys page =
+              prefix.isEmpty() ? cluster.keys(partition, after) : cluster.keys(prefix, after);
           read(page.keys(), writer, readers);
           after = page.next();
         } while (after.isPresent());
-        progress.partitions(1);
+        progress.partitions(step);
       }
       saved.put(partitionRange, writer.finish());
     }

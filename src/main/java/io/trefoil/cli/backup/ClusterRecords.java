@@ -118,9 +118,20 @@ public final class ClusterRecords {
   Keys keys(int partition, Optional<Key> after) throws InterruptedException {
     String path = "/v1/cluster/partitions/" + partition + "/keys";
     String query = after.map(key -> "?after=" + KeyPath.parameter(key.text())).orElse("");
-    JsonNode json = done(send(HttpCall.get(path + query))).json("keys");
+    return keys(path + query, "");
+  }
+
+  /// One page of the keys with a prefix.
+  Keys keys(String prefix, Optional<Key> after) throws InterruptedException {
+    String from = after.map(key -> "&after=" + KeyPath.parameter(key.text())).orElse("");
+    return keys("/v1/kv?prefix=" + KeyPath.parameter(prefix) + from, "/key");
+  }
+
+  /// @param pointer where an element of the page has its key
+  private Keys keys(String path, String pointer) throws InterruptedException {
+    JsonNode json = done(send(HttpCall.get(path))).json("keys");
     List<Key> keys = new ArrayList<>();
-    json.path("keys").forEach(key -> keys.add(new Key(key.asText())));
+    json.path("keys").forEach(key -> keys.add(new Key(key.at(pointer).asText())));
     return new Keys(
         keys,
         json.hasNonNull("next")

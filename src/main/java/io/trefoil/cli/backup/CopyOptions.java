@@ -28,6 +28,21 @@ final class CopyOptions {
               + " ${DEFAULT-VALUE}.")
   private int patienceSeconds;
 
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "Only the keys that begin with this text. Default: all keys.")
+  private String prefix;
+
+  /// The text that the keys begin with; empty for all keys.
+  String prefix() {
+    if (prefix == null) {
+      return "";
+    }
+    OptionCheck.prefix(prefix, "for all keys, leave --prefix out");
+    return prefix;
+  }
+
   /// The number of simultaneous requests.
   ///
   /// @throws CommandFailedException if the number is below 1

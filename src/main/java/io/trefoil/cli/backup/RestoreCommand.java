@@ -13,6 +13,7 @@ import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.files.FileErrors;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  trefoil restore /backups/monday --check          # only check that it is complete",
       "  trefoil restore /backups/monday --verify         # existing values are kept",
+      "  trefoil restore /backups/monday --prefix orders/ # only these keys",
       "  trefoil restore /backups/monday --existing overwrite -e localhost:8081"
     })
 public final class RestoreCommand implements Callable<Integer> {
@@ -71,6 +73,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private final Console console;
 
+  /// How many records of the backup have the prefix.
+  private long selected;
+
   public RestoreCommand(Console console) {
     this.console = console;
   }
@@ -78,11 +83,14 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     int clients = options.clients();
+    if (checkOnly && verify) {
+      throw new CommandFailedException(ExitCode.USAGE, "--verify has no effect with --check");
+    }
     try {
       Backup backup = check();
       return (checkOnly ? report(backup) : restore(backup, clients)).code();
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, directory + ": " + FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(directory, e));
     }
   }
 
@@ -90,8 +98,9 @@ public final class RestoreCommand implements Callable<Integer> {
     try {
       Backup backup = Backup.open(directory);
       try (Progress progress = Progress.of(console, "Checking", backup.manifest().records())) {
-        backup.check(progress::step);
+        selected = backup.check(options.prefix(), progress::step);
       }
+      checkPrefix(backup.manifest());
       return backup;
     } catch (NewerFormatException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage() + ". Nothing was done.");
@@ -100,22 +109,29 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
+  private void checkPrefix(Manifest manifest) {
+    String prefix = options.prefix();
+    if (!prefix.startsWith(manifest.prefix())) {
+      console.message("the backup has only the keys under '" + OneLine.of(manifest.prefix()) + "'");
+    }
+    if (selected == 0 && !prefix.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "no key of the backup begins with '" + OneLine.of(prefix) + "'. Nothing was written.");
+    }
+  }
+
   private ExitCode report(Backup backup) {
     Manifest manifest = backup.manifest();
     if (output.json()) {
       ObjectNode json = manifest.json();
       json.remove("files");
-      console.json(json);
+      console.json(json.put("selected", selected));
     } else {
-      console.print(
-          "%s is complete: %,d records, %,d bytes of cluster '%s', from %s to %s"
-              .formatted(
-                  directory,
-                  manifest.records(),
-                  manifest.bytes(),
-                  manifest.origin().cluster(),
-                  manifest.begun(),
-                  manifest.finished()));
+      console.print(directory + " is complete: " + manifest.description());
+      if (!options.prefix().isEmpty()) {
+        console.print("%,d of them have the prefix".formatted(selected));
+      }
     }
     return ExitCode.OK;
   }
@@ -136,19 +152,23 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     if (conflictPolicy == ConflictPolicy.REFUSE) {
       try (Progress progress = Progress.of(console, "Comparing", files)) {
-        new RestoreRun(backup, cluster, clients, new CopyProgress(progress)).requireNoConflict();
+        new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress))
+            .requireNoConflict();
       }
     }
-    RestoreState state = RestoreState.open(backup, cluster.state().origin(), conflictPolicy);
+    RestoreState state =
+        RestoreState.open(backup, cluster.state().origin(), options.prefix(), conflictPolicy);
+    state.remark().ifPresent(console::message);
     if (!state.isSaved()) {
       console.message(
           directory
               + " cannot be written: if this restore is interrupted, the next one begins anew");
     }
     try (Progress progress = Progress.of(console, "Restoring", files)) {
-      RestoreRun run = new RestoreRun(backup, cluster, clients, new CopyProgress(progress));
+      RestoreRun run =
+          new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress));
       restored = run.restore(conflictPolicy, state);
-      print(restored, backup.manifest().records(), json);
+      print(restored, selected, json);
     }
     ExitCode end = verify ? verify(backup, cluster, clients, json) : ExitCode.OK;
     if (output.json()) {
@@ -161,7 +181,9 @@ public final class RestoreCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     int files = backup.manifest().files().size();
     try (Progress progress = Progress.of(console, "Verifying", files)) {
-      var found = new RestoreRun(backup, cluster, clients, new CopyProgress(progress)).verify();
+      var found =
+          new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress))
+              .verify();
       print(found, json);
       boolean isEqual = found.missing() == 0 && found.different() == 0;
       return isEqual ? ExitCode.OK : ExitCode.REFUSED;

@@ -9,6 +9,7 @@ import io.trefoil.cli.batch.Workers;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +25,7 @@ final class RestoreRun {
 
   private final Backup backup;
   private final ClusterRecords cluster;
+  private final String prefix;
   private final int workers;
   private final CopyProgress progress;
 
@@ -42,10 +44,13 @@ final class RestoreRun {
 
   /// A restore that is not started yet.
   ///
+  /// @param prefix only keys that begin with this text are restored
   /// @param clients the number of simultaneous requests
-  public RestoreRun(Backup backup, ClusterRecords cluster, int clients, CopyProgress progress) {
+  public RestoreRun(
+      Backup backup, ClusterRecords cluster, String prefix, int clients, CopyProgress progress) {
     this.backup = backup;
     this.cluster = cluster;
+    this.prefix = prefix;
     this.workers = clients;
     this.progress = progress;
   }
@@ -171,7 +176,9 @@ final class RestoreRun {
     if (!different.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
-          "key '" + different.getFirst().key() + "' has a different value in the cluster");
+          "key '"
+              + OneLine.of(different.getFirst().key().text())
+              + "' has a different value in the cluster");
     }
   }
 
@@ -215,7 +222,7 @@ final class RestoreRun {
     progress.partitions(1);
   }
 
-  private static List<SavedRecord> next(RecordsReader reader) throws IOException {
+  private List<SavedRecord> next(RecordsReader reader) throws IOException {
     long soon = System.currentTimeMillis() + ClusterRecords.LEAST_TTL_MILLIS;
     List<SavedRecord> group = new ArrayList<>();
     long bytes = 0;
@@ -224,7 +231,8 @@ final class RestoreRun {
       if (saved.isEmpty()) {
         return group;
       }
-      if (!saved.get().isExpiredAt(soon)
+      if (saved.get().key().text().startsWith(prefix)
+          && !saved.get().isExpiredAt(soon)
           && !LockKeys.isLock(saved.get().key(), saved.get().expiresAtMillis())) {
         group.add(saved.get());
         bytes += saved.get().bytes();

@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +12,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,14 +51,15 @@ final class RestoreState {
   ///
   /// @throws CommandFailedException if the file belongs to another backup, or to a restore with
   ///   another conflict policy
-  static RestoreState open(Backup backup, SourceCluster target, ConflictPolicy conflictPolicy)
+  static RestoreState open(
+      Backup backup, SourceCluster target, String prefix, ConflictPolicy conflictPolicy)
       throws IOException {
     Manifest manifest = backup.manifest();
     String name = manifest.origin().clusterId() + " " + manifest.finished();
-    Path file = backup.folder().resolve("restore-" + target.clusterId() + ".json");
+    Path file = backup.folder().resolve("restore-" + target.clusterId() + suffix(prefix) + ".json");
     JsonNode before = JSON.createObjectNode();
     if (Files.exists(file)) {
-      before = JSON.readTree(file.toFile());
+      before = read(file);
       check(before, file, name, conflictPolicy);
     }
     try {
@@ -65,6 +68,22 @@ final class RestoreState {
       return state;
     } catch (IOException _) {
       return new RestoreState(Optional.empty(), name, conflictPolicy, JSON.createObjectNode());
+    }
+  }
+
+  /// Each prefix has its own progress: a file that is done for one is not done for another.
+  private static String suffix(String prefix) {
+    return prefix.isEmpty()
+        ? ""
+        : "-" + UUID.nameUUIDFromBytes(prefix.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static JsonNode read(Path file) throws IOException {
+    try {
+      return JSON.readTree(Files.readAllBytes(file));
+    } catch (JacksonException _) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, file + " is not JSON; delete it to begin anew");
     }
   }
 
@@ -82,6 +101,17 @@ final class RestoreState {
                   + " start from the beginning")
               .formatted(before, file));
     }
+  }
+
+  /// What the user must know if files of the backup will be passed over.
+  Optional<String> remark() {
+    return file.filter(_ -> !done.isEmpty())
+        .map(
+            path ->
+                "continuing an interrupted restore: %,d records are not written again"
+                        .formatted(written + kept)
+                    + "; to begin anew, delete "
+                    + path);
   }
 
   /// Whether the progress is saved, so that the restore can continue after an interruption.

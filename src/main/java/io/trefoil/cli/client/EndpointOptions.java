@@ -5,7 +5,6 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.local.ClusterFile;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.settings.EnvironmentCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,11 +147,7 @@ public final class EndpointOptions {
 
   private ClientProfile profile() {
     if (profile == null) {
-      try {
-        EnvironmentCheck.check(System.getenv());
-      } catch (IllegalArgumentException e) {
-        throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
-      }
+
       List<URI> nodes = Objects.requireNonNullElse(given, List.of());
       profile = new ClientProfile(System.getenv(), Optional.ofNullable(context), nodes);
     }

@@ -25,6 +25,16 @@ public final class OptionCheck {
     check(option, value, value >= least && value <= most, least + " to " + most);
   }
 
+  /// Refuses an empty prefix, which is often a variable of the shell that was not set.
+  ///
+  /// @param advice how to ask for all keys
+  /// @throws CommandFailedException if it is empty
+  public static void prefix(String prefix, String advice) {
+    if (prefix.isEmpty()) {
+      throw new CommandFailedException(ExitCode.USAGE, "the prefix is empty; " + advice);
+    }
+  }
+
   /// Refuses a setting that other users must not see.
   ///
   /// @param settings what the options `-D` say, by name

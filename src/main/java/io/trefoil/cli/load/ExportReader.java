@@ -3,16 +3,20 @@ package io.trefoil.cli.load;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Reads the records that another store exported as JSON. Only one value is in memory.
 ///
@@ -24,21 +28,32 @@ public final class ExportReader implements RecordSource {
 
   private static final String NO_LIST = "there is no list of records";
 
+  /// The record itself, and etcd's versions of it: a record that is loaded gets a new version.
+  private static final Set<String> KNOWN =
+      Set.of("key", "value", "create_revision", "mod_revision", "version");
+
+  /// The values, as JSON, of a field that is not in use.
+  private static final Set<String> UNSET = Set.of("null", "0", "\"0\"", "\"\"", "\"default\"");
+
   private final FileFormat format;
   private final JsonParser parser;
   private final Map<Key, Long> seen = new HashMap<>();
   private long number;
+
+  /// Whether the last document says that etcd has more keys than it sent.
+  private boolean hasMore;
 
   /// Reads the beginning of a file.
   ///
   /// @throws IOException if the file does not have this format
   public ExportReader(InputStream file, FileFormat format) throws IOException {
     this.format = format;
-    this.parser = new ObjectMapper().createParser(file);
+    this.parser =
+        new ObjectMapper().createParser(file).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     try {
       parser.nextToken();
-      if (!enterList()) {
-        throw malformed(NO_LIST);
+      if (!enterList() && !enterNextList()) {
+        throw malformed(NO_LIST + "; etcd writes none if no key matches, or with --count-only");
       }
     } catch (JsonProcessingException e) {
       throw malformed(e.getOriginalMessage());
@@ -50,14 +65,24 @@ public final class ExportReader implements RecordSource {
     try {
       while (parser.nextToken() == JsonToken.END_ARRAY) {
         if (!enterNextList()) {
+          requireLastPage();
           return Optional.empty();
         }
       }
       JsonNode record = parser.readValueAsTree();
       number++;
       return Optional.of(line(record));
+    } catch (JsonEOFException e) {
+      throw new IOException("the export is cut off after record " + number, e);
     } catch (JsonProcessingException e) {
       throw malformed("record " + (number + 1) + ": " + e.getOriginalMessage());
+    }
+  }
+
+  private void requireLastPage() throws IOException {
+    if (hasMore) {
+      throw new IOException(
+          "the export is not complete: etcd has more keys; export without --limit");
     }
   }
 
@@ -68,6 +93,7 @@ public final class ExportReader implements RecordSource {
     do {
       while (!parser.getParsingContext().inRoot()) {
         parser.nextToken();
+        noteMore();
       }
       if (parser.nextToken() == null) {
         return false;
@@ -84,7 +110,12 @@ public final class ExportReader implements RecordSource {
     if (parser.currentToken() != (isEtcd ? JsonToken.START_OBJECT : JsonToken.START_ARRAY)) {
       throw malformed(NO_LIST);
     }
+    hasMore = false;
     return !isEtcd || skipTo("kvs");
+  }
+
+  private void noteMore() throws IOException {
+    hasMore |= parser.currentToken() == JsonToken.VALUE_TRUE && "more".equals(parser.currentName());
   }
 
   private RecordLine line(JsonNode json) {
@@ -99,13 +130,25 @@ public final class ExportReader implements RecordSource {
       Key key = new Key(keyOf(json.path("key")));
       Long before = seen.putIfAbsent(key, number);
       return before == null
-          ? new RecordLine.Entry(number, key, value.get())
+          ? new RecordLine.Entry(
+              number, key, value.get(), Optional.empty(), Optional.empty(), lost(json))
           : malformedRecord("the key is the same as in record " + before);
     } catch (IllegalArgumentException e) {
       return malformedRecord("the key is not valid: " + e.getMessage());
     } catch (IOException _) {
       return malformedRecord("the key is not UTF-8 in Base64");
     }
+  }
+
+  /// Such as etcd's lease, or Consul's flags and namespace.
+  private static List<String> lost(JsonNode record) {
+    return record
+        .propertyStream()
+        .filter(
+            field ->
+                !KNOWN.contains(field.getKey()) && !UNSET.contains(field.getValue().toString()))
+        .map(field -> OneLine.of(field.getKey()))
+        .toList();
   }
 
   /// The bytes of a value; empty if it is not text in Base64.
@@ -131,6 +174,7 @@ public final class ExportReader implements RecordSource {
       if (parser.nextToken() == JsonToken.START_ARRAY && isFound) {
         return true;
       }
+      noteMore();
       parser.skipChildren();
     }
     return false;

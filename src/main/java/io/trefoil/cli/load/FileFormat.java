@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// What a file of records looks like.
 public enum FileFormat {
-  /// Each line is a key, a tab and a value.
+  /// Each line is a key, a tab and a value, or a record as JSON; see [ListedLine].
   TSV,
   /// What `consul kv export` writes.
   CONSUL,

@@ -2,6 +2,7 @@ package io.trefoil.cli.load;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.io.Writer;
@@ -32,7 +33,7 @@ public final class KeyLog implements AutoCloseable {
   /// @throws CommandFailedException if it cannot be written
   public synchronized void add(String key) {
     try {
-      writer.write(key + "\n");
+      writer.write(OneLine.of(key) + "\n");
       writer.flush();
     } catch (IOException e) {
       throw new CommandFailedException(

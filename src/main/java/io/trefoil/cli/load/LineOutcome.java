@@ -6,9 +6,11 @@ import io.trefoil.cli.console.ExitCode;
 public enum LineOutcome {
   /// Written and acknowledged, or read back and equal.
   DONE("done", ExitCode.OK),
+  /// Left out, because it has expired or is a lock.
+  SKIPPED("skipped", ExitCode.OK),
   /// The line is not a record.
   MALFORMED("malformed", ExitCode.REFUSED),
-  /// A node refused the record.
+  /// A node refused the record, or a part of it would be lost.
   REFUSED("refused", ExitCode.REFUSED),
   /// Read back, and the key has no value.
   MISSING("missing", ExitCode.REFUSED),

@@ -1,5 +1,7 @@
 package io.trefoil.cli.load;
 
+import io.trefoil.cli.console.OneLine;
+
 /// The result of one line of the file.
 ///
 /// @param line its number in the file
@@ -13,6 +15,6 @@ public record LineResult(
 
   /// The text for the list of examples.
   String example() {
-    return "line " + line + (key.isEmpty() ? "" : " (" + key + ")") + ": " + reason;
+    return "line " + line + (key.isEmpty() ? "" : " (" + OneLine.of(key) + ")") + ": " + reason;
   }
 }

@@ -16,19 +16,21 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,8 +41,9 @@ import picocli.CommandLine.Parameters;
     name = "load",
     header = "Write the records of a file.",
     description =
-        "Each line of the file is a key, a tab, and the value. Exports of Consul and etcd can be"
-            + " read too. The file may be compressed with gzip."
+        "Each line of the file is a key, a tab, and the value. What 'trefoil list --values'"
+            + " prints can be read too, and exports of Consul and etcd."
+            + " The file may be compressed with gzip."
             + " Each request has many records; the requests are spread over the given nodes. A"
             + " record that was not written is tried again at the next node. Malformed lines are"
             + " skipped, and reported with their numbers.",
@@ -90,7 +93,9 @@ public final class LoadCommand implements Callable<Integer> {
   @Option(
       names = "--ttl",
       paramLabel = "TIME",
-      description = "How long the values live, such as 12h or 7d. Default: for ever.")
+      description =
+          "How long values without an expiry of their own live, such as 12h or 7d."
+              + " Default: for ever.")
   private String ttl;
 
   @Option(
@@ -115,6 +120,13 @@ public final class LoadCommand implements Callable<Integer> {
           "The file comes from a spreadsheet or from Windows: drop a byte order mark at its"
               + " beginning, and a carriage return at the end of each line.")
   private boolean text;
+
+  @Option(
+      names = "--lossy",
+      description =
+          "Also load records that lose something here, such as a lease of etcd or flags of"
+              + " Consul, and count them. Default: refuse these records.")
+  private boolean lossy;
 
   @Option(names = "--verify", description = "Afterwards read every record and compare the bytes.")
   private boolean verify;
@@ -157,7 +169,8 @@ public final class LoadCommand implements Callable<Integer> {
           ExitCode.USAGE, "--acknowledged would replace " + acknowledged + ", which is read");
     }
     if (Files.isDirectory(file)) {
-      throw new CommandFailedException(ExitCode.USAGE, file + " is a directory");
+      throw new CommandFailedException(
+          ExitCode.USAGE, file + " is a directory; for a backup, use 'trefoil restore'");
     }
     if (Files.isRegularFile(file) && file.toFile().length() == 0) {
       throw empty(file.toString());
@@ -184,17 +197,49 @@ public final class LoadCommand implements Callable<Integer> {
     }
   }
 
-  /// Copies standard input or a pipe to a file first, because it may be read twice.
+  /// Copies standard input or a pipe to a file first, because it may be read twice. The file must
+  /// not be replaced: only as it was created is it private.
   private ExitCode runOnCopy(StoreClient client) throws IOException, InterruptedException {
-    Path copy = Files.createTempFile("records", ".tsv");
+    Path copy = temporaryFile();
     copy.toFile().deleteOnExit();
     try (InputStream in = file.equals(STANDARD_INPUT) ? console.in() : Files.newInputStream(file)) {
-      if (Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING) == 0) {
+      if (fill(copy, in) == 0) {
         throw empty(file.equals(STANDARD_INPUT) ? "standard input" : file.toString());
       }
       return run(copy, client);
     } finally {
       Files.deleteIfExists(copy);
+    }
+  }
+
+  private static Path temporaryFile() throws IOException {
+    try {
+      return Files.createTempFile("records", ".tsv", OwnerOnly.FILE);
+    } catch (IOException e) {
+      throw notCopied(e);
+    }
+  }
+
+  private static long fill(Path copy, InputStream in) throws IOException {
+    try (OutputStream out = Files.newOutputStream(copy, StandardOpenOption.WRITE)) {
+      return in.transferTo(out);
+    } catch (IOException e) {
+      throw notCopied(e);
+    }
+  }
+
+  private static IOException notCopied(IOException e) {
+    return new IOException(
+        "the input cannot be copied to the temporary folder %s: %s"
+            .formatted(System.getProperty("java.io.tmpdir"), FileErrors.reason(e)),
+        e);
+  }
+
+  private static Set<String> keysIn(Path list) throws IOException {
+    try {
+      return Files.readAllLines(list).stream().map(OneLine::parse).collect(Collectors.toSet());
+    } catch (IOException e) {
+      throw new IOException(FileErrors.sentence(list, e), e);
     }
   }
 
@@ -205,14 +250,21 @@ public final class LoadCommand implements Callable<Integer> {
   private ExitCode run(Path records, StoreClient client) throws IOException, InterruptedException {
     Duration unknownLimit = repeatUnknown ? RetryPolicy.ALWAYS : Duration.ZERO;
     RetryPolicy retryPolicy = RetryPolicy.of(Duration.ofSeconds(patienceSeconds), unknownLimit);
-    Set<String> listed = only == null ? Set.of() : new HashSet<>(Files.readAllLines(only));
+    Set<String> listed = only == null ? Set.of() : keysIn(only);
     if (only != null && listed.isEmpty()) {
       throw empty(only.toString());
     }
     Set<String> unused = new TreeSet<>(listed);
     LoadPhases phases =
         new LoadPhases(
-            console, records, format, text, clients, batch, key -> isSelected(key, listed, unused));
+            console,
+            records,
+            format,
+            text,
+            lossy,
+            clients,
+            batch,
+            key -> isSelected(key, listed, unused));
     BatchClient batches = new BatchClient(client, retryPolicy);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 /// @param file the records
 /// @param format what the file looks like
 /// @param isText whether the file comes from a spreadsheet or from Windows
+/// @param isLossy whether records may lose what this store has no place for
 /// @param clients how many requests are sent at the same time
 /// @param groupSize how many records a request has at most
 /// @param selected selects records by their keys
@@ -25,6 +26,7 @@ record LoadPhases(
     Path file,
     FileFormat format,
     boolean isText,
+    boolean isLossy,
     int clients,
     int groupSize,
     Predicate<Key> selected) {
@@ -58,7 +60,8 @@ record LoadPhases(
             report.add(result);
             progress.note(report::progress);
           };
-      new RecordWorkers(clients, groupSize, step, selected, done).processAll(records);
+      new RecordWorkers(clients, groupSize, new Screening(step, isLossy, report), selected, done)
+          .processAll(records);
       report.carriageReturns(records.carriageReturns());
     }
     report.finish();

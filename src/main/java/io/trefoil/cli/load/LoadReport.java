@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -23,10 +24,12 @@ public final class LoadReport {
   private final String participle;
   private final Map<LineOutcome, Long> counts = new EnumMap<>(LineOutcome.class);
   private final Map<LineOutcome, List<String>> examples = new EnumMap<>(LineOutcome.class);
+  private final Map<String, Long> lost = new TreeMap<>();
   private final Histogram micros = new Histogram(LONGEST_MICROS, 3);
   private final long started = System.nanoTime();
   private long nanos;
   private long repetitions;
+  private long empty;
   private long carriageReturns;
 
   /// An empty report. The time is measured from now on.
@@ -48,6 +51,12 @@ public final class LoadReport {
     if (kept.size() < EXAMPLES) {
       kept.add(result.example());
     }
+  }
+
+  /// Notes what a record lacks that was done.
+  synchronized void note(RecordLine.Entry entry) {
+    entry.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
+    empty += entry.value().length == 0 ? 1 : 0;
   }
 
   /// Notes how many values end with a carriage return, which is part of the value.
@@ -96,6 +105,11 @@ public final class LoadReport {
     if (repetitions > 0) {
       lines.add(String.format("%,d requests were repeated", repetitions));
     }
+    lost.forEach(
+        (field, records) -> lines.add("%,d records lost their '%s'".formatted(records, field)));
+    if (empty > 0 && empty == count(LineOutcome.DONE)) {
+      lines.add("all values are empty; was the file exported with keys only?");
+    }
     if (carriageReturns > 0) {
       lines.add(
           String.format(
@@ -117,10 +131,12 @@ public final class LoadReport {
             .put("p99Ms", millis(micros.getValueAtPercentile(99)))
             .put("maxMs", millis(micros.getMaxValue()))
             .put("repetitions", repetitions)
+            .put("empty", empty)
             .put("carriageReturns", carriageReturns);
     for (LineOutcome outcome : LineOutcome.values()) {
       json.put(outcome == LineOutcome.DONE ? participle : outcome.word(), count(outcome));
     }
+    lost.forEach(json.putObject("lost")::put);
     ObjectNode allExamples = json.putObject("examples");
     examples.forEach((outcome, kept) -> kept.forEach(allExamples.withArray(outcome.word())::add));
     return json;

@@ -35,26 +35,28 @@ public final class RecordFile {
       Path path, FileFormat format, boolean isText, LongConsumer consumed) throws IOException {
     InputStream file = Files.newInputStream(path);
     try {
-      return read(path, peekable(new CountingStream(file, consumed)), format, isText);
+      return read(peekable(new CountingStream(file, consumed)), format, isText);
     } catch (IOException e) {
       file.close();
       throw e;
     }
   }
 
-  private static RecordSource read(
-      Path path, PushbackInputStream file, FileFormat format, boolean isText) throws IOException {
+  private static RecordSource read(PushbackInputStream file, FileFormat format, boolean isText)
+      throws IOException {
     var content = startsWith(file, GZIP) ? peekable(new WholeGzip(file)) : file;
     if (startsWith(content, UTF_16_LITTLE) || startsWith(content, UTF_16_BIG)) {
-      throw new IOException(path + " is text in UTF-16; convert it to UTF-8 first");
+      throw new IOException("the file is text in UTF-16; convert it to UTF-8 first");
     }
     if (hasZero(content)) {
-      throw new IOException(path + " is no text, or is in UTF-16; convert it to UTF-8 first");
+      throw new IOException(
+          "the file has zero bytes: it is in UTF-16, or no text. Only UTF-8 and gzip are read;"
+              + " write binary values as JSON, with 'base64'");
     }
     if (startsWith(content, BYTE_ORDER_MARK)) {
       if (!isText) {
         throw new IOException(
-            path + " begins with a byte order mark, which is no part of a key; use --text");
+            "the file begins with a byte order mark, which is no part of a key; use --text");
       }
       content.skipNBytes(BYTE_ORDER_MARK.length);
     }

@@ -1,7 +1,10 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.core.model.Key;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /// One line of a file of records.
 public sealed interface RecordLine {
@@ -11,12 +14,30 @@ public sealed interface RecordLine {
 
   /// A key and its value.
   ///
-  /// @param value the bytes from the first tab to the end of the line; must not be changed
-  record Entry(long number, Key key, byte[] value) implements RecordLine {
+  /// @param value must not be changed
+  /// @param contentType empty if the file does not say
+  /// @param expires empty if the file does not say
+  /// @param lost the names of the record's fields that this store has no place for
+  record Entry(
+      long number,
+      Key key,
+      byte[] value,
+      Optional<String> contentType,
+      Optional<Instant> expires,
+      List<String> lost)
+      implements RecordLine {
+
+    /// A record that is only a key and a value.
+    public Entry(long number, Key key, byte[] value) {
+      this(number, key, value, Optional.empty(), Optional.empty(), List.of());
+    }
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Entry(var n, var k, var v)
+      return other instanceof Entry(var n, var k, var v, var type, var end, var fields)
+          && contentType.equals(type)
+          && expires.equals(end)
+          && lost.equals(fields)
           && number == n
           && key.equals(k)
           && Arrays.equals(value, v);

@@ -12,15 +12,22 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Reads records from text. Each line is a key in UTF-8, a tab, and the value: all bytes up to the
-/// line feed. Every other line is returned as malformed, with its number. A line with the key of an
-/// earlier line is malformed too, because records are written in any order, and either value could
-/// remain.
+/// line feed. Or it is JSON without a tab; see [ListedLine]. Every other line is returned as
+/// malformed, with its number. So is a line with the key of an earlier line, because records are
+/// written in any order, and either value could remain.
 public final class TsvReader implements RecordSource {
 
   private static final int BUFFER = 1 << 16;
   private static final int END = -1;
+
+  /// The last line of a complete listing over HTTP.
+  private static final byte[] END_OF_LISTING = "{\"next\":null}".getBytes(StandardCharsets.UTF_8);
+
+  private static final Pattern CONSUL = Pattern.compile("\\[\\s*($|\\{)");
+  private static final Pattern ETCD = Pattern.compile("\\{\\s*($|\"(header|kvs)\")");
 
   private final InputStream in;
   private final boolean isText;
@@ -40,6 +47,14 @@ public final class TsvReader implements RecordSource {
 
   @Override
   public Optional<RecordLine> next() throws IOException {
+    Optional<byte[]> bytes;
+    do {
+      bytes = nextLine();
+    } while (bytes.isPresent() && Arrays.equals(bytes.get(), END_OF_LISTING));
+    return bytes.isEmpty() ? Optional.empty() : Optional.of(parse(bytes.get()));
+  }
+
+  private Optional<byte[]> nextLine() throws IOException {
     line.reset();
     int b = in.read();
     if (b == END) {
@@ -52,10 +67,10 @@ public final class TsvReader implements RecordSource {
     number++;
     byte[] bytes = line.toByteArray();
     if (bytes.length == 0 || bytes[bytes.length - 1] != '\r') {
-      return Optional.of(parse(bytes));
+      return Optional.of(bytes);
     }
     carriageReturns += isText ? 0 : 1;
-    return Optional.of(parse(isText ? Arrays.copyOf(bytes, bytes.length - 1) : bytes));
+    return Optional.of(isText ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
   }
 
   @Override
@@ -68,25 +83,46 @@ public final class TsvReader implements RecordSource {
     in.close();
   }
 
-  private RecordLine parse(byte[] bytes) {
+  private RecordLine parse(byte[] bytes) throws IOException {
     int tab = 0;
     while (tab < bytes.length && bytes[tab] != '\t') {
       tab++;
     }
-    if (tab == bytes.length) {
-      return malformed("there is no tab after the key");
-    }
+    boolean hasTab = tab < bytes.length;
     try {
-      ByteBuffer text = ByteBuffer.wrap(bytes, 0, tab);
-      Key key = new Key(StandardCharsets.UTF_8.newDecoder().decode(text).toString());
-      Long before = seen.putIfAbsent(key, number);
-      return before == null
-          ? new RecordLine.Entry(number, key, Arrays.copyOfRange(bytes, tab + 1, bytes.length))
-          : malformed("the key is the same as on line " + before);
+      String text =
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, tab)).toString();
+      RecordLine.Entry entry =
+          hasTab
+              ? new RecordLine.Entry(
+                  number, new Key(text), Arrays.copyOfRange(bytes, tab + 1, bytes.length))
+              : withoutTab(text);
+      Long before = seen.putIfAbsent(entry.key(), number);
+      return before == null ? entry : malformed("the key is the same as on line " + before);
     } catch (CharacterCodingException _) {
-      return malformed("the key is not UTF-8");
+      return malformed(hasTab ? "the key is not UTF-8" : "the line has no tab, and is not UTF-8");
     } catch (IllegalArgumentException e) {
       return malformed(e.getMessage());
+    }
+  }
+
+  private RecordLine.Entry withoutTab(String text) throws IOException {
+    if (number == 1) {
+      refuseExport(text, CONSUL, FileFormat.CONSUL);
+      refuseExport(text, ETCD, FileFormat.ETCD);
+    }
+    if (!text.startsWith("{")) {
+      throw new IllegalArgumentException("there is no tab after the key");
+    }
+    return ListedLine.parse(number, text);
+  }
+
+  private static void refuseExport(String line, Pattern beginning, FileFormat format)
+      throws IOException {
+    if (beginning.matcher(line).lookingAt()) {
+      throw new IOException(
+          "the file begins like an export of %s; if it is one, add --format %1$s"
+              .formatted(format));
     }
   }
 

@@ -80,7 +80,9 @@ class BackupCommandTest {
     assertEquals(0, run("backup", saved.toString()), captured.err());
     FileTime before = Files.getLastModifiedTime(saved.resolve("manifest.json"));
     assertEquals(0, run("put", "later", "1"));
-    assertEquals(0, run("backup", saved.toString()), captured.err());
+    assertEquals(1, run("backup", saved.toString()));
+    assertTrue(captured.err().contains("name another folder"), captured.err());
+    assertEquals(0, run("backup", saved.toString(), "--resume"), captured.err());
     assertTrue(captured.out().contains("already holds a finished backup"), captured.out());
     assertEquals(before, Files.getLastModifiedTime(saved.resolve("manifest.json")));
     assertFalse(Files.exists(saved.resolve("begun.json")));
@@ -100,11 +102,20 @@ class BackupCommandTest {
     Files.setLastModifiedTime(files.get(0), old);
     Files.setLastModifiedTime(files.get(2), old);
 
-    assertEquals(0, run("backup", saved.toString()), captured.err());
+    assertEquals(0, run("backup", saved.toString(), "--resume"), captured.err());
     assertEquals(old, Files.getLastModifiedTime(files.get(0)), "what is whole stays");
     assertTrue(Files.getLastModifiedTime(files.get(2)).compareTo(old) > 0);
     assertEquals(0, run("restore", saved.toString(), "--check"), captured.err());
     assertEquals(0, run("restore", saved.toString(), "--verify"), captured.out());
+  }
+
+  @Test
+  void aBackupAfterAnInterruptedOneHasTheValuesOfToday() throws IOException {
+    assertEquals(0, run("backup", saved.toString()), captured.err());
+    interrupt();
+    assertEquals(0, run("put", "later", "1"));
+    assertEquals(0, run("backup", saved.toString(), "--json"), captured.err());
+    assertEquals(1, json().path("records").asInt());
   }
 
   @Test

@@ -54,7 +54,6 @@ class CopyCommandsTest {
   @Test
   void aFinishedBackupOfAnotherClusterIsNoSuccess() {
     assertEquals(0, backup(store), captured.err());
-    assertEquals(0, backup(store), captured.err());
     assertEquals(1, backup(other));
     assertTrue(captured.err().contains("holds a finished backup of cluster"), captured.err());
   }

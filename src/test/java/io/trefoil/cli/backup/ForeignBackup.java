@@ -34,7 +34,7 @@ public final class ForeignBackup {
       writer.add(
           new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiresAtMillis));
       String at = "2026-11-23T00:00:00Z";
-      new Manifest(origin, 1, 1, at, at, List.of(writer.finish())).write(folder);
+      new Manifest(origin, "", 1, 1, at, at, List.of(writer.finish())).write(folder);
     }
   }
 }

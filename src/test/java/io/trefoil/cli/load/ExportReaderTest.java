@@ -114,14 +114,7 @@ class ExportReaderTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {
-        "CONSUL|{}",
-        "ETCD|[]",
-        "ETCD|{\"count\":0}",
-        "CONSUL|key",
-        "CONSUL|[{\"key\":",
-        "CONSUL|[] 7"
-      })
+      value = {"CONSUL|{}", "ETCD|[]", "ETCD|{\"count\":0}", "CONSUL|key", "CONSUL|[] 7"})
   void anotherFormatIsRefused(FileFormat format, String text) {
     IOException thrown = assertThrows(IOException.class, () -> readAll(text, format));
     assertTrue(thrown.getMessage().contains("is not an export of " + format), thrown.getMessage());

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadCommandTest {
 
@@ -189,6 +192,61 @@ class LoadCommandTest {
     assertEquals("key 1\n", Files.readString(keys));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      etcd   | lease     | {"kvs":[{"key":"YQ==","value":"MQ==","lease":7587869}]}
+      etcd   | lease     | {"kvs":[{"key":"YQ==","value":"MQ==","lease":"-7"}]}
+      consul | flags     | [{"key":"a","value":"MQ==","flags":18446744073709551615}]
+      consul | namespace | [{"key":"a","value":"MQ==","flags":0,"namespace":"shop"}]
+      consul | Value     | [{"key":"a","Value":"MQ=="}]
+      """)
+  void whatCannotBeCarriedOverIsRefusedOrCounted(String format, String field, String export)
+      throws IOException {
+    Path file = Files.writeString(folder.resolve("f"), export);
+    assertEquals(2, run(file));
+    assertTrue(captured.err().contains("add --format " + format), captured.err());
+    assertEquals(1, run(file, "--format", format));
+    assertTrue(captured.out().contains("its '" + field + "' cannot be carried"), captured.out());
+    assertEquals(Set.of(), store.values().keySet());
+    assertEquals(0, run(file, "--format", format, "--lossy", "--json"));
+    assertEquals(1, json().path("written").path("lost").path(field).asInt());
+    assertEquals(Set.of("/v1/kv/a"), store.values().keySet());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      etcd   | 1 | has more keys   | {"kvs":[{"key":"YQ=="}],"more":true}
+      etcd   | 1 | has more keys   | {"more":true,"kvs":[{"key":"YQ=="}]}
+      etcd   | 0 | keys only       | {"count":0} {"kvs":[{"key":"YQ=="}]}
+      etcd   | 1 | cut off         | {"kvs":[{"key":"YQ=="}]
+      consul | 2 | end-of-input    | [{"key":
+      consul | 2 | Duplicate field | [{"key":"a","key":"b"}]
+      tsv    | 1 | with --values   | {"key":"a","version":"1"}
+      tsv    | 1 | --delimiter     | {"prefix":"a/"}
+      tsv    | 1 | not complete    | {"next":"a"}
+      tsv    | 1 | not complete    | {"next":null,"unavailable":{}}
+      tsv    | 0 | 0 records       | {"next":null}
+      tsv    | 1 | field 'ttl'     | {"key":"a","value":"1","ttl":"1h"}
+      tsv    | 1 | not a string    | {"key":"a","value":{}}
+      tsv    | 1 | both            | {"key":"a","value":"1","base64":"MQ=="}
+      tsv    | 1 | surrogate       | {"key":"a","value":"\\ud800"}
+      tsv    | 1 | not valid JSON  | {"key":"a","value":"1"}{"key":"b","value":"1"}
+      tsv    | 1 | not a time      | {"key":"a","value":"1","expires":"soon"}
+      tsv    | 0 | has expired     | {"key":"a","value":"1","expires":"2001-01-01T00:00:00Z"}
+      tsv    | 0 | is a lock       | {"key":"locks/a","value":"","expires":"2999-01-01T00:00:00Z"}
+      """)
+  void whatAFileLacksIsTold(String format, int code, String cause, String text) throws IOException {
+    assertEquals(code, run(Files.writeString(folder.resolve("f"), text), "--format", format));
+    String told = captured.out() + captured.err();
+    assertTrue(told.contains(cause), told);
+  }
+
   @Test
   void aDirectoryIsNamed() {
     assertEquals(2, run(folder));
@@ -204,7 +262,8 @@ class LoadCommandTest {
   }
 
   @Test
-  void anInterruptedCopyOfStandardInputIsDeleted() throws IOException, InterruptedException {
+  void theCopyOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
+      throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -224,9 +283,11 @@ class LoadCommandTest {
       Thread.sleep(10);
     }
     assertEquals(1, copies().size());
+    var permissions = Files.getPosixFilePermissions(copies().getFirst());
     process.destroy();
     process.waitFor();
     assertEquals(List.of(), copies());
+    assertEquals("rw-------", PosixFilePermissions.toString(permissions));
   }
 
   private List<Path> copies() throws IOException {

@@ -20,21 +20,31 @@ public record Backup(Path folder, Manifest manifest) {
   /// @throws NewerFormatException if a newer program wrote it
   /// @throws DamagedBackupException if the manifest was changed or damaged
   public static Backup open(Path folder) throws IOException {
-    if (!Files.exists(folder.resolve(Manifest.NAME))) {
+    if (Files.isRegularFile(folder) || Files.notExists(folder.resolve(Manifest.NAME))) {
       throw new CommandFailedException(
           ExitCode.USAGE,
-          folder + " holds no finished backup: it has no " + Manifest.NAME + ". Nothing was done.");
+          folder + " holds no finished backup: " + whatItIs(folder) + ". Nothing was done.");
     }
     return new Backup(folder, Manifest.read(folder));
+  }
+
+  private static String whatItIs(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return Files.exists(folder) ? "it is a file, not a folder" : "it does not exist";
+    }
+    return Files.exists(folder.resolve(BackupFolder.BEGUN))
+        ? "its backup is still running, or was interrupted"
+        : "it has no " + Manifest.NAME;
   }
 
   /// Reads all files and compares them with the manifest.
   ///
   /// @param records takes the number of records of each file
+  /// @return how many keys begin with the prefix
   /// @throws DamagedBackupException if a file is missing or damaged
-  public void check(LongConsumer records) throws IOException {
+  public long check(String prefix, LongConsumer records) throws IOException {
     List<String> names =
-        PartitionRange.of(manifest.origin().partitions()).stream()
+        PartitionRange.of(manifest.origin().partitions(), manifest.prefix()).stream()
             .map(PartitionRange::fileName)
             .toList();
     if (!names.equals(manifest.files().stream().map(FileSummary::name).toList())) {
@@ -42,16 +52,18 @@ public record Backup(Path folder, Manifest manifest) {
           "the manifest of " + folder + " does not list the files of all partitions");
     }
     requireFiles();
+    long selected = 0;
     for (FileSummary expected : manifest.files()) {
-      check(expected);
+      selected += check(expected, prefix);
       records.accept(expected.records());
     }
+    return selected;
   }
 
   /// Checks that no file of the manifest is missing.
   ///
   /// @throws DamagedBackupException if one is
-  void requireFiles() throws DamagedBackupException {
+  private void requireFiles() throws DamagedBackupException {
     for (FileSummary expected : manifest.files()) {
       Path file = folder.resolve(expected.name());
       if (!Files.exists(file)) {
@@ -65,17 +77,19 @@ public record Backup(Path folder, Manifest manifest) {
     return new RecordsReader(folder.resolve(file.name()));
   }
 
-  private void check(FileSummary expected) throws IOException {
+  private long check(FileSummary expected, String prefix) throws IOException {
     Path file = folder.resolve(expected.name());
     try (RecordsReader reader = open(expected)) {
-      while (reader.next().isPresent()) {
-        // Only whether the file can be read matters.
+      long selected = 0;
+      for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+        selected += next.get().key().text().startsWith(prefix) ? 1 : 0;
       }
       if (!reader.isOf(manifest.origin())
           || !reader.range().fileName().equals(expected.name())
           || !reader.summary().equals(expected)) {
         throw new DamagedBackupException(file + " does not match the manifest");
       }
+      return selected;
     }
   }
 }

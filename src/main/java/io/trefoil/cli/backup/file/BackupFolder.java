@@ -1,9 +1,11 @@
 package io.trefoil.cli.backup.file;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.LockFile;
 import io.trefoil.files.OwnerOnly;
@@ -11,7 +13,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,14 +21,14 @@ import java.util.stream.Stream;
 public final class BackupFolder implements AutoCloseable {
 
   private static final String MARKER = ".trefoil-backup";
-  private static final String BEGUN = "begun.json";
+  static final String BEGUN = "begun.json";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path path;
   private final FileChannel marker;
 
-  /// The start of a backup: its cluster, the epoch and the time.
-  public record Start(SourceCluster origin, long epoch, String at) {}
+  /// The start of a backup: its cluster, the prefix of its keys, the epoch and the time.
+  public record Start(SourceCluster origin, String prefix, long epoch, String at) {}
 
   private BackupFolder(Path path, FileChannel marker) {
     this.path = path;
@@ -56,31 +57,54 @@ public final class BackupFolder implements AutoCloseable {
 
   /// The manifest of a finished backup; empty if it is not finished.
   ///
-  /// @throws CommandFailedException if the finished backup is of another cluster
-  /// @throws DamagedBackupException if one of its files is missing
-  public Optional<Manifest> finished(SourceCluster origin) throws IOException {
+  /// @throws CommandFailedException if the finished backup is of another cluster or prefix
+  /// @throws DamagedBackupException if one of its files is missing or damaged
+  public Optional<Manifest> finished(SourceCluster origin, String prefix) throws IOException {
     if (!Files.exists(path.resolve(Manifest.NAME))) {
       return Optional.empty();
     }
     Backup backup = Backup.open(path);
     requireSame(backup.manifest().origin(), origin, "a finished");
-    backup.requireFiles();
+    requireSame(backup.manifest().prefix(), prefix);
+    backup.check(prefix, _ -> {});
     return Optional.of(backup.manifest());
   }
 
-  /// Starts a backup, or continues the unfinished one in this folder.
+  /// Starts a backup.
   ///
-  /// @throws CommandFailedException if the unfinished backup is of another cluster
-  public Start begin(SourceCluster origin, long epoch, Instant now) throws IOException {
+  /// @param resumes whether an unfinished backup in this folder is continued; else it is replaced
+  /// @return the start of the backup that is continued, or the given one
+  /// @throws CommandFailedException if the unfinished backup is of another cluster or prefix
+  public Start begin(Start start, boolean resumes) throws IOException {
     Path file = path.resolve(BEGUN);
-    if (!Files.exists(file)) {
-      Start start = new Start(origin, epoch, now.toString());
-      AtomicFile.write(file, json(start));
-      return start;
+    if (Files.exists(file)) {
+      Start before = read(file);
+      requireSame(before.origin(), start.origin(), "an unfinished");
+      requireSame(before.prefix(), start.prefix());
+      if (resumes) {
+        return before;
+      }
     }
-    Start before = read(file);
-    requireSame(before.origin(), origin, "an unfinished");
-    return before;
+    try (var earlier = Files.newDirectoryStream(path, "partitions-*.records*")) {
+      for (Path records : earlier) {
+        Files.delete(records);
+      }
+    }
+    AtomicFile.write(file, json(start));
+    return start;
+  }
+
+  private void requireSame(String saved, String prefix) {
+    if (!saved.equals(prefix)) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "%s holds a backup of %s, not of %s; use another folder"
+              .formatted(path, keysOf(saved), keysOf(prefix)));
+    }
+  }
+
+  private static String keysOf(String prefix) {
+    return prefix.isEmpty() ? "all keys" : "the keys under '" + OneLine.of(prefix) + "'";
   }
 
   private void requireSame(SourceCluster saved, SourceCluster origin, String state) {
@@ -140,18 +164,28 @@ public final class BackupFolder implements AutoCloseable {
                 .put("cluster", start.origin().cluster())
                 .put("clusterId", start.origin().clusterId())
                 .put("partitions", start.origin().partitions())
+                .put("prefix", start.prefix())
                 .put("epoch", start.epoch())
                 .put("begun", start.at()));
   }
 
   private static Start read(Path file) throws IOException {
-    JsonNode json = JSON.readTree(file.toFile());
+    JsonNode json;
+    try {
+      json = JSON.readTree(Files.readAllBytes(file));
+    } catch (JacksonException _) {
+      throw new DamagedBackupException(file + " is not JSON; delete it to begin anew");
+    }
     SourceCluster origin =
         new SourceCluster(
             json.path("cluster").asText(),
             json.path("clusterId").asText(),
             json.path("partitions").asInt());
-    return new Start(origin, json.path("epoch").asLong(), json.path("begun").asText());
+    return new Start(
+        origin,
+        json.path("prefix").asText(),
+        json.path("epoch").asLong(),
+        json.path("begun").asText());
   }
 
   private static boolean isEmpty(Path path) throws IOException {

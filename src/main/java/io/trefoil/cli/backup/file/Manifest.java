@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.files.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.List;
 /// The description of a backup. It is written last, so a backup with a manifest is complete.
 ///
 /// @param origin the cluster that was saved
+/// @param prefix only keys that begin with this text were saved
 /// @param firstEpoch the epoch of the cluster map at the start
 /// @param lastEpoch the epoch of the cluster map at the end
 /// @param begun the time of the start, as ISO 8601
@@ -22,6 +24,7 @@ import java.util.List;
 /// @param files the summaries of the files, in the order of their partitions
 public record Manifest(
     SourceCluster origin,
+    String prefix,
     long firstEpoch,
     long lastEpoch,
     String begun,
@@ -43,6 +46,18 @@ public record Manifest(
     return files.stream().mapToLong(FileSummary::bytes).sum();
   }
 
+  /// What the backup holds, in words.
+  public String description() {
+    return "%,d records%s, %,d bytes of cluster '%s', from %s to %s"
+        .formatted(
+            records(),
+            prefix.isEmpty() ? "" : " under '" + OneLine.of(prefix) + "'",
+            bytes(),
+            origin.cluster(),
+            begun,
+            finished);
+  }
+
   /// The manifest as JSON, as in its file.
   public ObjectNode json() {
     ObjectNode json =
@@ -57,6 +72,9 @@ public record Manifest(
             .put("finished", finished)
             .put("records", records())
             .put("bytes", bytes());
+    if (!prefix.isEmpty()) {
+      json.put("prefix", prefix);
+    }
     ArrayNode list = json.putArray("files");
     for (FileSummary file : files) {
       list.addObject()
@@ -111,6 +129,7 @@ public record Manifest(
             json.path("cluster").asText(),
             json.path("clusterId").asText(),
             json.path("partitions").asInt()),
+        json.path("prefix").asText(),
         json.path("firstEpoch").asLong(),
         json.path("lastEpoch").asLong(),
         json.path("begun").asText(),

@@ -22,4 +22,10 @@ public record PartitionRange(int from, int to) {
   public String fileName() {
     return "partitions-%07d-%07d.records".formatted(from, to - 1);
   }
+
+  /// The ranges of a backup's files. The keys of a prefix are listed across all partitions, so they
+  /// have one file.
+  public static List<PartitionRange> of(int partitions, String prefix) {
+    return prefix.isEmpty() ? of(partitions) : List.of(new PartitionRange(0, partitions));
+  }
 }

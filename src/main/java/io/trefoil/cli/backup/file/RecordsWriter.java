@@ -13,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -42,12 +41,7 @@ public final class RecordsWriter implements AutoCloseable {
   /// Starts a file. An incomplete one from an interrupted backup is replaced.
   public static RecordsWriter create(Path file, SourceCluster origin, PartitionRange partitionRange)
       throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            AtomicFile.temporary(file),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING);
+    FileChannel channel = AtomicFile.create(file);
     RecordsWriter writer = new RecordsWriter(file, channel);
     Head head =
         Head.newBuilder()
