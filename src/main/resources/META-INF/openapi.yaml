@@ -447,6 +447,11 @@ paths:
                 name: trefoil
                 id: 4be1c02d9a7f6e35
                 epoch: 1
+                summary:
+                  level: warning
+                  sentence: Each key has only 1 of 3 copies; all keys are available.
+                  reason: There are too few members.
+                  advice: Start more nodes, until there are 3.
                 stable: true
                 council: [5f1c9e0a77b3d214]
                 steward: 5f1c9e0a77b3d214
@@ -1389,6 +1394,17 @@ components:
       description: The cluster as one node sees it.
       type: object
       properties:
+        summary:
+          description: The state in words, for people. The texts may change; the levels do not.
+          type: object
+          properties:
+            level:
+              description: With `warning` all keys are served; with `critical` some are not.
+              type: string
+              enum: [ok, warning, critical]
+            sentence: {type: string, description: 'The state, and what it means for the keys.'}
+            reason: {type: [string, 'null'], description: Why it is so; null if all is well.}
+            advice: {type: [string, 'null'], description: What to do; null if all is well.}
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
         epoch: {type: integer, description: The version of the cluster map; 0 while none is known.}

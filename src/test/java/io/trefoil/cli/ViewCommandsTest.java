@@ -15,12 +15,14 @@ class ViewCommandsTest {
   private static final String CLUSTER =
       """
       {"name":"local","id":"00c0ffee00c0ffee","epoch":1,"stable":true,"council":["a1","b2"],
-       "steward":null,"partitions":{"total":4096,"fullyReplicated":4096,"moving":0},
+       "summary":{"sentence":"node-2 is dead.","reason":"It is silent.","advice":"Start it."},
+       "waitingFor":[],"steward":"a1",
+       "partitions":{"total":4096,"fullyReplicated":4096,"moving":0},
        "members":[
          {"name":"node-2","id":"b2","state":"dead","http":"127.0.0.1:8081","peer":"127.0.0.1:7410",
           "zone":"","replicas":70,"epoch":1,"clockOffsetMs":-3},
          {"name":"node-1","id":"a1","state":"alive","http":"127.0.0.1:8080","peer":"127.0.0.1:7400",
-          "zone":"","replicas":4096,"epoch":1,"clockOffsetMs":null}]}
+          "zone":"","replicas":4096,"bytes":1572864,"epoch":1,"clockOffsetMs":null}]}
       """;
 
   private static final String EXPLAINED =
@@ -52,16 +54,21 @@ class ViewCommandsTest {
     assertEquals(0, captured.run("cluster", "-e", store.endpoint()));
     assertEquals(
         """
+        node-2 is dead.
+        Why:   It is silent.
+        To do: Start it.
+
+        NAME    STATE  REPLICAS     SIZE  HTTP
+        node-1  alive      4096  1.5 MiB  127.0.0.1:8080
+        node-2  dead         70           127.0.0.1:8081
+
         name        local
         id          00c0ffee00c0ffee
         epoch       1
         stable      yes
-        council     a1 b2
-        partitions  total 4096, fullyReplicated 4096, moving 0
-
-        NAME    ID  STATE  HTTP            PEER            REPLICAS  EPOCH  CLOCK OFFSET MS
-        node-1  a1  alive  127.0.0.1:8080  127.0.0.1:7400      4096      1
-        node-2  b2  dead   127.0.0.1:8081  127.0.0.1:7410        70      1               -3
+        council     node-1 node-2
+        steward     node-1
+        partitions  total 4096, fullyReplicated 4096
         """,
         captured.out());
   }
@@ -71,14 +78,16 @@ class ViewCommandsTest {
     assertEquals(0, captured.run("explain", "a", "-e", store.endpoint()));
     assertEquals(
         """
+        1 of 2 replicas answered, with one version of the value.
+
+        NAME    ROLE       ALIVE  STORES
+        node-2  primary    yes    1-2-3
+        node-1  secondary  no     (no answer)
+
         key        a
         token      00000000000000ff
         partition  17
         epoch      1
-
-        ROLE       NAME    ID  ALIVE  ANSWERED  ACCEPTED  VERSION  DELETED
-        primary    node-2  b2  yes    yes       1@7f.b2   1-2-3    no
-        secondary  node-1  a1  no     no                           no
         """,
         captured.out());
   }
@@ -97,5 +106,20 @@ class ViewCommandsTest {
     store.values().put("/v1/cluster", "<html>".getBytes(StandardCharsets.UTF_8));
     assertEquals(2, captured.run("cluster", "-e", store.endpoint()));
     assertTrue(captured.err().contains("not JSON"), captured.err());
+  }
+
+  @Test
+  void longNamesAndAddressesFitWithoutBeingCut() {
+    String host = "shop-trefoil-0.shop-trefoil-peers.production.svc.cluster.local";
+    String view =
+        CLUSTER
+            .replace("127.0.0.1", host)
+            .replace("node-", "a-long-name-of-a-node-")
+            .replace("silent", "very ".repeat(30) + "x".repeat(150));
+    store.values().put("/v1/cluster", view.getBytes(StandardCharsets.UTF_8));
+    assertEquals(0, captured.run("-e", store.endpoint(), "status"));
+    assertTrue(captured.out().lines().allMatch(line -> line.length() <= 100), captured.out());
+    assertTrue(captured.out().contains("node-2  " + host + ":8081"), captured.out());
+    assertEquals(150, captured.out().chars().filter(each -> each == 'x').count());
   }
 }

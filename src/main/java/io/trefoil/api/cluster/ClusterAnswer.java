@@ -9,6 +9,7 @@ import java.util.List;
 
 /// The cluster as JSON. Unknown values are null.
 ///
+/// @param summary its state in words
 /// @param name the cluster's name
 /// @param id the cluster's id, 16 hexadecimal digits; null while no map is known
 /// @param epoch the cluster map's version; 0 while none is known
@@ -27,6 +28,7 @@ import java.util.List;
 ///   is brought in when they return
 /// @param members all known members, in order of id
 public record ClusterAnswer(
+    ClusterSummary summary,
     String name,
     String id,
     long epoch,
@@ -114,6 +116,7 @@ public record ClusterAnswer(
   /// Converts a view.
   static ClusterAnswer of(ClusterView view) {
     return new ClusterAnswer(
+        ClusterSummary.of(view),
         view.name(),
         view.id().orElse(null),
         view.epoch(),

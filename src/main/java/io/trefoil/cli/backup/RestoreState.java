@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /// The progress of a restore into one cluster, in a file in the folder of the backup. With it, an
 /// interrupted restore can continue. When a restore has ended, the file is deleted. So the next

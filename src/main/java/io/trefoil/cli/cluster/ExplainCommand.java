@@ -1,6 +1,7 @@
 package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.client.KeyPath;
@@ -28,8 +29,7 @@ public final class ExplainCommand implements Callable<Integer> {
   private static final List<String> FIELDS = List.of("key", "token", "partition", "epoch");
 
   private static final List<String> COLUMNS =
-      List.of(
-          "role", "name", "id", "alive", "answered", "accepted", "version", "complete", "deleted");
+      List.of("name", "role", "alive", "complete", "stores");
 
   @Mixin private EndpointOptions nodes;
   @Mixin private OutputOptions output;
@@ -52,10 +52,42 @@ public final class ExplainCommand implements Callable<Integer> {
     if (output.json()) {
       console.json(view);
     } else {
-      JsonTable.lines(view, FIELDS).forEach(console::print);
+      JsonNode replicas = view.path("replicas");
+      replicas.forEach(replica -> ((ObjectNode) replica).put("stores", stored(replica)));
+      console.print(sentence(replicas));
       console.print("");
-      JsonTable.of(view.path("replicas"), COLUMNS).lines().forEach(console::print);
+      JsonTable.of(replicas, COLUMNS).fittedLines().forEach(console::print);
+      console.print("");
+      JsonTable.lines(view, FIELDS).forEach(console::print);
     }
     return ExitCode.OK.code();
+  }
+
+  private static String stored(JsonNode replica) {
+    if (!replica.path("answered").asBoolean()) {
+      return "(no answer)";
+    }
+    if (replica.path("deleted").asBoolean()) {
+      return "a deletion";
+    }
+    return replica.hasNonNull("version") ? replica.get("version").asText() : "no value";
+  }
+
+  private static String sentence(JsonNode replicas) {
+    List<JsonNode> answers =
+        replicas.valueStream().filter(replica -> replica.path("answered").asBoolean()).toList();
+    if (answers.isEmpty()) {
+      return replicas.isEmpty()
+          ? "The key has no replicas yet: this node has no cluster map."
+          : "No replica of the key answered.";
+    }
+    JsonNode first = answers.getFirst();
+    String what =
+        first.hasNonNull("version") && !first.path("deleted").asBoolean()
+            ? "one version of the value"
+            : stored(first);
+    boolean agree = answers.stream().map(ExplainCommand::stored).distinct().count() == 1;
+    return "%d of %d replicas answered, with %s."
+        .formatted(answers.size(), replicas.size(), agree ? what : "different versions");
   }
 }

@@ -42,14 +42,17 @@ public final class JsonTable {
     return of(JsonNodeFactory.instance.arrayNode().addAll(sorted), fields);
   }
 
-  /// One line for each field that has a value: its name and the value.
+  /// Each field that has a value: its name and the value, within [TextWidth#COLUMNS].
   public static List<String> lines(JsonNode object, List<String> fields) {
-    List<String> present = fields.stream().filter(object::hasNonNull).toList();
+    List<String> present =
+        fields.stream().filter(field -> !text(object.path(field)).isEmpty()).toList();
     int widest = present.stream().mapToInt(String::length).max().orElse(0);
     return present.stream()
-        .map(
+        .flatMap(
             field ->
-                field + " ".repeat(widest - field.length()) + "  " + parts(object.get(field), ", "))
+                TextWidth.wrap(
+                    field + " ".repeat(widest - field.length() + 2), parts(object.get(field), ", "))
+                    .stream())
         .toList();
   }
 

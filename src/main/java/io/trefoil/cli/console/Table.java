@@ -2,7 +2,10 @@ package io.trefoil.cli.console;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A table of text for a terminal. Columns are two spaces apart, and numbers are aligned to the
 /// right.
@@ -40,6 +43,39 @@ public final class Table {
     return all.stream().map(this::line).toList();
   }
 
+  /// The lines within [TextWidth#COLUMNS]. Columns that do not fit follow in another table, which
+  /// repeats the first column.
+  public List<String> fittedLines() {
+    List<String> lines = new ArrayList<>();
+    int from = 1;
+    while (from < headings.size()) {
+      int to = from + 1;
+      while (to < headings.size() && part(from, to + 1).fits()) {
+        to++;
+      }
+      if (from > 1) {
+        lines.add("");
+      }
+      part(from, to).lines().forEach(line -> lines.addAll(TextWidth.wrap("", line)));
+      from = to;
+    }
+    return lines.isEmpty() ? lines() : lines;
+  }
+
+  private boolean fits() {
+    return IntStream.range(0, headings.size()).map(column -> width(column) + GAP.length()).sum()
+        <= TextWidth.COLUMNS + GAP.length();
+  }
+
+  private Table part(int from, int to) {
+    UnaryOperator<List<String>> cut =
+        cells ->
+            Stream.concat(Stream.of(cells.getFirst()), cells.subList(from, to).stream()).toList();
+    Table part = new Table(cut.apply(headings));
+    rows.stream().map(cut).forEach(part::row);
+    return part;
+  }
+
   @Override
   public String toString() {
     return lines().stream().collect(Collectors.joining(System.lineSeparator()));
@@ -69,7 +105,9 @@ public final class Table {
   /// Whether all cells of a column are numbers or empty, and at least one is a number.
   private boolean isNumeric(int column) {
     return !rows.isEmpty()
-        && rows.stream().map(row -> row.get(column)).allMatch(c -> c.matches("-?[0-9.,]*"))
+        && rows.stream()
+            .map(row -> row.get(column))
+            .allMatch(c -> c.matches("-?[0-9.,]*( (%|.?i?B))?"))
         && rows.stream().map(row -> row.get(column)).anyMatch(c -> !c.isEmpty());
   }
 

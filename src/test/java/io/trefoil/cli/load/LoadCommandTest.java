@@ -264,7 +264,7 @@ class LoadCommandTest {
   @Test
   void theCopyOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
       throws IOException, InterruptedException {
-    Process process =
+    ProcessBuilder command =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Djava.io.tmpdir=" + folder,
@@ -274,8 +274,10 @@ class LoadCommandTest {
                 "load",
                 "-")
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    // A client command must get past a variable that it does not know.
+    command.environment().put("TREFOIL_VERSION", "0.1");
+    Process process = command.start();
     process.getOutputStream().write(bytes("a\t1\n"));
     process.getOutputStream().flush();
     // While the copy is empty, the command may not yet have arranged to delete it.

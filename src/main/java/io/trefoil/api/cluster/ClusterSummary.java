@@ -1,0 +1,174 @@
+package io.trefoil.api.cluster;
+
+import io.trefoil.runtime.view.ClusterView;
+import io.trefoil.runtime.view.Outage;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The state of the cluster in words: the worst thing that the answering node knows.
+///
+/// @param level `ok`; `warning` if all keys are served, but something is amiss; else `critical`
+/// @param sentence the state, and what it means for the keys
+/// @param reason why it is so; null if all is well
+/// @param advice what to do; null if all is well
+public record ClusterSummary(String level, String sentence, String reason, String advice) {
+
+  private static final int MOST_NAMES = 3;
+  private static final int FULL_PERCENT = 100;
+  private static final String WAIT = "Nothing; 'trefoil await-stable' waits for the end.";
+
+  /// Sums up a view.
+  static ClusterSummary of(ClusterView view) {
+    List<ClusterAnswer.Member> members =
+        view.members().stream()
+            .map(ClusterAnswer.Member::of)
+            .filter(
+                member ->
+                    "active".equals(member.standing()) || "draining".equals(member.standing()))
+            .toList();
+    return unavailable(view)
+        .or(() -> full(members))
+        .or(() -> away(members))
+        .or(() -> badDisks(view))
+        .or(() -> tooFew(view, members))
+        .or(() -> unstable(view))
+        .orElseGet(
+            () ->
+                new ClusterSummary(
+                    "ok",
+                    "All %d members are alive; all keys are available, with %d copies each."
+                        .formatted(members.size(), view.replication()),
+                    null,
+                    null));
+  }
+
+  private static Optional<ClusterSummary> unavailable(ClusterView view) {
+    if (view.id().isEmpty()) {
+      return critical(
+          "This node is in no cluster yet; it serves no keys.",
+          "It has no cluster map.",
+          "Start all seeds, and check that they reach each other. The log says what it waits for.");
+    }
+    double share =
+        view.outage()
+            .map(Outage::share)
+            .orElse(
+                (double) view.partitions().unavailable() / Math.max(1, view.partitions().total()));
+    if (share == 0) {
+      return Optional.empty();
+    }
+    String keys =
+        share == 1
+            ? "All"
+            : share < 0.01 ? "Less than 1 % of the" : Math.round(100 * share) + " % of the";
+    return critical(
+        keys
+            + " keys are unavailable"
+            + (view.waitingFor().isEmpty() ? "." : "; " + are(view.waitingFor()) + " away."),
+        view.outage()
+            .map(Outage::sentence)
+            .orElse("By the council's last report, their partitions have no majority of copies."),
+        "Start the members that are away, or mend the network between the members.");
+  }
+
+  private static Optional<ClusterSummary> full(List<ClusterAnswer.Member> members) {
+    List<String> names =
+        members.stream()
+            .filter(
+                member ->
+                    member.diskUsePercent() != null && member.diskUsePercent() >= FULL_PERCENT)
+            .map(ClusterAnswer.Member::name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : critical(
+            are(names) + " out of disk space; writes may be refused.",
+            "A member with a full disk takes no new values.",
+            "Delete keys, enlarge the disks, or add nodes.");
+  }
+
+  private static Optional<ClusterSummary> away(List<ClusterAnswer.Member> members) {
+    List<ClusterAnswer.Member> away =
+        members.stream().filter(member -> !member.state().equals("alive")).toList();
+    if (away.isEmpty()) {
+      return Optional.empty();
+    }
+    String state =
+        Stream.of("dead", "suspect", "restarting")
+            .filter(each -> away.stream().map(ClusterAnswer.Member::state).allMatch(each::equals))
+            .findAny()
+            .orElse("away");
+    return warning(
+        are(away.stream().map(ClusterAnswer.Member::name).toList()) + " " + state,
+        "Each key still has a majority of its copies, but fewer failures are survived now.",
+        state.equals("restarting")
+            ? WAIT
+            : "Start what has stopped, or mend the network. Until then, stop no other node.");
+  }
+
+  private static Optional<ClusterSummary> badDisks(ClusterView view) {
+    if (!view.awaited().isEmpty()) {
+      return warning(
+          are(view.awaited()) + " awaited",
+          "Partitions went on without a majority, so their latest writes may be missing.",
+          "Start these members with their disks, which brings the writes back.");
+    }
+    if (!view.outdated().isEmpty()) {
+      return warning(
+          are(view.outdated()) + " outdated",
+          "A member that comes back with an earlier copy of its disk does not vote.",
+          "Wait until it ends, and follow the last lines of its log.");
+    }
+    return view.damaged().isEmpty()
+        ? Optional.empty()
+        : warning(
+            "This node has damaged copies",
+            "It does not vote for these partitions until it has copied them anew.",
+            "Check its disk.");
+  }
+
+  private static Optional<ClusterSummary> tooFew(
+      ClusterView view, List<ClusterAnswer.Member> members) {
+    int count = members.size();
+    return count >= view.replication()
+        ? Optional.empty()
+        : warning(
+            "Each key has only %d of %d copies".formatted(count, view.replication()),
+            "There are too few members.",
+            "Start more nodes, until there are %d.".formatted(view.replication()));
+  }
+
+  private static Optional<ClusterSummary> unstable(ClusterView view) {
+    if (view.stable()) {
+      return Optional.empty();
+    }
+    if (view.partitions().moving() > 0) {
+      return warning("Data is moving", "The members or the number of copies have changed.", WAIT);
+    }
+    return view.partitions().underReplicated() > 0
+        ? warning("Some keys lack a copy", "A member does not have all its data yet.", WAIT)
+        : warning(
+            "Copies are being checked",
+            "Not all copies are known to be equal and in their places yet.",
+            WAIT);
+  }
+
+  private static Optional<ClusterSummary> warning(String state, String reason, String advice) {
+    return Optional.of(
+        new ClusterSummary("warning", state + "; all keys are available.", reason, advice));
+  }
+
+  private static Optional<ClusterSummary> critical(String sentence, String reason, String advice) {
+    return Optional.of(new ClusterSummary("critical", sentence, reason, advice));
+  }
+
+  /// The members as the subject of a sentence, with its verb.
+  private static String are(List<String> names) {
+    String subject =
+        names.size() > MOST_NAMES
+            ? names.size() + " members"
+            : String.join(" and ", names.stream().sorted().toList());
+    return subject + (names.size() == 1 ? " is" : " are");
+  }
+}

@@ -1,0 +1,101 @@
+package io.trefoil.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.cli.console.JsonTable;
+import io.trefoil.cli.console.Table;
+import io.trefoil.cli.console.TextWidth;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The answer of `GET /v1/cluster` for people: the summary, the members, and the other facts.
+final class ClusterText {
+
+  private static final List<String> FIELDS =
+      List.of(
+          "name",
+          "id",
+          "epoch",
+          "stable",
+          "replication",
+          "council",
+          "steward",
+          "partitions",
+          "waitingFor",
+          "damaged",
+          "outdated",
+          "awaited");
+  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+
+  private ClusterText() {}
+
+  /// The lines, within [TextWidth#COLUMNS].
+  static List<String> lines(JsonNode view) {
+    JsonNode summary = view.path("summary");
+    List<String> lines =
+        new ArrayList<>(TextWidth.wrap("", JsonTable.text(summary.path("sentence"))));
+    lines.addAll(TextWidth.wrap("Why:   ", JsonTable.text(summary.path("reason"))));
+    lines.addAll(TextWidth.wrap("To do: ", JsonTable.text(summary.path("advice"))));
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
+    lines.addAll(members(view.path("members").deepCopy()).fittedLines());
+    lines.add("");
+    lines.addAll(JsonTable.lines(facts(view.deepCopy()), FIELDS));
+    return lines;
+  }
+
+  /// A column that would tell the members apart no further is left out.
+  private static Table members(JsonNode members) {
+    for (JsonNode member : members) {
+      if (member.hasNonNull("bytes")) {
+        ((ObjectNode) member).put("size", size(member.get("bytes").asLong()));
+      }
+      if (member.hasNonNull("diskUsePercent")) {
+        ((ObjectNode) member).put("disk", member.get("diskUsePercent").asInt() + " %");
+      }
+    }
+    List<String> columns =
+        new ArrayList<>(
+            List.of(
+                "name", "state", "standing", "zone", "replicas", "keys", "size", "disk", "http"));
+    Stream.of("version", "epoch").filter(field -> kinds(members, field) > 1).forEach(columns::add);
+    if (kinds(members, "name") < members.size()) {
+      columns.add("id");
+    }
+    return JsonTable.byName(members, columns);
+  }
+
+  private static long kinds(JsonNode members, String field) {
+    return members.valueStream().map(member -> member.path(field)).distinct().count();
+  }
+
+  private static String size(long bytes) {
+    int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10;
+    return String.format(
+        Locale.ROOT,
+        unit == 0 ? "%.0f %s" : "%.1f %s",
+        bytes / Math.pow(1024, unit),
+        UNITS.get(unit));
+  }
+
+  private static JsonNode facts(ObjectNode view) {
+    Map<JsonNode, JsonNode> names = new HashMap<>();
+    view.path("members").forEach(member -> names.put(member.path("id"), member.path("name")));
+    view.put(
+        "council",
+        view.path("council")
+            .valueStream()
+            .map(id -> names.getOrDefault(id, id).asText())
+            .sorted()
+            .collect(Collectors.joining(" ")));
+    view.set("steward", names.getOrDefault(view.path("steward"), view.path("steward")));
+    view.withObjectProperty("partitions").removeIf(count -> count.asInt() == 0);
+    return view;
+  }
+}
