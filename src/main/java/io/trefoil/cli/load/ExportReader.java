@@ -73,7 +73,7 @@ public final class ExportReader implements RecordSource {
       number++;
       return Optional.of(line(record));
     } catch (JsonEOFException e) {
-      throw new IOException("the export is cut off after record " + number, e);
+      throw new IOException("the export is cut off after " + number + " records", e);
     } catch (JsonProcessingException e) {
       throw malformed("record " + (number + 1) + ": " + e.getOriginalMessage());
     }

@@ -225,7 +225,7 @@ class LoadCommandTest {
       etcd   | 1 | has more keys   | {"more":true,"kvs":[{"key":"YQ=="}]}
       etcd   | 0 | keys only       | {"count":0} {"kvs":[{"key":"YQ=="}]}
       etcd   | 1 | cut off         | {"kvs":[{"key":"YQ=="}]
-      consul | 2 | end-of-input    | [{"key":
+      consul | 2 | cut off         | [{"key":
       consul | 2 | Duplicate field | [{"key":"a","key":"b"}]
       tsv    | 1 | with --values   | {"key":"a","version":"1"}
       tsv    | 1 | --delimiter     | {"prefix":"a/"}
