@@ -1,0 +1,62 @@
+package io.trefoil.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.Transport;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Cuts any number of operations into requests that a node takes. No request has a key twice: only
+ * then does repeating it keep the order of each key.
+ */
+final class Batches {
+  private Batches() {}
+
+  static <T> List<Outcome<T>> run(Transport http, List<Operation<? extends T>> operations) {
+    Deadline deadline = Deadline.of(http);
+    List<Outcome<T>> outcomes = new ArrayList<>(Collections.nCopies(operations.size(), null));
+    for (List<Integer> request : requests(operations)) {
+      List<ObjectNode> sent = request.stream().map(i -> operations.get(i).named().json()).toList();
+      Iterator<KeyResult> results = http.withTimeout(deadline.left()).batch(sent, false).iterator();
+      request.forEach(i -> outcomes.set(i, outcome(operations.get(i), results.next())));
+    }
+    return List.copyOf(outcomes);
+  }
+
+  /**
+   * The indexes in each request. An operation joins the first one with room behind that of its
+   * key's last operation.
+   */
+  private static List<List<Integer>> requests(List<? extends Operation<?>> operations) {
+    List<List<Integer>> requests = new ArrayList<>();
+    Map<Integer, Integer> bytes = new HashMap<>();
+    Map<String, Integer> earliest = new HashMap<>();
+    for (int i = 0; i < operations.size(); i++) {
+      Operation<?> operation = operations.get(i);
+      int at = earliest.getOrDefault(operation.key(), 0);
+      while (at < requests.size()
+          && (requests.get(at).size() == Transport.MOST_OPERATIONS
+              || bytes.get(at) + operation.size() > Transport.MOST_BYTES)) {
+        at++;
+      }
+      if (at == requests.size()) {
+        requests.add(new ArrayList<>());
+      }
+      requests.get(at).add(i);
+      bytes.merge(at, operation.size(), Integer::sum);
+      earliest.put(operation.key(), at + 1);
+    }
+    return requests;
+  }
+
+  private static <T> Outcome<T> outcome(Operation<? extends T> operation, KeyResult result) {
+    return result instanceof KeyResult.Done done
+        ? new Outcome.Done<>(operation.resultOf(done.outcome()), done.answer())
+        : Outcome.Failed.of(((KeyResult.Failed) result).problem());
+  }
+}

@@ -1,0 +1,231 @@
+package io.trefoil.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.EntityTag;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Json;
+import io.trefoil.client.http.KeyPath;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * One operation on one key, for {@link Trefoil#batch} or {@link Trefoil#run}. Immutable; each use
+ * is an operation of its own. A key that is not 1 to 512 bytes of UTF-8 is an {@link
+ * IllegalArgumentException}.
+ *
+ * @param <T> its result
+ */
+public final class Operation<T> {
+  private static final int MOST_KEY_BYTES = 512;
+
+  /** What a node says about an operation that was done, alone or in a batch. */
+  private record Reply(Entry entry, long fencingToken) {
+    Written written() {
+      return new Written(entry.version(), fencingToken);
+    }
+  }
+
+  /** The query parameter of a single request, which is a field in a batch. */
+  private record Parameter(String name, String value) {}
+
+  private record Request(
+      String method, String key, Optional<Value> value, Optional<Parameter> parameter) {}
+
+  private final Request request;
+  private final Function<Reply, T> result;
+  final WriteOptions options;
+
+  private Operation(Request request, Function<Reply, T> result, WriteOptions options) {
+    this.request = request;
+    this.result = result;
+    this.options = options;
+  }
+
+  private static <T> Operation<T> of(
+      String method, String key, Optional<Parameter> parameter, Function<Reply, T> result) {
+    return new Operation<>(
+        new Request(method, checked(key), Optional.empty(), parameter),
+        result,
+        WriteOptions.defaults());
+  }
+
+  private static Operation<Written> write(String method, String key, Value value) {
+    return new Operation<>(
+        new Request(method, checked(key), Optional.of(value), Optional.empty()),
+        Reply::written,
+        WriteOptions.defaults());
+  }
+
+  private static Optional<Parameter> parameter(String name, String value) {
+    return Optional.of(new Parameter(name, value));
+  }
+
+  static String checked(String key) {
+    int bytes = KeyPath.utf8(key).length;
+    if (bytes == 0 || bytes > MOST_KEY_BYTES) {
+      throw new IllegalArgumentException(
+          "a key has 1 to " + MOST_KEY_BYTES + " bytes of UTF-8; this one has " + bytes);
+    }
+    return key;
+  }
+
+  /** A linearizable read. Refused if the key has no value. */
+  public static Operation<Entry> get(String key) {
+    return of("GET", key, Optional.empty(), Reply::entry);
+  }
+
+  /** Reads the nearest copy, which may be old. In a batch it is the same as {@link #get}. */
+  public static Operation<Entry> getNearest(String key) {
+    return of("GET", key, parameter("consistency", "one"), Reply::entry);
+  }
+
+  /** Writes a value. */
+  public static Operation<Written> put(String key, Value value) {
+    return write("PUT", key, value);
+  }
+
+  /** Writes a text. */
+  public static Operation<Written> put(String key, String text) {
+    return put(key, Value.of(text));
+  }
+
+  /** Writes a value. Refused if the key has one. */
+  public static Operation<Written> create(String key, Value value) {
+    return write("POST", key, value);
+  }
+
+  /** Removes a value. Refused if the key has none. */
+  public static Operation<Written> delete(String key) {
+    return of("DELETE", key, Optional.empty(), Reply::written);
+  }
+
+  /** Adds to a number, and gives the sum. */
+  public static Operation<Long> add(String key, long amount) {
+    return of(
+        "POST",
+        key,
+        parameter("add", Long.toString(amount)),
+        reply -> Long.valueOf(reply.entry().text()));
+  }
+
+  /** Lets a value end after this time from now. */
+  public static Operation<Written> expire(String key, Duration ttl) {
+    return of("POST", key, parameter("expire", WriteOptions.text(ttl)), Reply::written);
+  }
+
+  /** Removes the expiry of a value. */
+  public static Operation<Written> persist(String key) {
+    return of("POST", key, parameter("expire", "never"), Reply::written);
+  }
+
+  /** The same with these options, in place of earlier ones. */
+  public Operation<T> with(WriteOptions newOptions) {
+    return new Operation<>(request, result, Objects.requireNonNull(newOptions));
+  }
+
+  /** Its key. */
+  public String key() {
+    return request.key();
+  }
+
+  /** The operation as {@link Transport#batch} takes it. No Idempotency-Key is added. */
+  public ObjectNode json() {
+    ObjectNode json =
+        JsonNodeFactory.instance.objectNode().put("method", request.method()).put("key", key());
+    request.value().ifPresent(value -> Json.putValue(json, value.bytes()));
+    contentType().ifPresent(type -> json.put("contentType", type));
+    request
+        .parameter()
+        .filter(any -> !isRead())
+        .ifPresent(
+            each -> {
+              if (each.name().equals("add")) {
+                json.put("add", Long.parseLong(each.value()));
+              } else {
+                json.put(each.name(), each.value());
+              }
+            });
+    options.fields.forEach(json::put);
+    return json;
+  }
+
+  /** The same with an Idempotency-Key, if it needs one. */
+  Operation<T> named() {
+    return isRead() || options.fields.containsKey("idempotencyKey")
+        ? this
+        : with(options.idempotencyKey(UUID.randomUUID().toString()));
+  }
+
+  int size() {
+    return request.value().map(Value::size).orElse(0);
+  }
+
+  private boolean isRead() {
+    return request.method().equals("GET");
+  }
+
+  private Optional<String> contentType() {
+    return request.value().map(Value::contentType).filter(type -> !type.equals(Value.BINARY));
+  }
+
+  HttpCall call() {
+    String path =
+        request
+            .parameter()
+            .map(each -> KeyPath.of("/v1/kv", key(), each.name(), each.value()))
+            .orElseGet(() -> KeyPath.of("/v1/kv", key()));
+    HttpCall call =
+        HttpCall.of(request.method(), path, request.value().map(Value::bytes).orElse(new byte[0]));
+    for (var field : options.fields.entrySet()) {
+      String value = field.getValue();
+      call =
+          switch (field.getKey()) {
+            case "ttl" -> call.with("Trefoil-TTL", value);
+            case "ifMatch" -> call.with("If-Match", EntityTag.quoted(value));
+            case "ifNoneMatch" -> call.with("If-None-Match", value);
+            default -> call.with(HttpCall.IDEMPOTENCY_KEY, value);
+          };
+    }
+    return contentType().isPresent() ? call.with("Content-Type", contentType().get()) : call;
+  }
+
+  T resultOf(Answer.Done done) {
+    Value value = Value.of(done.body(), done.header("Content-Type"));
+    Entry entry =
+        new Entry(
+            key(),
+            value,
+            EntityTag.bare(done.header("ETag")),
+            instant(done.header("Trefoil-Expires")));
+    String token = done.header("Trefoil-Fencing-Token");
+    return result.apply(new Reply(entry, token.isEmpty() ? 0 : Long.parseLong(token)));
+  }
+
+  T resultOf(JsonNode outcome) {
+    Value value = Value.of(Json.value(outcome), outcome.path("contentType").asText());
+    return result.apply(
+        new Reply(
+            new Entry(
+                key(),
+                value,
+                outcome.path("version").asText(),
+                instant(outcome.path("expires").asText(""))),
+            0));
+  }
+
+  static Optional<Instant> instant(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(text));
+  }
+
+  @Override
+  public String toString() {
+    return request.method() + " " + key();
+  }
+}

@@ -1,0 +1,108 @@
+package io.trefoil.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.KeyPath;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** The pages of a listing. Each is read when it is needed, from any node. */
+final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
+  private final Trefoil store;
+  private final String prefix;
+  private final UnaryOperator<HttpCall> kind;
+  private ListOptions options;
+  private boolean isAtEnd;
+
+  private Pages(Trefoil store, String prefix, ListOptions options, UnaryOperator<HttpCall> kind) {
+    super(Long.MAX_VALUE, ORDERED | NONNULL);
+    this.store = store;
+    this.prefix = KeyPath.parameter(prefix);
+    this.options = options;
+    this.kind = kind;
+  }
+
+  /** The keys and folders of each page, in the order of their bytes. */
+  static Stream<List<ListedKey>> keys(Trefoil store, String prefix, ListOptions options) {
+    ListOptions sized = sized(options, options.parameters.containsKey("values") ? 100 : 1_000);
+    return StreamSupport.stream(
+            new Pages(store, prefix, sized, call -> call.expecting("keys")), false)
+        .map(Pages::keysOf);
+  }
+
+  /** All keys are counted in one request, which is much faster than pages. */
+  static long count(Trefoil store, String prefix, ListOptions options) {
+    ListOptions counting = options.with("count", "true");
+    long seconds =
+        Math.max(
+            1,
+            Math.min(store.transport().timeout().toSeconds(), HttpCall.LONGEST_DEADLINE_SECONDS));
+    Pages pages =
+        prefix.isEmpty() && Set.of("partial").containsAll(options.parameters.keySet())
+            ? new Pages(
+                store,
+                prefix,
+                counting,
+                call ->
+                    call.expecting("count")
+                        .with(HttpCall.DEADLINE, seconds + "s")
+                        .taking(Duration.ofSeconds(seconds)))
+            : new Pages(store, prefix, sized(counting, 10_000), call -> call.expecting("count"));
+    return StreamSupport.stream(pages, false).mapToLong(page -> page.get("count").asLong()).sum();
+  }
+
+  private static ListOptions sized(ListOptions options, int keys) {
+    return options.parameters.containsKey("limit") ? options : options.pageSize(keys);
+  }
+
+  private static List<ListedKey> keysOf(JsonNode page) {
+    List<ListedKey> keys = new ArrayList<>();
+    page.get("keys").forEach(key -> keys.add(new ListedKey(key)));
+    if (!page.path("prefixes").isEmpty()) {
+      page.get("prefixes")
+          .forEach(
+              folder ->
+                  keys.add(
+                      new ListedKey(JsonNodeFactory.instance.objectNode().set("prefix", folder))));
+      keys.sort(Comparator.comparing(key -> KeyPath.utf8(key.key()), Arrays::compareUnsigned));
+    }
+    return keys;
+  }
+
+  @Override
+  public boolean tryAdvance(Consumer<? super JsonNode> reader) {
+    if (isAtEnd) {
+      return false;
+    }
+    StringBuilder path = new StringBuilder("/v1/kv?prefix=").append(prefix);
+    options.parameters.forEach(
+        (name, value) ->
+            path.append('&').append(name).append('=').append(KeyPath.parameter(value)));
+    JsonNode page = store.send(kind.apply(HttpCall.get(path.toString()))).json();
+    isAtEnd = !page.hasNonNull("next");
+    options = options.after(page.path("next").asText());
+    if (page.hasNonNull("unavailable")) {
+      tell(page.get("unavailable"));
+    }
+    reader.accept(page);
+    return true;
+  }
+
+  private void tell(JsonNode lacking) {
+    List<String> missing = new ArrayList<>();
+    lacking.path("missing").forEach(name -> missing.add(name.asText()));
+    options.onUnavailable.accept(
+        new ListOptions.Unavailable(
+            lacking.path("partitions").asInt(), lacking.path("of").asInt(), List.copyOf(missing)));
+  }
+}

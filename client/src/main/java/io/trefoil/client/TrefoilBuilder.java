@@ -1,0 +1,113 @@
+package io.trefoil.client;
+
+import io.trefoil.client.http.Credentials;
+import io.trefoil.client.http.Endpoint;
+import io.trefoil.client.http.RetryPolicy;
+import io.trefoil.client.http.Transport;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** The settings of a client. Only the endpoints are needed. */
+public final class TrefoilBuilder {
+  private final List<URI> endpoints = new ArrayList<>();
+  private final List<String> headers = new ArrayList<>();
+  private Optional<String> token = Optional.empty();
+  private Optional<Path> tokenFile = Optional.empty();
+  private Optional<SSLContext> tls = Optional.empty();
+  private Duration timeout = Duration.ofSeconds(30);
+  private Duration patience = RetryPolicy.FOREVER;
+  private boolean isBulk;
+
+  TrefoilBuilder() {}
+
+  /**
+   * Adds nodes of one cluster: {@code host:port} or URLs, also several with commas between them.
+   * The first is asked first.
+   *
+   * @throws IllegalArgumentException if one is malformed
+   */
+  public TrefoilBuilder endpoints(String... addresses) {
+    return endpoints(List.of(addresses));
+  }
+
+  /** The same for a collection of texts or URIs. */
+  public TrefoilBuilder endpoints(Collection<?> addresses) {
+    addresses.forEach(address -> endpoints.addAll(Endpoint.parseAll(address.toString())));
+    return this;
+  }
+
+  /** The token for the nodes. */
+  public TrefoilBuilder token(String text) {
+    token = Optional.of(text.strip());
+    return this;
+  }
+
+  /**
+   * A file with the token, in place of {@link #token}. A new token in it is used within a second,
+   * and at once if a node refuses the old one.
+   */
+  public TrefoilBuilder tokenFile(Path file) {
+    tokenFile = Optional.of(file);
+    return this;
+  }
+
+  /** What to trust for https, and the client's certificate. The default is that of the JVM. */
+  public TrefoilBuilder sslContext(SSLContext context) {
+    tls = Optional.of(context);
+    return this;
+  }
+
+  /** Adds a header to every request, such as credentials for a proxy. */
+  public TrefoilBuilder header(String name, String value) {
+    headers.addAll(List.of(name, value));
+    return this;
+  }
+
+  /** The time for one call: connections, repetitions, and the whole answer. The default is 30 s. */
+  public TrefoilBuilder timeout(Duration time) {
+    timeout = WriteOptions.positive("timeout", time);
+    return this;
+  }
+
+  /**
+   * For how long nodes that have failed a request are asked again. With zero each is asked once.
+   * The default is until the timeout.
+   */
+  public TrefoilBuilder patience(Duration time) {
+    patience = time.isZero() ? time : WriteOptions.positive("patience", time);
+    return this;
+  }
+
+  /**
+   * For imports and the like: requests go to all nodes in turn. After one has reached no node in
+   * all its time, the next ones fail fast until a node is back.
+   */
+  public TrefoilBuilder bulk() {
+    isBulk = true;
+    return this;
+  }
+
+  /**
+   * The client. It connects when it is first used.
+   *
+   * @throws IllegalArgumentException without an endpoint, or if a header, the token or its file is
+   *     wrong
+   */
+  public Trefoil build() {
+    if (endpoints.isEmpty()) {
+      throw new IllegalArgumentException("the list of endpoints is empty");
+    }
+    return new Trefoil(
+        new Transport(
+            endpoints,
+            new Credentials(headers, token, tokenFile),
+            tls,
+            new RetryPolicy(timeout, patience, isBulk)));
+  }
+}

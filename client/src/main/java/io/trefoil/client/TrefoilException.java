@@ -1,0 +1,33 @@
+package io.trefoil.client;
+
+import io.trefoil.client.http.RequestProblem;
+
+/**
+ * An operation has one of the three outcomes other than "done". The client has already repeated it
+ * as far as that is safe.
+ */
+public abstract sealed class TrefoilException extends RuntimeException
+    permits RefusedException, NotDoneException, UnknownOutcomeException {
+  private static final long serialVersionUID = 1;
+
+  private final transient RequestProblem problem;
+
+  TrefoilException(RequestProblem problem) {
+    super(problem.message());
+    this.problem = problem;
+  }
+
+  /** The exception for the outcome of a problem. */
+  public static TrefoilException of(RequestProblem problem) {
+    return switch (problem.outcome()) {
+      case REFUSED -> new RefusedException(problem);
+      case NONE -> new NotDoneException(problem);
+      case UNKNOWN -> new UnknownOutcomeException(problem);
+    };
+  }
+
+  /** The cause: its name such as {@code quorum-unavailable}, the HTTP status, and the node. */
+  public RequestProblem problem() {
+    return problem;
+  }
+}

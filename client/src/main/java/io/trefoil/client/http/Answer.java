@@ -1,0 +1,63 @@
+package io.trefoil.client.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpResponse;
+
+/** The result of an HTTP request. */
+public sealed interface Answer {
+
+  /**
+   * The header of every answer that comes from a node, with the node's name. Other servers also
+   * answer with 200, and did nothing.
+   */
+  String COORDINATOR = "Trefoil-Coordinator";
+
+  /** The request succeeded. */
+  final class Done implements Answer {
+    private final URI endpoint;
+    private final HttpResponse<byte[]> response;
+    private volatile JsonNode json;
+
+    Done(URI endpoint, HttpResponse<byte[]> response) {
+      this.endpoint = endpoint;
+      this.response = response;
+    }
+
+    /** The node that answered. */
+    public URI endpoint() {
+      return endpoint;
+    }
+
+    /** The HTTP status, 200 to 299. */
+    public int status() {
+      return response.statusCode();
+    }
+
+    /** A header's value; empty text if it has none. */
+    public String header(String name) {
+      return response.headers().firstValue(name).orElse("");
+    }
+
+    /** The body. It must not be changed. */
+    public byte[] body() {
+      return response.body();
+    }
+
+    /** The body as JSON; a missing node if it is none. See {@link HttpCall#expecting}. */
+    public JsonNode json() {
+      if (json == null) {
+        json = Json.parse(body());
+      }
+      return json;
+    }
+
+    @Override
+    public String toString() {
+      return status() + " from " + endpoint;
+    }
+  }
+
+  /** The request was refused or not done, or its outcome is unknown. */
+  record Failed(RequestProblem problem) implements Answer {}
+}

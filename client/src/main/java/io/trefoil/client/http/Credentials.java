@@ -1,0 +1,105 @@
+package io.trefoil.client.http;
+
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** The headers of every request, among them the token. No message shows their values. */
+public final class Credentials {
+
+  /** As in RFC 6750. */
+  private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
+
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final List<String> headers;
+  private final Optional<Path> file;
+  private volatile Optional<String> token;
+  private volatile long readAt = System.nanoTime();
+
+  /**
+   * Checks them.
+   *
+   * @param headers names and values, alternating
+   * @param file a file with a token, which takes precedence. It is read again each second of use
+   * @throws IllegalArgumentException if one of them is wrong
+   */
+  public Credentials(List<String> headers, Optional<String> token, Optional<Path> file) {
+    for (int i = 0; i < headers.size(); i += 2) {
+      if (!canBeSet(headers.get(i)) || !HttpCall.isPrintable(headers.get(i + 1))) {
+        throw new IllegalArgumentException(
+            "the header " + headers.get(i) + " cannot be set, or its value is not printable ASCII");
+      }
+    }
+    if (token.isPresent() && !TOKEN.matcher(token.get()).matches()) {
+      throw new IllegalArgumentException("the token is empty, or has characters that no token has");
+    }
+    this.headers = List.copyOf(headers);
+    this.token = file.map(Credentials::readToken).or(() -> token);
+    // A pipe can be read only once.
+    this.file = file.filter(Files::isRegularFile);
+  }
+
+  /** Whether this is the name of a header that HTTP itself does not set. */
+  public static boolean canBeSet(String name) {
+    try {
+      HttpRequest.newBuilder().header(name, "");
+      return !name.equalsIgnoreCase("Host");
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /**
+   * The token that is all that a file has.
+   *
+   * @throws IllegalArgumentException if the file cannot be read or has no token
+   */
+  public static String readToken(Path file) {
+    try {
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+      if (!TOKEN.matcher(text).matches()) {
+        throw new IllegalArgumentException(file + " must have one line, with a token");
+      }
+      return text;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("the token file " + file + " cannot be read: " + e, e);
+    }
+  }
+
+  boolean has(String header) {
+    return headers.stream().anyMatch(header::equalsIgnoreCase);
+  }
+
+  void addTo(HttpRequest.Builder request) {
+    if (System.nanoTime() - readAt > FRESH_NANOS) {
+      readAgain();
+    }
+    for (int i = 0; i < headers.size(); i += 2) {
+      request.header(headers.get(i), headers.get(i + 1));
+    }
+    token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
+  }
+
+  /** Whether the file has another token by now than this request had. */
+  boolean haveChangedSince(HttpRequest request) {
+    readAgain();
+    return token.isPresent()
+        && !request.headers().allValues("Authorization").contains("Bearer " + token.get());
+  }
+
+  private synchronized void readAgain() {
+    readAt = System.nanoTime();
+    try {
+      file.ifPresent(path -> token = Optional.of(readToken(path)));
+    } catch (IllegalArgumentException e) {
+      // The file is being replaced. The last token holds until it is back.
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.trefoil.client.http;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the address of a node's HTTP API, and begins requests to it. */
+public final class Endpoint {
+
+  private static final String HOST = "Host";
+
+  private static final int MAX_PORT = 65_535;
+
+  /**
+   * A host name with an underscore, as container networks have them, and a port. Java takes it for
+   * no host at all.
+   */
+  private static final Pattern UNDERSCORED = Pattern.compile("([A-Za-z0-9._-]+)(:(\\d{1,5}))?");
+
+  /** The end of an address that has the path of requests too. */
+  private static final Pattern API = Pattern.compile("/v1(/kv)?/*$");
+
+  private Endpoint() {}
+
+  /**
+   * Reads addresses with commas between them.
+   *
+   * @throws IllegalArgumentException as {@link #parse}
+   */
+  public static List<URI> parseAll(String text) {
+    return Stream.of(text.split(",")).map(Endpoint::parse).toList();
+  }
+
+  /**
+   * Reads {@code http://host:port}, {@code https://host}, or {@code host:port} for http; each may
+   * end in the path under which a proxy serves the node.
+   *
+   * @return the same without a slash at the end
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public static URI parse(String text) {
+    String trimmed = text.strip();
+    String full = trimmed.contains("://") ? trimmed : "http://" + trimmed;
+    if (full.contains("?") || full.contains("#")) {
+      throw new IllegalArgumentException(
+          "an endpoint has no '?' and no '#'; a token belongs into a token file");
+    }
+    if (full.contains("@")) {
+      throw new IllegalArgumentException(
+          "an endpoint has no user and no password; send them as a header (the command line has --header-file)");
+    }
+    Matcher api = API.matcher(full);
+    if (api.find()) {
+      throw new IllegalArgumentException(
+          "'" + trimmed + "' has a part of the requests' path; leave out " + api.group());
+    }
+    try {
+      URI uri = new URI(full);
+      check(uri, trimmed);
+      return new URI(full.replaceFirst("/+$", ""));
+    } catch (URISyntaxException e) {
+      throw malformed(trimmed);
+    }
+  }
+
+  /**
+   * Begins a request. Java has no requests to a host with an underscore. For those the name is
+   * replaced by its address, and told in the header {@code Host}, by which a proxy finds the node,
+   * if the JVM allows that header.
+   *
+   * @param path raw path and query below the endpoint
+   * @throws UnknownHostException if a name with an underscore has no address
+   */
+  static HttpRequest.Builder request(URI endpoint, String path) throws UnknownHostException {
+    return request(endpoint, path, InetAddress::getByName);
+  }
+
+  /** Finds the address of a host. */
+  interface Resolver {
+    InetAddress resolve(String host) throws UnknownHostException;
+  }
+
+  static HttpRequest.Builder request(URI endpoint, String path, Resolver resolver)
+      throws UnknownHostException {
+    if (endpoint.getHost() != null) {
+      return HttpRequest.newBuilder(URI.create(endpoint + path));
+    }
+    Matcher authority = UNDERSCORED.matcher(endpoint.getRawAuthority());
+    if (!authority.matches()) {
+      throw new UnknownHostException(endpoint.getRawAuthority());
+    }
+    String address = resolver.resolve(authority.group(1)).getHostAddress();
+    String host = address.contains(":") ? "[" + address + "]" : address;
+    String port = authority.group(2) == null ? "" : authority.group(2);
+    var request =
+        HttpRequest.newBuilder(URI.create("http://" + host + port + endpoint.getRawPath() + path));
+    try {
+      return request.header(HOST, endpoint.getRawAuthority());
+    } catch (IllegalArgumentException restricted) {
+      return request;
+    }
+  }
+
+  private static void check(URI uri, String text) {
+    Matcher underscored = UNDERSCORED.matcher(String.valueOf(uri.getRawAuthority()));
+    boolean isUnderscored = uri.getHost() == null && underscored.matches();
+    String given = isUnderscored ? underscored.group(3) : null;
+    int port = given == null ? uri.getPort() : Integer.parseInt(given);
+    if (port == 0 || port > MAX_PORT) {
+      throw new IllegalArgumentException(
+          "'" + text + "' names port " + port + "; ports are 1 to 65535");
+    }
+    boolean schemeKnown = uri.getScheme().equals("http") || uri.getScheme().equals("https");
+    boolean hasHost = uri.getHost() != null || isUnderscored && text.contains("_");
+    if (!schemeKnown || !hasHost) {
+      throw malformed(text);
+    }
+    if (isUnderscored && uri.getScheme().equals("https")) {
+      throw new IllegalArgumentException(
+          "'"
+              + text
+              + "': no certificate can be checked for a host name with '_'; use another name");
+    }
+  }
+
+  private static IllegalArgumentException malformed(String text) {
+    return new IllegalArgumentException(
+        "'" + text + "' is not an endpoint; an example of one is http://localhost:8080");
+  }
+}

@@ -1,0 +1,204 @@
+package io.trefoil.client.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Follows server-sent events from node to node, on the thread of its caller. Each node is told the
+ * last {@code id}, so that it can go on from there.
+ */
+final class EventStream {
+
+  /** After this time without a line the connection counts as broken. Nodes send one every 10 s. */
+  static final Duration LONGEST_SILENCE = Duration.ofSeconds(25);
+
+  private final Nodes nodes;
+  private final HttpCall call;
+  private final EventListener listener;
+  private final Duration longestSilence;
+  private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
+  private String lastId = "";
+  private boolean hasBegun;
+  private boolean isInOutage;
+  private boolean isEnough;
+  private int failedRounds;
+
+  EventStream(Nodes nodes, String path, EventListener listener, Duration longestSilence) {
+    this.nodes = nodes;
+    this.call = HttpCall.get(path);
+    this.listener = listener;
+    this.longestSilence = longestSilence;
+  }
+
+  Optional<RequestProblem> follow(Duration timeout) throws InterruptedException {
+    while (true) {
+      for (Node node : nodes.order(false)) {
+        Connection connection = new Connection(node);
+        RequestProblem problem = connection.read(timeout);
+        if (isEnough || nodes.isClosed()) {
+          return Optional.empty();
+        }
+        // A proxy may answer anything while its nodes are away.
+        if (!problem.isPassing() && !(hasBegun && problem.document().isMissingNode())) {
+          return Optional.of(problem);
+        }
+        if (!connection.hasServed) {
+          problems.put(node, problem);
+        }
+        if (problems.size() == nodes.all.size() && !isInOutage) {
+          isInOutage = true;
+          listener.onOutage(RequestProblem.mostTelling(problems.values()));
+        }
+      }
+      Thread.sleep(RetryPolicy.pause(failedRounds++, Duration.ZERO).toMillis());
+    }
+  }
+
+  /**
+   * The stream of one node. A line is requested when one was taken, so a slow listener slows only
+   * its own connection.
+   */
+  private final class Connection implements Flow.Subscriber<String> {
+    private static final int LINES_AHEAD = 32;
+
+    private final Node node;
+
+    /** Lines, and at last an {@link Answer}. */
+    private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
+
+    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final Map<String, String> fields = new HashMap<>();
+    private boolean hasServed;
+
+    Connection(Node node) {
+      this.node = node;
+    }
+
+    /** Reads to the end, and says what ended it. */
+    RequestProblem read(Duration timeout) throws InterruptedException {
+      Future<?> task =
+          nodes.start(
+              node,
+              lastId.isEmpty() ? call : call.with("Last-Event-ID", lastId),
+              this::body,
+              arrived::add);
+      try {
+        return readLines(timeout.compareTo(longestSilence) < 0 ? timeout : longestSilence);
+      } finally {
+        subscription.thenAccept(Flow.Subscription::cancel);
+        task.cancel(true);
+      }
+    }
+
+    private BodySubscriber<byte[]> body(ResponseInfo response) {
+      return ProblemReader.isSuccess(response.statusCode(), response.headers())
+          ? BodySubscribers.fromLineSubscriber(
+              this, all -> new byte[0], StandardCharsets.UTF_8, null)
+          : BodySubscribers.ofByteArray();
+    }
+
+    private RequestProblem readLines(Duration firstSilence) throws InterruptedException {
+      long heardAt = System.nanoTime();
+      while (!isEnough && !nodes.isClosed()) {
+        Object next = arrived.poll(Node.TICK, TimeUnit.NANOSECONDS);
+        if (next instanceof String line) {
+          Optional<RequestProblem> end = take(line);
+          if (end.isPresent()) {
+            return end.get();
+          }
+          subscription.join().request(1);
+          heardAt = System.nanoTime();
+        } else if (next != null) {
+          return next instanceof Answer.Failed failed
+              ? failed.problem()
+              : ProblemReader.noAnswer(node.endpoint, call, "ended the stream");
+        } else if (System.nanoTime() - heardAt
+                > (hasServed ? longestSilence : firstSilence).toNanos()
+            || isAnotherBetter(heardAt)) {
+          break;
+        }
+      }
+      return ProblemReader.late(node.endpoint, call);
+    }
+
+    /** If all nodes seem silent, it may be this process that is slow. */
+    private boolean isAnotherBetter(long heardAt) {
+      return nodes.all.size() > 1
+          && node.isSilent(heardAt)
+          && nodes.all.stream().anyMatch(other -> other != node && other.probe().getNow(false));
+    }
+
+    /** An event counts when the empty line behind it has come, and its id with it. */
+    private Optional<RequestProblem> take(String line) {
+      if (!line.isEmpty()) {
+        String[] parts = line.split(":", 2);
+        fields.put(parts[0], parts.length == 2 ? parts[1].strip() : "");
+        return Optional.empty();
+      }
+      String name = fields.getOrDefault("event", "");
+      JsonNode data = Json.parse(fields.getOrDefault("data", "").getBytes(StandardCharsets.UTF_8));
+      if (name.equals("end")) {
+        RequestProblem end = ProblemReader.of(node.endpoint, true, data, Duration.ZERO);
+        // The token of this stream has expired or was replaced. The next request may have a new
+        // one.
+        return Optional.of(
+            hasServed && end.status() == 401 ? ProblemReader.late(node.endpoint, call) : end);
+      }
+      if (fields.containsKey("data") && !data.isObject()) {
+        return Optional.of(ProblemReader.foreign(node.endpoint, call, 200));
+      }
+      served();
+      isEnough = data instanceof ObjectNode event && !listener.onEvent(name, event);
+      lastId = fields.getOrDefault("id", lastId);
+      fields.clear();
+      return Optional.empty();
+    }
+
+    private void served() {
+      hasServed = true;
+      hasBegun = true;
+      failedRounds = 0;
+      problems.clear();
+      if (isInOutage) {
+        isInOutage = false;
+        listener.onRecovery();
+      }
+    }
+
+    @Override
+    public void onSubscribe(Flow.Subscription lines) {
+      subscription.complete(lines);
+      lines.request(LINES_AHEAD);
+    }
+
+    @Override
+    public void onNext(String line) {
+      arrived.add(line);
+    }
+
+    @Override
+    public void onError(Throwable thrown) {
+      // The request ends with it too.
+    }
+
+    @Override
+    public void onComplete() {
+      // The request ends too.
+    }
+  }
+}

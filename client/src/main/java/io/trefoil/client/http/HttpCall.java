@@ -1,0 +1,180 @@
+package io.trefoil.client.http;
+
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One HTTP request, which can be sent to any node. Immutable. Paths are percent-encoded ({@link
+ * KeyPath}) and may have a query.
+ */
+public final class HttpCall {
+
+  /** The header that tells a node how long it may try. */
+  public static final String DEADLINE = "Trefoil-Timeout";
+
+  /** The longest time that a node accepts as {@link #DEADLINE}, in seconds. */
+  public static final int LONGEST_DEADLINE_SECONDS = 60;
+
+  /** The header that makes the repetitions of a write one operation. */
+  public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
+  /** Whether a request may be sent again although it may have been done. */
+  public enum Repeat {
+    /** Yes: it changes nothing. */
+    READ,
+    /** Yes: doing it twice does no harm. */
+    ALWAYS,
+    /** As long as the nodes know its Idempotency-Key. */
+    WHILE_KNOWN,
+    /** No. */
+    NEVER
+  }
+
+  private final String method;
+  private final String path;
+  private final byte[] body;
+  private final Map<String, String> headers = new LinkedHashMap<>();
+  private Repeat repeat;
+  private Duration nodeTime = Duration.ofSeconds(2);
+  private Optional<List<String>> fields = Optional.empty();
+
+  private HttpCall(String method, String path, byte[] body) {
+    this.method = method;
+    this.path = path;
+    this.body = body;
+    this.repeat = method.equals("GET") ? Repeat.READ : Repeat.NEVER;
+  }
+
+  /** Any request. The body must not be changed afterwards. */
+  public static HttpCall of(String method, String path, byte[] body) {
+    return new HttpCall(method, path, body);
+  }
+
+  /** A request that reads. */
+  public static HttpCall get(String path) {
+    return of("GET", path, new byte[0]);
+  }
+
+  /** A POST request with JSON, or with empty text for no body. */
+  public static HttpCall post(String path, String json) {
+    return of("POST", path, json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A request that writes a value. */
+  public static HttpCall put(String path, byte[] value) {
+    return of("PUT", path, value);
+  }
+
+  /** A request that deletes. */
+  public static HttpCall delete(String path) {
+    return of("DELETE", path, new byte[0]);
+  }
+
+  /**
+   * The same with a header. With an {@link #IDEMPOTENCY_KEY} a write may be repeated.
+   *
+   * @throws IllegalArgumentException if the value has characters that would not arrive
+   */
+  public HttpCall with(String header, String value) {
+    if (!isPrintable(value)) {
+      throw new IllegalArgumentException(
+          "the header " + header + " cannot have '" + value + "': only ASCII arrives as it is");
+    }
+    HttpCall call =
+        repeated(
+            repeat == Repeat.NEVER && header.equalsIgnoreCase(IDEMPOTENCY_KEY)
+                ? Repeat.WHILE_KNOWN
+                : repeat);
+    call.headers.put(header, value);
+    return call;
+  }
+
+  /**
+   * The same for a request that a healthy node may take this long to answer, such as a long poll.
+   * The default is 2 s. It does not extend the timeout.
+   */
+  public HttpCall taking(Duration longest) {
+    HttpCall call = repeated(repeat);
+    call.nodeTime = longest;
+    return call;
+  }
+
+  /**
+   * The same for a request that succeeds only with a JSON object that has these fields. A missing
+   * one would otherwise count as 0, or as an empty list.
+   */
+  public HttpCall expecting(String... required) {
+    HttpCall call = repeated(repeat);
+    call.fields = Optional.of(List.of(required));
+    return call;
+  }
+
+  /** The same with another rule for repetitions. */
+  public HttpCall repeated(Repeat rule) {
+    HttpCall call = of(method, path, body);
+    call.headers.putAll(headers);
+    call.nodeTime = nodeTime;
+    call.fields = fields;
+    call.repeat = rule;
+    return call;
+  }
+
+  /** The path with its query. */
+  public String path() {
+    return path;
+  }
+
+  /** Whether the request changes nothing. */
+  public boolean isRead() {
+    return repeat == Repeat.READ;
+  }
+
+  Repeat repeat() {
+    return repeat;
+  }
+
+  Duration nodeTime() {
+    return nodeTime;
+  }
+
+  static boolean isPrintable(String text) {
+    return text.chars().allMatch(c -> c >= ' ' && c < 0x7f);
+  }
+
+  Optional<String> flawOf(Answer.Done answer) {
+    if (fields.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!answer.json().isObject()) {
+      return Optional.of("that is not JSON");
+    }
+    return fields.get().stream()
+        .filter(field -> !answer.json().has(field))
+        .findFirst()
+        .map(field -> "without the field '" + field + "'");
+  }
+
+  HttpRequest.Builder to(URI endpoint, Credentials credentials) throws UnknownHostException {
+    HttpRequest.Builder request =
+        Endpoint.request(endpoint, path)
+            .method(
+                method,
+                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+    credentials.addTo(request);
+    headers.forEach(request::setHeader);
+    return request;
+  }
+
+  @Override
+  public String toString() {
+    return method + " " + path;
+  }
+}

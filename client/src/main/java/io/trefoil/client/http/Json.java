@@ -1,0 +1,59 @@
+package io.trefoil.client.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** JSON as the nodes write it. A request that has none does not pay for the start of a mapper. */
+public final class Json {
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  private Json() {}
+
+  /** The document; a missing node if the bytes are no JSON. */
+  static JsonNode parse(byte[] bytes) {
+    try {
+      return MAPPER.readTree(bytes);
+    } catch (IOException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  static byte[] bytes(JsonNode document) {
+    try {
+      return MAPPER.writeValueAsBytes(document);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether a document has the field {@code value} or {@code base64}. */
+  public static boolean hasValue(JsonNode document) {
+    return document.has("value") || document.has("base64");
+  }
+
+  /** The bytes in the field {@code value} or {@code base64}; none without these fields. */
+  public static byte[] value(JsonNode document) {
+    return document.has("base64")
+        ? Base64.getDecoder().decode(document.get("base64").asText())
+        : document.path("value").asText().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Adds a value: as text if that is short. JSON writes a control character with six. */
+  public static ObjectNode putValue(ObjectNode document, byte[] value) {
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();
+      boolean isLong = text.chars().anyMatch(c -> c < ' ' && c != '\n' && c != '\t' && c != '\r');
+      return isLong ? document.put("base64", value) : document.put("value", text);
+    } catch (CharacterCodingException e) {
+      return document.put("base64", value);
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.trefoil.client.http;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Writes keys and other texts into URLs. All bytes except the unreserved characters of RFC 3986 are
+ * percent-encoded; in a path, slashes are left, too. Clients and proxies remove the path segments
+ * "", "." and "..", so a key with one of these is written as a query parameter.
+ */
+public final class KeyPath {
+
+  private static final String UNRESERVED = "-._~";
+
+  private KeyPath() {}
+
+  /**
+   * The path, with a query if the key needs one.
+   *
+   * @param resource the path before the key, such as {@code /v1/kv}
+   */
+  public static String of(String resource, String key) {
+    return fitsPath(key) ? resource + "/" + encode(key, "/") : resource + "?key=" + parameter(key);
+  }
+
+  /** The same with one more query parameter. */
+  public static String of(String resource, String key, String name, String value) {
+    return of(resource, key) + (fitsPath(key) ? "?" : "&") + name + "=" + parameter(value);
+  }
+
+  /** A text as the value of a query parameter. */
+  public static String parameter(String text) {
+    return encode(text, "");
+  }
+
+  /**
+   * The bytes of a text.
+   *
+   * @throws IllegalArgumentException if it has half of a surrogate pair, which Java would turn into
+   *     a question mark
+   */
+  public static byte[] utf8(String text) {
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw new IllegalArgumentException("a text has half of a surrogate pair, so it has no UTF-8");
+    }
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static boolean fitsPath(String key) {
+    return Arrays.stream(key.split("/", -1))
+        .noneMatch(segment -> segment.isEmpty() || segment.equals(".") || segment.equals(".."));
+  }
+
+  private static String encode(String text, String alsoPlain) {
+    StringBuilder encoded = new StringBuilder();
+    for (byte b : utf8(text)) {
+      if (isPlain((char) (b & 0xff), alsoPlain)) {
+        encoded.append((char) b);
+      } else {
+        encoded.append(String.format("%%%02X", b));
+      }
+    }
+    return encoded.toString();
+  }
+
+  private static boolean isPlain(char c, String alsoPlain) {
+    return (c >= 'a' && c <= 'z')
+        || (c >= 'A' && c <= 'Z')
+        || (c >= '0' && c <= '9')
+        || UNRESERVED.indexOf(c) >= 0
+        || alsoPlain.indexOf(c) >= 0;
+  }
+}

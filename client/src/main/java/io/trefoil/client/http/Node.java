@@ -1,0 +1,92 @@
+package io.trefoil.client.http;
+
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * What the client knows about one endpoint.
+ *
+ * <p>A late answer does not tell a frozen node from one that works hard. So when a node has been
+ * quiet for {@link #QUIET}, it is asked something that costs it nothing. It is silent if that takes
+ * as long again, or if it says that it is not ready. All requests and watches share one such probe.
+ */
+final class Node {
+
+  /** In nanoseconds. Half of the time in which a frozen node is left. */
+  static final long QUIET = TimeUnit.MILLISECONDS.toNanos(450);
+
+  /** How often those who wait look at their node, in nanoseconds. */
+  static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
+
+  final URI endpoint;
+  private final Function<Node, CompletableFuture<Boolean>> prober;
+  private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
+  private long probedAt = System.nanoTime() - QUIET;
+  private volatile long heardAt = probedAt;
+  private volatile boolean isSuspect;
+
+  Node(URI endpoint, Function<Node, CompletableFuture<Boolean>> prober) {
+    this.endpoint = endpoint;
+    this.prober = prober;
+  }
+
+  /** It has just served something. */
+  void heard() {
+    heardAt = System.nanoTime();
+    isSuspect = false;
+  }
+
+  /** It is asked last until it is heard again. */
+  void suspect() {
+    isSuspect = true;
+  }
+
+  boolean isSuspect() {
+    return isSuspect;
+  }
+
+  /**
+   * Whether one who has waited since this {@link System#nanoTime} should turn to another node. It
+   * does not block.
+   */
+  synchronized boolean isSilent(long since) {
+    long now = System.nanoTime();
+    if (now - since < QUIET || now - heardAt < QUIET) {
+      return false;
+    }
+    if (!probe().getNow(now - probedAt < QUIET)) {
+      suspect();
+    }
+    return isSuspect;
+  }
+
+  /**
+   * Whether it serves clients now. Finding out takes {@link #QUIET} at most, and ends at the
+   * deadline.
+   */
+  boolean serves(long deadline) throws InterruptedException {
+    return !isSuspect && System.nanoTime() - heardAt < QUIET || awaitProbe(deadline);
+  }
+
+  boolean awaitProbe(long deadline) throws InterruptedException {
+    try {
+      return probe().get(Math.min(QUIET, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      suspect();
+      return false;
+    }
+  }
+
+  /** The probe that is under way or recent, else a new one. */
+  synchronized CompletableFuture<Boolean> probe() {
+    if (probe.isDone() && System.nanoTime() - probedAt >= QUIET) {
+      probedAt = System.nanoTime();
+      probe = prober.apply(this);
+    }
+    return probe;
+  }
+}

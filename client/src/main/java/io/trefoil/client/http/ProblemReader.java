@@ -1,0 +1,130 @@
+package io.trefoil.client.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import javax.net.ssl.SSLHandshakeException;
+
+/**
+ * Finds out from an error, or from a missing answer, whether the operation was done. In doubt the
+ * outcome is unknown, because repeating a write that was done could overwrite a newer value.
+ */
+final class ProblemReader {
+  private static final String PREFIX = "urn:trefoil:problem:";
+  private static final String CONNECT_TIMEOUT = "the connection timed out";
+
+  private ProblemReader() {}
+
+  /** Whether this is a success of a node, and not of another server at the same address. */
+  static boolean isSuccess(int status, HttpHeaders headers) {
+    return status / 100 == 2 && headers.firstValue(Answer.COORDINATOR).isPresent();
+  }
+
+  /** What a complete response means. */
+  static Answer answer(URI endpoint, HttpCall call, HttpResponse<byte[]> response) {
+    int status = response.statusCode();
+    if (isSuccess(status, response.headers())) {
+      var done = new Answer.Done(endpoint, response);
+      return call.flawOf(done)
+          .<Answer>map(
+              flaw ->
+                  new Answer.Failed(
+                      notUnderstood(endpoint, call, status, "sent an answer " + flaw)))
+          .orElse(done);
+    }
+    JsonNode json = Json.parse(response.body());
+    return new Answer.Failed(
+        json.path("type").asText().startsWith(PREFIX)
+            ? of(endpoint, call.isRead(), json, retryAfter(response))
+            : foreign(endpoint, call, status));
+  }
+
+  /** Reads a problem document (RFC 9457). */
+  static RequestProblem of(URI endpoint, boolean isRead, JsonNode json, Duration retryAfter) {
+    String name = json.path("type").asText().replace(PREFIX, "");
+    OutcomeKind outcome = outcome(isRead, OutcomeKind.of(json.path("outcome").asText()));
+    String sentence = json.path("detail").asText(json.path("title").asText(name));
+    return new RequestProblem(
+        name, json.path("status").asInt(), outcome, sentence, retryAfter, endpoint, json);
+  }
+
+  /** The problem of a request that got no answer. */
+  static RequestProblem of(URI endpoint, HttpCall call, IOException thrown) {
+    Throwable first = thrown;
+    while (first.getCause() != null) {
+      first = first.getCause();
+    }
+    if (thrown instanceof HttpConnectTimeoutException) {
+      return unreachable(endpoint, CONNECT_TIMEOUT);
+    }
+    if (thrown instanceof UnknownHostException || first instanceof UnresolvedAddressException) {
+      return unreachable(endpoint, "its host name cannot be resolved");
+    }
+    if (thrown instanceof ConnectException) {
+      return unreachable(endpoint, "the connection was refused");
+    }
+    if (thrown instanceof SSLHandshakeException) {
+      return unreachable(endpoint, "no TLS connection (" + first.getMessage() + ")");
+    }
+    return noAnswer(endpoint, call, "closed the connection before it answered");
+  }
+
+  static boolean isConnectTimeout(RequestProblem problem) {
+    return problem.status() == 0 && problem.sentence().endsWith(CONNECT_TIMEOUT);
+  }
+
+  private static RequestProblem unreachable(URI endpoint, String reason) {
+    return RequestProblem.notDone(
+        "unreachable", endpoint + " cannot be reached: " + reason, endpoint);
+  }
+
+  static RequestProblem late(URI endpoint, HttpCall call) {
+    return noAnswer(endpoint, call, "did not answer in time");
+  }
+
+  static RequestProblem noAnswer(URI endpoint, HttpCall call, String reason) {
+    String sentence = endpoint + " " + reason;
+    return RequestProblem.notDone("no-answer", sentence, endpoint)
+        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), sentence);
+  }
+
+  static RequestProblem foreign(URI endpoint, HttpCall call, int status) {
+    return notUnderstood(
+        endpoint, call, status, "answered with status " + status + ", but not like a Trefoil node");
+  }
+
+  private static RequestProblem notUnderstood(
+      URI endpoint, HttpCall call, int status, String what) {
+    boolean isRefusal = status >= 300 && status < 500;
+    OutcomeKind outcome =
+        isRefusal ? OutcomeKind.NONE : outcome(call.isRead(), OutcomeKind.UNKNOWN);
+    return new RequestProblem(
+        "not-understood",
+        status,
+        outcome,
+        endpoint + " " + what,
+        Duration.ZERO,
+        endpoint,
+        MissingNode.getInstance());
+  }
+
+  /** A read changes nothing, so its outcome is never unknown. */
+  private static OutcomeKind outcome(boolean isRead, OutcomeKind reported) {
+    return isRead && reported == OutcomeKind.UNKNOWN ? OutcomeKind.NONE : reported;
+  }
+
+  private static Duration retryAfter(HttpResponse<?> response) {
+    String seconds = response.headers().firstValue("Retry-After").orElse("");
+    return seconds.matches("[0-9]{1,4}")
+        ? Duration.ofSeconds(Long.parseLong(seconds))
+        : Duration.ZERO;
+  }
+}

@@ -1,0 +1,103 @@
+package io.trefoil.client.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Why a request failed, as a node reported it or as the client noticed.
+ *
+ * @param name the last part of the problem's {@code urn:trefoil:problem:NAME}; or, from the client,
+ *     {@code unreachable}, {@code no-answer}, {@code not-understood}, {@code timeout}, {@code
+ *     contended}, {@code interrupted} or {@code closed}
+ * @param status the HTTP status; 0 if there was no answer
+ * @param outcome whether the operation was done
+ * @param sentence what is wrong
+ * @param retryAfter how long to wait before the request is repeated; zero if the node did not say
+ * @param endpoint the node that was asked
+ * @param document the problem document as received; a missing node if there was none
+ */
+public record RequestProblem(
+    String name,
+    int status,
+    OutcomeKind outcome,
+    String sentence,
+    Duration retryAfter,
+    URI endpoint,
+    JsonNode document) {
+
+  /** A problem that the client noticed, after which nothing was done. */
+  public static RequestProblem notDone(String name, String sentence, URI endpoint) {
+    return new RequestProblem(
+        name, 0, OutcomeKind.NONE, sentence, Duration.ZERO, endpoint, MissingNode.getInstance());
+  }
+
+  /**
+   * Whether the same request may succeed later or at another node: nothing was done, the request
+   * itself is valid, and its caller has not stopped it.
+   */
+  public boolean isWorthRepeating() {
+    return outcome == OutcomeKind.NONE && isPassing();
+  }
+
+  /** Whether the cause may go away by itself. */
+  boolean isPassing() {
+    return status == 0
+        ? !name.equals("interrupted") && !name.equals("closed")
+        : status == 408 || status == 429 || status >= 500;
+  }
+
+  /** The sentence, the replicas that did not answer, and the version of the key. */
+  public String message() {
+    List<String> missing = new ArrayList<>();
+    document.path("missing").forEach(node -> missing.add(node.asText()));
+    return sentence
+        + (missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".")
+        + (document.has("version")
+            ? " The key's ETag is " + document.get("version").asText() + "."
+            : "");
+  }
+
+  RequestProblem with(OutcomeKind newOutcome, String newSentence) {
+    return new RequestProblem(
+        name, status, newOutcome, newSentence, retryAfter, endpoint, document);
+  }
+
+  /** This problem after an attempt that may have done the write: "not done" is not true then. */
+  RequestProblem after(RequestProblem doubt) {
+    return outcome != OutcomeKind.NONE
+        ? this
+        : doubt.with(OutcomeKind.UNKNOWN, doubt.sentence + " (another attempt: " + message() + ")");
+  }
+
+  /**
+   * The problem that explains most: what a node says about the cluster, then what it says about
+   * itself, then what another server says. If nobody answered, each node is named.
+   */
+  static RequestProblem mostTelling(Collection<RequestProblem> problems) {
+    RequestProblem best =
+        Collections.max(problems, Comparator.comparingInt(RequestProblem::weight));
+    return best.status != 0
+        ? best
+        : best.with(
+            best.outcome,
+            problems.stream().map(RequestProblem::sentence).collect(Collectors.joining("; ")));
+  }
+
+  int weight() {
+    if (document.isMissingNode()) {
+      return status == 0 ? 0 : 1;
+    }
+    if (name.equals("not-ready")) {
+      return 2;
+    }
+    return document.has("missing") ? 4 : 3;
+  }
+}
