@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
 
 /// The headers that every answer has, and those that end its connection.
 final class AnswerHeaders {
@@ -27,9 +28,14 @@ final class AnswerHeaders {
   /// Has nginx pass each event on at once.
   private static final String UNBUFFERED = "X-Accel-Buffering";
 
-  private final NodeFacade node;
+  /// For how long a client may repeat a write. Only the root has it.
+  private static final String IDEMPOTENCY_TIME = "Trefoil-Idempotency-Time";
 
-  AnswerHeaders(NodeFacade node) {
+  private final NodeFacade node;
+  private final Duration idempotencyTime;
+
+  AnswerHeaders(NodeFacade node, Duration idempotencyTime) {
+    this.idempotencyTime = idempotencyTime;
     this.node = node;
   }
 
@@ -49,6 +55,9 @@ final class AnswerHeaders {
     }
     if (!isRoot && response.headers().contains(HttpHeaders.ALLOW)) {
       response.putHeader(HttpHeaders.ALLOW, ApiEndpoint.of(target).allow);
+    }
+    if (isRoot) {
+      response.putHeader(IDEMPOTENCY_TIME, idempotencyTime.toMillis() + "ms");
     }
     response.putHeader(COORDINATOR, node.name());
     response.putHeader(EPOCH, Long.toString(node.epoch()));

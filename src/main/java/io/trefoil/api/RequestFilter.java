@@ -14,6 +14,7 @@ import io.trefoil.api.http.ValueBody;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientNetwork;
@@ -85,11 +86,12 @@ public class RequestFilter {
       VertxHttpConfig config,
       UnreadAnswers unreadAnswers,
       Authenticator tokens,
-      ScrapeLimit scrapes) {
+      ScrapeLimit scrapes,
+      TrefoilSettings settings) {
     this.scrapes = scrapes;
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
-    this.headers = new AnswerHeaders(node);
+    this.headers = new AnswerHeaders(node, settings.idempotencyTime());
     this.rootPage = new RootPage(node);
     this.isCorsEnabled = config.cors().enabled();
     this.isAllowedSite = isCorsEnabled ? allowedSites(config.cors().origins()) : _ -> false;

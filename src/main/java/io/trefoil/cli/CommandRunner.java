@@ -4,6 +4,7 @@ import io.trefoil.cli.backup.BackupCommand;
 import io.trefoil.cli.backup.RestoreCommand;
 import io.trefoil.cli.bench.BenchCommand;
 import io.trefoil.cli.bench.BenchStoreCommand;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.cluster.AwaitStableCommand;
 import io.trefoil.cli.cluster.ClusterCommand;
 import io.trefoil.cli.cluster.CouncilCommand;
@@ -46,6 +47,7 @@ import io.trefoil.cli.simulate.LabSpeedCommand;
 import io.trefoil.cli.simulate.LabStoreCommand;
 import io.trefoil.cli.simulate.LabTracesCommand;
 import io.trefoil.cli.simulate.SimulateCommand;
+import io.trefoil.client.TrefoilException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -239,7 +241,8 @@ public final class CommandRunner {
 
   /// Nobody interrupts a command. If it ends by an interrupt, that is a defect, too.
   private static int failed(Console console, Exception thrown, ParseResult parsed) {
-    if (!(thrown instanceof CommandFailedException failure)) {
+    Exception known = thrown instanceof TrefoilException e ? Failures.of(e.problem()) : thrown;
+    if (!(known instanceof CommandFailedException failure)) {
       console.message("this is a defect of the program; please report the lines below");
       thrown.printStackTrace(console.err());
       return ExitCode.DEFECT.code();

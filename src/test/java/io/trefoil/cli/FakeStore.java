@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trefoil.Ports;
-import io.trefoil.cli.client.KeyPath;
-import io.trefoil.core.model.Key;
+import io.trefoil.client.http.KeyPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -99,6 +98,11 @@ public final class FakeStore implements AutoCloseable {
   private void handle(HttpExchange exchange) {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readAllBytes();
+      if (exchange.getRequestMethod().equals("OPTIONS")) {
+        // A probe, which a client sends or not, depending on the time.
+        answer(exchange, 204, new byte[0]);
+        return;
+      }
       requests.add(described(exchange));
       exchange.getResponseHeaders().set("Trefoil-Coordinator", "node-1");
       exchange.getResponseHeaders().set("Trefoil-Epoch", "1");
@@ -142,7 +146,7 @@ public final class FakeStore implements AutoCloseable {
     ObjectNode answer = mapper.createObjectNode();
     ArrayNode outcomes = answer.putArray("outcomes");
     for (JsonNode operation : mapper.readTree(body).path("operations")) {
-      String at = KeyPath.of("/v1/kv", new Key(operation.path("key").asText()));
+      String at = KeyPath.of("/v1/kv", operation.path("key").asText());
       byte[] value =
           operation.has("base64")
               ? operation.get("base64").binaryValue()

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.trefoil.cli.client.Answer;
+import io.trefoil.client.http.Answer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

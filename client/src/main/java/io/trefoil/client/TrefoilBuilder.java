@@ -45,14 +45,18 @@ public final class TrefoilBuilder {
   /** The token for the nodes. */
   public TrefoilBuilder token(String text) {
     token = Optional.of(text.strip());
+    tokenFile = Optional.empty();
     return this;
   }
 
   /**
    * A file with the token, in place of {@link #token}. A new token in it is used within a second,
    * and at once if a node refuses the old one.
+   *
+   * @throws IllegalArgumentException if it cannot be read now, or has no token
    */
   public TrefoilBuilder tokenFile(Path file) {
+    token = Optional.of(Credentials.readToken(file));
     tokenFile = Optional.of(file);
     return this;
   }
@@ -96,8 +100,7 @@ public final class TrefoilBuilder {
   /**
    * The client. It connects when it is first used.
    *
-   * @throws IllegalArgumentException without an endpoint, or if a header, the token or its file is
-   *     wrong
+   * @throws IllegalArgumentException without an endpoint, or if a header or the token is wrong
    */
   public Trefoil build() {
     if (endpoints.isEmpty()) {

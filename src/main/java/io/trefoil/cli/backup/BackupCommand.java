@@ -6,12 +6,12 @@ import io.trefoil.cli.backup.file.DamagedBackupException;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.client.Trefoil;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class BackupCommand implements Callable<Integer> {
     int clients = options.clients();
     String prefix = options.prefix();
     try (BackupFolder folder = BackupFolder.open(directory);
-        StoreClient client = nodes.client()) {
+        Trefoil client = nodes.bulk(options.patience())) {
       ClusterRecords cluster = options.cluster(client);
       Optional<Manifest> before = folder.finished(cluster.state().origin(), prefix);
       if (before.isPresent() && !resume) {

@@ -7,7 +7,7 @@ import io.trefoil.cli.backup.file.PartitionRange;
 import io.trefoil.cli.backup.file.RecordsWriter;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
-import io.trefoil.cli.batch.Workers;
+import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.core.model.Key;

@@ -4,19 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.KeyOperation;
-import io.trefoil.cli.batch.KeyResult;
-import io.trefoil.cli.batch.RetryPolicy;
-import io.trefoil.cli.batch.RetryingClient;
-import io.trefoil.cli.client.Answer;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
-import io.trefoil.cli.client.OutcomeKind;
-import io.trefoil.cli.client.RequestProblem;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.Value;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.KeyPath;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.OutcomeKind;
+import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import java.net.URI;
 import java.time.Instant;
@@ -26,13 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Reads and writes the records of a running cluster, for backup and restore. Requests are repeated
-/// as a [RetryPolicy] says; after that they fail with a [CommandFailedException]. Safe for many
-/// threads.
+/// as the client says; after that they fail with a [CommandFailedException]. Safe for many threads.
 public final class ClusterRecords {
 
   /// A store takes no shorter `ttl`.
@@ -43,10 +40,7 @@ public final class ClusterRecords {
 
   private static final String CLUSTER = "/v1/cluster";
 
-  private final StoreClient client;
-  private final RetryingClient retryingClient;
-  private final BatchClient batchClient;
-  private final AtomicLong requests = new AtomicLong();
+  private final Transport client;
 
   /// One page of a partition's keys.
   ///
@@ -68,16 +62,14 @@ public final class ClusterRecords {
 
   /// The records of the cluster that a client is connected to. Writes have an Idempotency-Key, so
   /// they can be repeated even if their outcome is unknown.
-  public ClusterRecords(StoreClient client, RetryPolicy retryPolicy) {
-    this.client = client;
-    this.retryingClient = new RetryingClient(client, retryPolicy);
-    this.batchClient = new BatchClient(client, retryPolicy);
+  public ClusterRecords(Trefoil client) {
+    this.client = client.transport();
   }
 
   /// Checks that the nodes belong to one cluster, as far as they answer.
   ///
   /// @throws CommandFailedException if they belong to several
-  void requireOneCluster() throws InterruptedException {
+  void requireOneCluster() {
     Map<String, URI> clusters = new LinkedHashMap<>();
     for (URI endpoint : client.endpoints()) {
       if (client.send(endpoint, HttpCall.get(CLUSTER)) instanceof Answer.Done view
@@ -95,13 +87,13 @@ public final class ClusterRecords {
   }
 
   /// The number of partitions.
-  public int partitions() throws InterruptedException {
+  public int partitions() {
     return state().origin().partitions();
   }
 
   /// The state of the cluster now.
-  ClusterState state() throws InterruptedException {
-    JsonNode view = done(send(HttpCall.get(CLUSTER))).json();
+  ClusterState state() {
+    JsonNode view = done(client.send(HttpCall.get(CLUSTER).expecting())).json();
     if (!view.hasNonNull("id")) {
       throw new CommandFailedException(
           ExitCode.NOT_DONE, "the cluster is not founded yet: it has no cluster map");
@@ -115,21 +107,21 @@ public final class ClusterRecords {
   }
 
   /// One page of a partition's keys.
-  Keys keys(int partition, Optional<Key> after) throws InterruptedException {
+  Keys keys(int partition, Optional<Key> after) {
     String path = "/v1/cluster/partitions/" + partition + "/keys";
     String query = after.map(key -> "?after=" + KeyPath.parameter(key.text())).orElse("");
     return keys(path + query, "");
   }
 
   /// One page of the keys with a prefix.
-  Keys keys(String prefix, Optional<Key> after) throws InterruptedException {
+  Keys keys(String prefix, Optional<Key> after) {
     String from = after.map(key -> "&after=" + KeyPath.parameter(key.text())).orElse("");
     return keys("/v1/kv?prefix=" + KeyPath.parameter(prefix) + from, "/key");
   }
 
   /// @param pointer where an element of the page has its key
-  private Keys keys(String path, String pointer) throws InterruptedException {
-    JsonNode json = done(send(HttpCall.get(path))).json("keys");
+  private Keys keys(String path, String pointer) {
+    JsonNode json = done(client.send(HttpCall.get(path).expecting("keys"))).json();
     List<Key> keys = new ArrayList<>();
     json.path("keys").forEach(key -> keys.add(new Key(key.at(pointer).asText())));
     return new Keys(
@@ -140,8 +132,9 @@ public final class ClusterRecords {
   }
 
   /// The records of keys, by linearizable reads; empty for a key that has no value.
-  List<Optional<SavedRecord>> read(List<Key> keys) throws InterruptedException {
-    List<KeyResult> results = run(keys.stream().map(KeyOperation::get).toList());
+  List<Optional<SavedRecord>> read(List<Key> keys) {
+    List<KeyResult> results =
+        run(keys.stream().map(key -> Operation.get(key.text()).json()).toList());
     List<Optional<SavedRecord>> records = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
       Key key = keys.get(i);
@@ -168,17 +161,16 @@ public final class ClusterRecords {
   }
 
   /// Writes records, except those whose keys already have a value.
-  List<Creation> create(List<SavedRecord> records) throws InterruptedException {
+  List<Creation> create(List<SavedRecord> records) {
     return write(records, operation -> operation.put("ifNoneMatch", "*"));
   }
 
   /// Writes records, and replaces existing values.
-  void overwrite(List<SavedRecord> records) throws InterruptedException {
+  void overwrite(List<SavedRecord> records) {
     var _ = write(records, operation -> operation);
   }
 
-  private List<Creation> write(List<SavedRecord> records, UnaryOperator<ObjectNode> condition)
-      throws InterruptedException {
+  private List<Creation> write(List<SavedRecord> records, UnaryOperator<ObjectNode> condition) {
     List<ObjectNode> operations =
         records.stream().map(ClusterRecords::operation).map(condition).toList();
     List<KeyResult> results = run(operations);
@@ -199,7 +191,8 @@ public final class ClusterRecords {
 
   private static ObjectNode operation(SavedRecord saved) {
     ObjectNode operation =
-        KeyOperation.put(saved.key(), saved.value())
+        Operation.put(saved.key().text(), Value.of(saved.value()))
+            .json()
             .put("contentType", saved.contentType())
             .put("idempotencyKey", UUID.randomUUID().toString());
     return saved.expiresAtMillis() == 0
@@ -215,12 +208,8 @@ public final class ClusterRecords {
     return left < LONG_TTL_MILLIS ? left + "ms" : left / 1000 + "s";
   }
 
-  private List<KeyResult> run(List<ObjectNode> operations) throws InterruptedException {
-    return batchClient.run(operations, requests.getAndIncrement());
-  }
-
-  private Answer send(HttpCall call) throws InterruptedException {
-    return retryingClient.send(call, requests.getAndIncrement()).answer();
+  private List<KeyResult> run(List<ObjectNode> operations) {
+    return client.batch(operations, false);
   }
 
   private static Answer.Done done(Answer answer) {

@@ -1,9 +1,8 @@
 package io.trefoil.cli.backup;
 
-import io.trefoil.cli.batch.RetryPolicy;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.client.Trefoil;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -51,15 +50,19 @@ final class CopyOptions {
     return clients;
   }
 
+  /// How long a request is repeated.
+  ///
+  /// @throws CommandFailedException if it is below 0
+  Duration patience() {
+    OptionCheck.atLeast("--patience", patienceSeconds, 0);
+    return Duration.ofSeconds(patienceSeconds);
+  }
+
   /// The records of the cluster that a client is connected to.
   ///
-  /// @throws CommandFailedException if the time for retries is below 0, or the nodes belong to
-  ///   several clusters
-  ClusterRecords cluster(StoreClient client) throws InterruptedException {
-    OptionCheck.atLeast("--patience", patienceSeconds, 0);
-    RetryPolicy retryPolicy =
-        RetryPolicy.of(Duration.ofSeconds(patienceSeconds), RetryPolicy.KNOWN);
-    ClusterRecords cluster = new ClusterRecords(client, retryPolicy);
+  /// @throws CommandFailedException if the nodes belong to several clusters
+  ClusterRecords cluster(Trefoil client) {
+    ClusterRecords cluster = new ClusterRecords(client);
     cluster.requireOneCluster();
     return cluster;
   }

@@ -9,13 +9,13 @@ import io.trefoil.cli.backup.file.DamagedBackupException;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.client.Trefoil;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -137,7 +137,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private ExitCode restore(Backup backup, int clients) throws IOException, InterruptedException {
-    try (StoreClient client = nodes.client()) {
+    try (Trefoil client = nodes.bulk(options.patience())) {
       return restore(backup, options.cluster(client), clients);
     }
   }

@@ -4,12 +4,12 @@ import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.backup.file.RecordsReader;
 import io.trefoil.cli.backup.file.SavedRecord;
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.Workers;
 import io.trefoil.cli.client.LockKeys;
+import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.client.http.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -226,7 +226,7 @@ final class RestoreRun {
     long soon = System.currentTimeMillis() + ClusterRecords.LEAST_TTL_MILLIS;
     List<SavedRecord> group = new ArrayList<>();
     long bytes = 0;
-    while (group.size() < BatchClient.MOST_OPERATIONS && bytes < BatchClient.MOST_BYTES) {
+    while (group.size() < Transport.MOST_OPERATIONS && bytes < Transport.MOST_BYTES) {
       Optional<SavedRecord> saved = reader.next();
       if (saved.isEmpty()) {
         return group;

@@ -1,8 +1,8 @@
 package io.trefoil.cli.bench;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.ClientTls;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.KeyPath;
 import io.trefoil.core.model.Key;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -81,6 +81,6 @@ final class TrefoilClient implements BenchedStore {
         .setPort(endpoint.getPort() < 0 ? port : endpoint.getPort())
         .setTimeout(timeoutMillis)
         .setMethod(method)
-        .setURI(KeyPath.of(endpoint.getRawPath() + "/v1/kv", key));
+        .setURI(KeyPath.of(endpoint.getRawPath() + "/v1/kv", key.text()));
   }
 }

@@ -2,6 +2,7 @@ package io.trefoil.cli.client;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.http.Endpoint;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.io.Reader;

@@ -41,15 +41,15 @@ public record ClientTls(TrustManagerFactory trust, Optional<KeyManagerFactory> i
     }
   }
 
-  /// Has all connections of this process from now on use it.
-  void install() {
+  /// The same as Java's HTTP client takes it.
+  SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           identity.map(KeyManagerFactory::getKeyManagers).orElse(null),
           trust.getTrustManagers(),
           null);
-      SSLContext.setDefault(context);
+      return context;
     } catch (GeneralSecurityException error) {
       throw new IllegalStateException("every Java has TLS", error);
     }

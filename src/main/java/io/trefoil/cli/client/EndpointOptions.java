@@ -1,9 +1,19 @@
 package io.trefoil.cli.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.local.ClusterFile;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Outcome;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilBuilder;
+import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.Credentials;
+import io.trefoil.client.http.Endpoint;
+import io.trefoil.client.http.HttpCall;
 import io.trefoil.core.operation.Request;
 import java.net.URI;
 import java.nio.file.Path;
@@ -13,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -33,8 +42,8 @@ public final class EndpointOptions {
       paramLabel = "URL",
       converter = EndpointConverter.class,
       description =
-          "The address of a node, or several with commas between them. The next node is tried only"
-              + " if nothing was done at the last one. Default: TREFOIL_ENDPOINT, else"
+          "The address of a node, or several with commas between them. The next node is asked if"
+              + " one fails or is frozen. Default: TREFOIL_ENDPOINT, else"
               + " all nodes of a running 'trefoil local', else http://localhost:8080.")
   private List<URI> given;
 
@@ -43,7 +52,7 @@ public final class EndpointOptions {
       paramLabel = "SECONDS",
       defaultValue = "10",
       description =
-          "How long to wait for an answer from one node. Default: ${DEFAULT-VALUE}. With more, the"
+          "How long a request may take, at all nodes. Default: ${DEFAULT-VALUE}. With more, the"
               + " node also tries for longer in put, get and delete.")
   private int timeoutSeconds;
 
@@ -86,19 +95,25 @@ public final class EndpointOptions {
   private String context;
 
   private ClientProfile profile;
+  private List<String> fileHeaders;
 
   /// The headers that are sent with each request: names and values, alternating.
   ///
   /// @throws CommandFailedException if a file is wrong
   public List<String> headers() {
-    List<String> headers = new ArrayList<>();
-    try {
-      file(headerFile, "header-file").ifPresent(file -> headers.addAll(HeaderFile.read(file)));
-      file(tokenFile, "token-file").ifPresent(file -> headers.addAll(HeaderFile.ofToken(file)));
-      return headers;
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
+    List<String> headers = new ArrayList<>(ofHeaderFile());
+    checked(() -> file(tokenFile, "token-file").map(Credentials::readToken))
+        .ifPresent(token -> headers.addAll(List.of("Authorization", "Bearer " + token)));
+    return headers;
+  }
+
+  /// The file is read once, because it may be a pipe.
+  private List<String> ofHeaderFile() {
+    if (fileHeaders == null) {
+      fileHeaders =
+          checked(() -> file(headerFile, "header-file").map(HeaderFile::read).orElse(List.of()));
     }
+    return fileHeaders;
   }
 
   /// What is set for https; empty if nothing is.
@@ -107,13 +122,9 @@ public final class EndpointOptions {
   public Optional<ClientTls> tls() {
     Optional<Path> trusted = file(authorities, "ca");
     Optional<Path> own = file(certificate, "cert");
-    try {
-      return trusted.isEmpty() && own.isEmpty()
-          ? Optional.empty()
-          : Optional.of(ClientTls.read(trusted, own));
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
-    }
+    return trusted.isEmpty() && own.isEmpty()
+        ? Optional.empty()
+        : Optional.of(checked(() -> ClientTls.read(trusted, own)));
   }
 
   /// The nodes, in the order given.
@@ -128,11 +139,8 @@ public final class EndpointOptions {
   }
 
   private List<URI> defaultEndpoints() {
-    try {
-      return Endpoint.parseAll(profile().endpoint().orElseGet(EndpointOptions::onThisMachine));
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
-    }
+    return checked(
+        () -> Endpoint.parseAll(profile().endpoint().orElseGet(EndpointOptions::onThisMachine)));
   }
 
   private static String onThisMachine() {
@@ -154,7 +162,7 @@ public final class EndpointOptions {
     return profile;
   }
 
-  /// How long to wait for an answer from one node.
+  /// How long a request may take, at all nodes together.
   ///
   /// @throws CommandFailedException if the timeout is less than a second
   public Duration timeout() {
@@ -162,66 +170,73 @@ public final class EndpointOptions {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /// A client for these nodes. The caller closes it.
+  /// Begins a client for these nodes, which repeats requests until the timeout.
   ///
-  /// @throws CommandFailedException if the timeout is less than a second
-  public StoreClient client() {
+  /// @throws CommandFailedException if an option or a file is wrong
+  public TrefoilBuilder builder() {
+    TrefoilBuilder builder = Trefoil.builder().timeout(timeout()).endpoints(endpoints());
+    List<String> headers = ofHeaderFile();
+    for (int i = 0; i < headers.size(); i += 2) {
+      builder.header(headers.get(i), headers.get(i + 1));
+    }
+    file(tokenFile, "token-file").ifPresent(file -> checked(() -> builder.tokenFile(file)));
+    tls().map(ClientTls::context).ifPresent(builder::sslContext);
+    return builder;
+  }
+
+  /// A client that asks each node once. The caller closes it.
+  public Trefoil client() {
     return client(Duration.ZERO);
   }
 
-  /// A client for requests that make a node wait before it answers.
-  ///
-  /// @param nodeWaits how long the node waits, in addition to the timeout
-  /// @throws CommandFailedException if the timeout is less than a second
-  public StoreClient client(Duration nodeWaits) {
-    return client(timeout().plus(nodeWaits), headers());
+  /// The same for requests that a node may take this much longer to answer.
+  public Trefoil client(Duration nodeWaits) {
+    return builder().patience(Duration.ZERO).timeout(timeout().plus(nodeWaits)).build();
   }
 
-  private StoreClient client(Duration timeout, List<String> headers) {
-    tls().ifPresent(ClientTls::install);
-    return new StoreClient(endpoints(), timeout, headers);
+  /// A client for many requests, each of which is repeated for this long. The caller closes it.
+  public Trefoil bulk(Duration patience) {
+    return builder().bulk().patience(patience).timeout(timeout().plus(patience)).build();
   }
 
-  /// A reader for the events of these nodes. The caller closes it.
+  /// Sends one request.
   ///
-  /// @throws CommandFailedException if the timeout is less than a second, or if a file is wrong
-  public EventStreamReader events() {
-    tls().ifPresent(ClientTls::install);
-    return new EventStreamReader(headers(), timeout());
-  }
-
-  /// Sends one request to the nodes, one after the other, until one of them answers it.
-  ///
-  /// @throws CommandFailedException if no node carried out the request
+  /// @throws CommandFailedException if no node carried it out
   public Answer.Done send(HttpCall call) {
-    return send(call, this::client);
-  }
-
-  /// The same for an operation on one key. A timeout above the default raises the node's deadline.
-  ///
-  /// @throws CommandFailedException if no node carried out the request
-  public Answer.Done sendOperation(HttpCall call) {
-    return send(call, () -> client(timeout(), withDeadline(headers())));
-  }
-
-  /// A deadline in the header file takes precedence.
-  private List<String> withDeadline(List<String> headers) {
-    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.LONGEST_DEADLINE_SECONDS);
-    if (seconds * 1_000 <= Request.DEFAULT_TIMEOUT_MILLIS
-        || headers.stream().anyMatch(HttpCall.DEADLINE::equalsIgnoreCase)) {
-      return headers;
+    try (Trefoil store = client()) {
+      return checked(() -> store.send(call));
     }
-    return Stream.concat(headers.stream(), Stream.of(HttpCall.DEADLINE, seconds + "s")).toList();
   }
 
-  private static Answer.Done send(HttpCall call, Supplier<StoreClient> clients) {
-    try (StoreClient client = clients.get()) {
-      return client.send(call).orThrow();
+  /// The same for a request whose answer is JSON with these fields.
+  public JsonNode json(HttpCall call, String... required) {
+    return send(call.expecting(required)).json();
+  }
+
+  /// The same for an operation on one key. A timeout above the default raises the node's deadline,
+  /// unless the header file sets one.
+  public <T> Outcome.Done<T> run(Operation<T> operation) {
+    TrefoilBuilder builder = builder().patience(Duration.ZERO);
+    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.LONGEST_DEADLINE_SECONDS);
+    if (seconds * 1_000 > Request.DEFAULT_TIMEOUT_MILLIS
+        && ofHeaderFile().stream().noneMatch(HttpCall.DEADLINE::equalsIgnoreCase)) {
+      builder.header(HttpCall.DEADLINE, seconds + "s");
+    }
+    try (Trefoil store = builder.build()) {
+      return switch (checked(() -> store.run(operation))) {
+        case Outcome.Done<T> done -> done;
+        case Outcome.Failed<T> failed -> throw Failures.of(failed.problem());
+      };
+    }
+  }
+
+  private static <T> T checked(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (TrefoilException e) {
+      throw Failures.of(e.problem());
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailedException(ExitCode.UNKNOWN, "interrupted before an answer arrived");
     }
   }
 

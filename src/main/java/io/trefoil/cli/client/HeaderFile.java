@@ -1,8 +1,8 @@
 package io.trefoil.cli.client;
 
+import io.trefoil.client.http.Credentials;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +17,6 @@ final class HeaderFile {
 
   private static final Pattern HEADER =
       Pattern.compile("([!#$%&'*+.^_`|~A-Za-z0-9-]+):[ \\t]*([\\x20-\\x7e]+)");
-
-  /// As in RFC 6750.
-  private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
 
   private HeaderFile() {}
 
@@ -38,7 +35,7 @@ final class HeaderFile {
           throw new IllegalArgumentException(
               "line " + number + " of " + file + " is not of the form 'Name: value'");
         }
-        if (!canBeSet(header.group(1))) {
+        if (!Credentials.canBeSet(header.group(1))) {
           throw new IllegalArgumentException(
               "line " + number + " of " + file + ": " + header.group(1) + " cannot be set");
         }
@@ -47,31 +44,6 @@ final class HeaderFile {
       }
     }
     return headers;
-  }
-
-  /// Some headers are set for each request.
-  private static boolean canBeSet(String name) {
-    if (name.equalsIgnoreCase(Endpoint.HOST)) {
-      return false;
-    }
-    try {
-      var _ = HttpRequest.newBuilder().header(name, "");
-      return true;
-    } catch (IllegalArgumentException _) {
-      return false;
-    }
-  }
-
-  /// The header for a token, which is all that the file has.
-  ///
-  /// @return its name and value
-  /// @throws IllegalArgumentException if the file cannot be read or has no token
-  static List<String> ofToken(Path file) {
-    List<String> words = lines(file).stream().filter(line -> !line.isBlank()).toList();
-    if (words.size() != 1 || !TOKEN.matcher(words.getFirst().strip()).matches()) {
-      throw new IllegalArgumentException(file + " must have one line, with a token");
-    }
-    return List.of("Authorization", "Bearer " + words.getFirst().strip());
   }
 
   private static List<String> lines(Path file) {

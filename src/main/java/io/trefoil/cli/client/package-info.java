@@ -1,2 +1,2 @@
-/// The HTTP client that all commands share. Begin with [StoreClient].
+/// The HTTP client that all commands share. Begin with [Trefoil].
 package io.trefoil.cli.client;

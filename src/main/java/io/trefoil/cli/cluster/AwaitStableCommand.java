@@ -2,13 +2,13 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -67,7 +67,7 @@ public final class AwaitStableCommand implements Callable<Integer> {
     while (true) {
       CommandFailedException failure;
       try {
-        JsonNode view = nodes.send(HttpCall.get("/v1/cluster")).json("stable");
+        JsonNode view = nodes.json(HttpCall.get("/v1/cluster"), "stable");
         if (view.path("stable").asBoolean()) {
           return view;
         }

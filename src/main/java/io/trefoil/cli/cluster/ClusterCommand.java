@@ -2,10 +2,10 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.http.HttpCall;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +45,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    JsonNode view = nodes.send(HttpCall.get("/v1/cluster")).json("members");
+    JsonNode view = nodes.json(HttpCall.get("/v1/cluster"), "members");
     if (output.json()) {
       if (watch) {
         console.print(view.toString());

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.http.HttpCall;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,8 +66,7 @@ public final class CouncilForceCommand implements Callable<Integer> {
     if (!yes) {
       throw new CommandFailedException(ExitCode.USAGE, "nothing was done; add --yes to do it");
     }
-    JsonNode view =
-        nodes.send(HttpCall.post("/v1/cluster/council:force", body().toString())).json();
+    JsonNode view = nodes.json(HttpCall.post("/v1/cluster/council:force", body().toString()));
     if (output.json()) {
       console.json(view);
     } else {

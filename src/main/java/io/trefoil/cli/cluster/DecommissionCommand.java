@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -65,7 +65,7 @@ public final class DecommissionCommand implements Callable<Integer> {
     if (lost) {
       return giveUp();
     }
-    JsonNode member = nodes.send(HttpCall.member(name, "decommission")).json("replicas");
+    JsonNode member = nodes.json(MemberOrder.of(name, "decommission"), "replicas");
     if (watch) {
       member = awaitEmpty(member);
     }
@@ -82,7 +82,7 @@ public final class DecommissionCommand implements Callable<Integer> {
   }
 
   private int giveUp() {
-    nodes.send(HttpCall.member(name, "give-up"));
+    nodes.send(MemberOrder.of(name, "give-up"));
     if (output.json()) {
       console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
     } else {
@@ -112,7 +112,7 @@ public final class DecommissionCommand implements Callable<Integer> {
   /// The member as it is now. If it is not in the map any more, it stores nothing. A node without a
   /// map, or with an older one, cannot tell.
   private JsonNode next(JsonNode member) {
-    JsonNode cluster = nodes.send(HttpCall.get("/v1/cluster")).json("members");
+    JsonNode cluster = nodes.json(HttpCall.get("/v1/cluster"), "members");
     if (cluster.path("epoch").asLong() < epoch) {
       return member;
     }

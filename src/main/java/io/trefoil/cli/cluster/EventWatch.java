@@ -1,19 +1,19 @@
 package io.trefoil.cli.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.EventStreamReader;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.JsonTable;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.EventListener;
+import io.trefoil.client.http.RequestProblem;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints the events of the cluster, one per line, as text or as JSON.
-final class EventWatch {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
+final class EventWatch implements EventListener {
 
   private final Console console;
   private final boolean json;
@@ -26,20 +26,29 @@ final class EventWatch {
   /// Prints the events of the first node that sends any. When its stream ends, it continues with
   /// the next node. Returns when nobody reads the output any more.
   ///
-  /// @throws CommandFailedException when no node sends events, with the reason of the last one
+  /// @throws CommandFailedException if a node refuses the request
   void follow(EndpointOptions nodes) throws InterruptedException {
-    try (EventStreamReader events = nodes.events()) {
-      events.follow(nodes.endpoints(), "/v1/cluster/events", this::print);
+    try (Trefoil store = nodes.client()) {
+      Optional<RequestProblem> refusal = store.transport().follow("/v1/cluster/events", this);
+      if (refusal.isPresent()) {
+        throw Failures.of(refusal.get());
+      }
     }
   }
 
-  private boolean print(String name, String data) {
-    try {
-      ObjectNode event = (ObjectNode) JSON.readTree(data);
-      console.print(json ? event.put("event", name).toString() : line(name, event));
-    } catch (JsonProcessingException | ClassCastException _) {
-      console.message("an event is not a JSON object: " + data);
-    }
+  @Override
+  public void onOutage(RequestProblem cause) {
+    console.message(Failures.outage(cause));
+  }
+
+  @Override
+  public void onRecovery() {
+    console.message("the watch goes on");
+  }
+
+  @Override
+  public boolean onEvent(String name, ObjectNode event) {
+    console.print(json ? event.put("event", name).toString() : line(name, event));
     return !console.isOutputClosed();
   }
 

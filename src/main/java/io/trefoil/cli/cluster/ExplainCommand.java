@@ -3,13 +3,13 @@ package io.trefoil.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.keys.KeyConverter;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.KeyPath;
 import io.trefoil.core.model.Key;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,7 +48,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode view = nodes.send(HttpCall.get(KeyPath.of("/v1/cluster/keys", key))).json();
+    JsonNode view = nodes.json(HttpCall.get(KeyPath.of("/v1/cluster/keys", key.text())));
     if (output.json()) {
       console.json(view);
     } else {

@@ -1,17 +1,17 @@
 package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.OutcomeKind;
-import io.trefoil.cli.client.RequestProblem;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.OutcomeKind;
+import io.trefoil.client.http.RequestProblem;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -71,7 +71,7 @@ public final class PrepareStopCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.USAGE, "no member is named: give NAME, or set TREFOIL_NODE_NAME");
     }
-    await(HttpCall.member(name, "prepare-stop"));
+    await(MemberOrder.of(name, "prepare-stop"));
     if (output.json()) {
       console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
     } else {
@@ -83,17 +83,17 @@ public final class PrepareStopCommand implements Callable<Integer> {
   /// Repeats the request until the member can stop, the request is refused, or the time is over.
   private void await(HttpCall order) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-    try (StoreClient client = nodes.client(Duration.ofSeconds(LONGEST_REQUEST))) {
+    try (Trefoil client = nodes.client(Duration.ofSeconds(LONGEST_REQUEST))) {
       while (true) {
         long left = Math.ceilDiv(Math.max(1, end - System.nanoTime()), 1_000_000_000L);
         long seconds = Math.min(LONGEST_REQUEST, left);
-        Answer answer = client.send(HttpCall.post(order.path() + "?timeout=" + seconds + "s", ""));
-        if (!(answer instanceof Answer.Failed(RequestProblem problem)) || !mayChange(problem)) {
-          answer.orThrow();
+        try {
+          client.send(HttpCall.post(order.path() + "?timeout=" + seconds + "s", ""));
           return;
-        }
-        if (System.nanoTime() + RETRY_INTERVAL.toNanos() >= end) {
-          answer.orThrow();
+        } catch (TrefoilException e) {
+          if (!mayChange(e.problem()) || System.nanoTime() + RETRY_INTERVAL.toNanos() >= end) {
+            throw e;
+          }
         }
         Thread.sleep(RETRY_INTERVAL);
       }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.http.HttpCall;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -73,7 +73,7 @@ public final class PreviewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode view = nodes.send(HttpCall.post("/v1/cluster:preview", body().toString())).json();
+    JsonNode view = nodes.json(HttpCall.post("/v1/cluster:preview", body().toString()));
     if (output.json()) {
       console.json(view);
     } else {

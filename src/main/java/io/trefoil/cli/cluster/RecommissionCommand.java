@@ -2,7 +2,6 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
@@ -33,7 +32,7 @@ public final class RecommissionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode member = nodes.send(HttpCall.member(name, "recommission")).json("replicas");
+    JsonNode member = nodes.json(MemberOrder.of(name, "recommission"), "replicas");
     if (output.json()) {
       console.json(member);
     } else {

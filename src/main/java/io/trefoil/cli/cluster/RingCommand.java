@@ -2,11 +2,11 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.http.HttpCall;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,7 +38,7 @@ public final class RingCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode view = nodes.send(HttpCall.get("/v1/cluster/ring")).json("members");
+    JsonNode view = nodes.json(HttpCall.get("/v1/cluster/ring"), "members");
     if (output.json()) {
       console.json(view);
     } else {

@@ -1,14 +1,12 @@
 package io.trefoil.cli.keys;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
 import io.trefoil.core.model.Key;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,14 +60,10 @@ public final class AddCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    HttpCall call = HttpCall.post(KeyPath.of("/v1/kv", key, "add", Long.toString(amount)), "");
-    if (ttl != null) {
-      call = call.with("Trefoil-TTL", ttl);
-    }
-    Answer.Done done = nodes.sendOperation(change.addTo(call));
-    String sum = new String(done.body(), StandardCharsets.US_ASCII);
+    var done = nodes.run(Operation.add(key.text(), amount).with(change.options(ttl)));
+    String sum = done.value().toString();
     if (output.json()) {
-      console.json(done.summary(key).put("value", sum));
+      console.json(KeyJson.summary(key, done.answer()).put("value", sum));
     } else {
       console.print(sum);
     }

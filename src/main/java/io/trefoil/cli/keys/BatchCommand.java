@@ -5,17 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.KeyResult;
-import io.trefoil.cli.batch.RetryPolicy;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.RequestProblem;
-import io.trefoil.cli.client.StoreClient;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import io.trefoil.files.FileErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -80,13 +80,13 @@ public final class BatchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     OptionCheck.atLeast("--patience", patienceSeconds, 0);
-    RetryPolicy retryPolicy = RetryPolicy.of(Duration.ofSeconds(patienceSeconds), Duration.ZERO);
-    try (StoreClient client = nodes.client();
+
+    try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds));
         BufferedReader lines =
             new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
-      return run(lines, new BatchClient(client, retryPolicy)).code();
+      return run(lines, client.transport()).code();
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(file, e));
     }
@@ -96,8 +96,7 @@ public final class BatchCommand implements Callable<Integer> {
     return file.equals(STANDARD_INPUT) ? console.in() : Files.newInputStream(file);
   }
 
-  private ExitCode run(BufferedReader lines, BatchClient client)
-      throws IOException, InterruptedException {
+  private ExitCode run(BufferedReader lines, Transport client) throws IOException {
     ExitCode worst = ExitCode.OK;
     List<Optional<ObjectNode>> operations = new ArrayList<>();
     long bytes = 0;
@@ -108,8 +107,8 @@ public final class BatchCommand implements Callable<Integer> {
       }
       isEmpty = false;
       // A node refuses a request that is too large as a whole, so a long line is sent alone.
-      if (operations.size() == BatchClient.MOST_OPERATIONS
-          || bytes + line.length() > BatchClient.MOST_BYTES) {
+      if (operations.size() == Transport.MOST_OPERATIONS
+          || bytes + line.length() > Transport.MOST_BYTES) {
         worst = worse(worst, send(operations, client));
         operations.clear();
         bytes = 0;
@@ -137,11 +136,9 @@ public final class BatchCommand implements Callable<Integer> {
   }
 
   /// Sends the lines that are operations, and prints an outcome for each line.
-  private ExitCode send(List<Optional<ObjectNode>> lines, BatchClient client)
-      throws InterruptedException {
+  private ExitCode send(List<Optional<ObjectNode>> lines, Transport client) {
     List<ObjectNode> operations = lines.stream().flatMap(Optional::stream).toList();
-    Iterator<KeyResult> results =
-        (operations.isEmpty() ? List.<KeyResult>of() : client.run(operations, 0)).iterator();
+    Iterator<KeyResult> results = client.batch(operations, false).iterator();
     ExitCode worst = ExitCode.OK;
     for (Optional<ObjectNode> line : lines) {
       if (line.isEmpty()) {
@@ -159,7 +156,9 @@ public final class BatchCommand implements Callable<Integer> {
         }
         case KeyResult.Failed(RequestProblem problem, _) -> {
           worst = worse(worst, exitCode(problem));
-          print(problem.json(), problem.outcome().word() + " " + key + ": " + problem.sentence());
+          print(
+              Failures.of(problem).json(),
+              problem.outcome().word() + " " + key + ": " + problem.sentence());
         }
       }
     }
@@ -181,7 +180,7 @@ public final class BatchCommand implements Callable<Integer> {
 
   /// A wrong operation is refused alone, so it is no usage error of the command.
   private static ExitCode exitCode(RequestProblem problem) {
-    ExitCode code = problem.failure().exitCode();
+    ExitCode code = Failures.of(problem).exitCode();
     return code == ExitCode.USAGE ? ExitCode.REFUSED : code;
   }
 

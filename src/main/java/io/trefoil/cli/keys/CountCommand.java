@@ -3,12 +3,11 @@ package io.trefoil.cli.keys;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyListReader;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,9 +20,6 @@ import picocli.CommandLine.Mixin;
     description = "Prints how many keys have a value.",
     footer = {"  trefoil count", "  trefoil count orders/"})
 public final class CountCommand implements Callable<Integer> {
-
-  /// How many keys one request counts, if not all are counted.
-  private static final int PAGE = 10_000;
 
   /// How long a node may need to count all keys.
   private static final Duration LONGEST = Duration.ofSeconds(HttpCall.LONGEST_DEADLINE_SECONDS);
@@ -42,9 +38,9 @@ public final class CountCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     long count;
-    boolean isOfAll = scope.prefix().isEmpty() && scope.after().isEmpty();
-    try (StoreClient client = nodes.client(isOfAll ? LONGEST : Duration.ZERO)) {
-      count = isOfAll ? countAll(client) : countPages(client);
+    boolean isOfAll = scope.prefix().isEmpty();
+    try (Trefoil client = nodes.client(isOfAll ? LONGEST : Duration.ZERO)) {
+      count = client.count(scope.prefix(), partial.addTo(scope.options(), console));
     }
     if (output.json()) {
       ObjectNode json = JsonNodeFactory.instance.objectNode().put("count", count);
@@ -54,22 +50,5 @@ public final class CountCommand implements Callable<Integer> {
       console.print(String.valueOf(count));
     }
     return ExitCode.OK.code();
-  }
-
-  private long countAll(StoreClient client) throws InterruptedException {
-    HttpCall call =
-        HttpCall.get("/v1/kv?" + partial.with("count=true"))
-            .with(HttpCall.DEADLINE, LONGEST.toSeconds() + "s");
-    return partial.note(client.send(call).orThrow().json("count"), console).path("count").asLong();
-  }
-
-  private long countPages(StoreClient client) throws InterruptedException {
-    KeyListReader pages =
-        new KeyListReader(client, scope.prefix(), scope.after(), partial.with("count=true"));
-    long count = 0;
-    while (!pages.isAtEnd()) {
-      count += partial.note(pages.next(PAGE, "count"), console).path("count").asLong();
-    }
-    return count;
   }
 }

@@ -1,13 +1,12 @@
 package io.trefoil.cli.keys;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
 import io.trefoil.core.model.Key;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -43,10 +42,9 @@ public final class DeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    HttpCall call = HttpCall.delete(KeyPath.of("/v1/kv", key));
-    Answer.Done done = nodes.sendOperation(change.addTo(call));
+    var done = nodes.run(Operation.delete(key.text()).with(change.options()));
     if (output.json()) {
-      console.json(done.summary(key));
+      console.json(KeyJson.summary(key, done.answer()));
     } else {
       console.print("deleted " + OneLine.of(key.text()));
     }

@@ -1,14 +1,13 @@
 package io.trefoil.cli.keys;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.EntityTag;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Written;
 import io.trefoil.core.model.Key;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,13 +51,16 @@ public final class ExpireCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    HttpCall call = HttpCall.post(KeyPath.of("/v1/kv", key, "expire", ttl), "");
-    Answer.Done done = nodes.sendOperation(change.addTo(call));
+    Operation<Written> expiry =
+        ttl.equals("never")
+            ? Operation.persist(key.text())
+            : Operation.expire(
+                key.text(), ChangeOptions.time("TIME, which may also be 'never',", ttl));
+    var done = nodes.run(expiry.with(change.options()));
     if (output.json()) {
-      console.json(done.summary(key));
+      console.json(KeyJson.summary(key, done.answer()));
     } else {
-      console.print(
-          "changed " + OneLine.of(key.text()) + ", ETag " + EntityTag.bare(done.header("ETag")));
+      console.print("changed " + OneLine.of(key.text()) + ", ETag " + done.value().version());
     }
     return ExitCode.OK.code();
   }

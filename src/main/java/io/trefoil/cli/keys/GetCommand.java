@@ -1,12 +1,11 @@
 package io.trefoil.cli.keys;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
 import io.trefoil.core.model.Key;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -69,21 +68,18 @@ public final class GetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Answer.Done done = nodes.sendOperation(HttpCall.get(path()));
+    var done =
+        nodes.run(
+            switch (consistency) {
+              case LINEARIZABLE -> Operation.get(key.text());
+              case ONE -> Operation.getNearest(key.text());
+            });
     if (output.json()) {
-      console.json(done.withValue(key));
+      console.json(KeyJson.withValue(key, done.answer()));
     } else {
-      console.out().writeBytes(done.body());
+      console.out().writeBytes(done.value().bytes());
       console.out().flush();
     }
     return ExitCode.OK.code();
-  }
-
-  private String path() {
-    String path = KeyPath.of("/v1/kv", key);
-    return switch (consistency) {
-      case LINEARIZABLE -> path;
-      case ONE -> path + (path.contains("?") ? "&" : "?") + "consistency=one";
-    };
   }
 }

@@ -1,7 +1,7 @@
 package io.trefoil.cli.keys;
 
+import io.trefoil.client.ListOptions;
 import io.trefoil.core.model.Key;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,7 +26,7 @@ final class KeyScopeOptions {
     return prefix;
   }
 
-  Optional<Key> after() {
-    return Optional.ofNullable(after);
+  ListOptions options() {
+    return after == null ? ListOptions.defaults() : ListOptions.defaults().after(after.text());
   }
 }

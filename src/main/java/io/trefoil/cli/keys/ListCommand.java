@@ -3,13 +3,15 @@ package io.trefoil.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.KeyListReader;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.client.ListOptions;
+import io.trefoil.client.ListedKey;
+import io.trefoil.client.Trefoil;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,23 +62,21 @@ public final class ListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     OptionCheck.atLeast("--limit", limit, 1);
-    try (StoreClient client = nodes.client()) {
-      print(
-          new KeyListReader(
-              client, scope.prefix(), scope.after(), partial.with(values ? "values=true" : "")));
+    try (Trefoil client = nodes.client()) {
+      ListOptions options =
+          partial
+              .addTo(scope.options(), console)
+              .pageSize((int) Math.min(limit, values ? PAGE_WITH_VALUES : PAGE));
+      print(client.list(scope.prefix(), values ? options.values() : options));
       return ExitCode.OK.code();
     }
   }
 
-  private void print(KeyListReader pages) throws InterruptedException {
-    int size = values ? PAGE_WITH_VALUES : PAGE;
-    long left = limit;
-    while (left > 0 && !pages.isAtEnd() && !console.isOutputClosed()) {
-      JsonNode keys =
-          partial.note(pages.next((int) Math.min(size, left), "keys"), console).path("keys");
-      keys.forEach(key -> console.out().println(json ? key.toString() : line(key)));
-      left -= keys.size();
-    }
+  private void print(Stream<ListedKey> keys) {
+    keys.limit(limit)
+        .takeWhile(_ -> !console.isOutputClosed())
+        .map(ListedKey::json)
+        .forEach(key -> console.out().println(json ? key.toString() : line(key)));
     if (json) {
       partial
           .unavailable()

@@ -1,9 +1,10 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.Console;
-import java.util.ArrayList;
-import java.util.List;
+import io.trefoil.client.ListOptions;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -18,25 +19,27 @@ final class PartialOption {
 
   private Optional<JsonNode> largest = Optional.empty();
 
-  /// These parameters of a query, which may be none, and that of this option.
-  String with(String parameters) {
-    return partial ? parameters + (parameters.isEmpty() ? "" : "&") + "partial=true" : parameters;
+  /// The options of a listing. Each page that lacks more than all before it gets a warning.
+  ListOptions addTo(ListOptions options, Console console) {
+    return partial ? options.partial(lacking -> note(lacking, console)) : options;
   }
 
-  /// Takes note of a page, and returns it. Each page that lacks more than all before it gets a
-  /// warning.
-  JsonNode note(JsonNode page, Console console) {
-    JsonNode lacking = page.path(FIELD);
-    if (partitions(lacking) > largest.map(PartialOption::partitions).orElse(0)) {
-      largest = Optional.of(lacking);
-      List<String> missing = new ArrayList<>();
-      lacking.path("missing").forEach(name -> missing.add(name.asText()));
+  private void note(ListOptions.Unavailable lacking, Console console) {
+    if (lacking.partitions() > largest.map(PartialOption::partitions).orElse(0)) {
+      ObjectNode json =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("partitions", lacking.partitions())
+              .put("of", lacking.of());
+      lacking.missing().forEach(json.putArray("missing")::add);
+      largest = Optional.of(json);
       console.message(
           "incomplete: the keys of %d of %d partitions are left out"
-                  .formatted(partitions(lacking), lacking.path("of").asInt())
-              + (missing.isEmpty() ? "" : "; cannot reach " + String.join(", ", missing)));
+                  .formatted(lacking.partitions(), lacking.of())
+              + (lacking.missing().isEmpty()
+                  ? ""
+                  : "; cannot reach " + String.join(", ", lacking.missing())));
     }
-    return page;
   }
 
   /// The most that a page has lacked; empty if all were complete.

@@ -1,16 +1,17 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.EntityTag;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Value;
+import io.trefoil.client.WriteOptions;
+import io.trefoil.client.Written;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
@@ -97,28 +98,26 @@ public final class PutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Answer.Done done = nodes.sendOperation(request());
-    boolean created = done.status() == CREATED;
+    var done = nodes.run(operation());
+    boolean created = done.answer().status() == CREATED;
     if (output.json()) {
-      ObjectNode json = done.summary(key).put("created", created);
+      ObjectNode json = KeyJson.summary(key, done.answer()).put("created", created);
       console.json(json);
     } else {
       String what = created ? "created " : "written ";
-      console.print(
-          what + OneLine.of(key.text()) + ", ETag " + EntityTag.bare(done.header("ETag")));
+      console.print(what + OneLine.of(key.text()) + ", ETag " + done.value().version());
     }
     return ExitCode.OK.code();
   }
 
-  private HttpCall request() {
-    HttpCall call = change.addTo(HttpCall.put(KeyPath.of("/v1/kv", key), bytes()));
-    if (ifNoneMatch != null) {
-      call = call.with("If-None-Match", EntityTag.quoted(ifNoneMatch));
+  private Operation<Written> operation() {
+    if (ifNoneMatch != null && !ifNoneMatch.equals("*")) {
+      throw new CommandFailedException(ExitCode.USAGE, "--if-none-match takes only '*'");
     }
-    if (ttl != null) {
-      call = call.with("Trefoil-TTL", ttl);
-    }
-    return contentType == null ? call : call.with("Content-Type", contentType);
+    WriteOptions options = change.options(ttl);
+    Value content = contentType == null ? Value.of(bytes()) : Value.of(bytes(), contentType);
+    return Operation.put(key.text(), content)
+        .with(ifNoneMatch == null ? options : options.ifAbsent());
   }
 
   private byte[] bytes() {

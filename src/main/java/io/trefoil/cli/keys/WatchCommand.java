@@ -1,16 +1,21 @@
 package io.trefoil.cli.keys;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.EventStreamReader;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.client.Change;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
+import io.trefoil.client.Watch;
+import io.trefoil.client.WatchListener;
+import io.trefoil.core.model.Key;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,15 +30,13 @@ import picocli.CommandLine.Parameters;
         "Prints one line for each change: put, delete or expire, the key, and its version. Changes"
             + " that soon follow each other may be one line. If the node stops, the command goes on"
             + " at the next one and misses nothing. The line 'begin' says that changes before it"
-            + " were not seen.",
+            + " were not seen. It outlasts an outage, and says so on standard error.",
     footer = {
       "  trefoil watch",
       "  trefoil watch orders/ --values -e localhost:8080,localhost:8081",
       "  trefoil watch --key leader --json"
     })
-public final class WatchCommand implements Callable<Integer> {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
+public final class WatchCommand implements Callable<Integer>, WatchListener {
 
   @Mixin private EndpointOptions nodes;
 
@@ -44,8 +47,12 @@ public final class WatchCommand implements Callable<Integer> {
       description = "Only keys that begin with this text.")
   private String prefix;
 
-  @Option(names = "--key", paramLabel = "KEY", description = "Only this key.")
-  private String key;
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      converter = KeyConverter.class,
+      description = "Only this key.")
+  private Key key;
 
   @Option(names = "--values", description = "Print the new values too.")
   private boolean values;
@@ -54,6 +61,7 @@ public final class WatchCommand implements Callable<Integer> {
   private boolean json;
 
   private final Console console;
+  private Trefoil store;
 
   public WatchCommand(Console console) {
     this.console = console;
@@ -65,31 +73,52 @@ public final class WatchCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.USAGE, "both PREFIX and --key are given; use one of them");
     }
-    try (EventStreamReader events = nodes.events()) {
-      events.follow(nodes.endpoints(), path(), this::print);
+    Watch.Option[] options =
+        values
+            ? new Watch.Option[] {Watch.Option.NO_WAIT}
+            : new Watch.Option[] {Watch.Option.NO_WAIT, Watch.Option.KEYS_ONLY};
+    store = nodes.client();
+    try {
+      (key == null
+              ? store.watchPrefix(prefix, this, options)
+              : store.watch(key.text(), this, options))
+          .await();
+    } finally {
+      store.close();
     }
     return ExitCode.OK.code();
   }
 
-  private String path() {
-    String scope =
-        key == null ? "prefix=" + KeyPath.parameter(prefix) : "key=" + KeyPath.parameter(key);
-    return "/v1/watch?" + scope + (values ? "&values=true" : "");
+  @Override
+  public void onBegin() {
+    print("begin", JsonNodeFactory.instance.objectNode().put("resumed", false));
   }
 
-  private boolean print(String name, String data) {
-    try {
-      ObjectNode event = (ObjectNode) JSON.readTree(data);
-      boolean isNews = !name.equals("begin") || !event.path("resumed").asBoolean();
-      if (name.equals("end")) {
-        console.message(event.path("detail").asText());
-      } else if (isNews) {
-        console.print(json ? event.put("event", name).toString() : line(name, event));
-      }
-    } catch (JsonProcessingException | ClassCastException _) {
-      console.message("an event is not a JSON object: " + data);
+  @Override
+  public void onChange(Change change) {
+    print(change.kind().name().toLowerCase(Locale.ROOT), change.json().deepCopy());
+  }
+
+  @Override
+  public void onOutage(TrefoilException cause) {
+    console.message(Failures.outage(cause.problem()));
+  }
+
+  @Override
+  public void onRecovery() {
+    console.message("the watch goes on");
+  }
+
+  @Override
+  public void onError(Throwable cause) {
+    // The command ends with it.
+  }
+
+  private void print(String name, ObjectNode event) {
+    console.print(json ? event.put("event", name).toString() : line(name, event));
+    if (console.isOutputClosed()) {
+      store.close();
     }
-    return !console.isOutputClosed();
   }
 
   private static String line(String name, JsonNode event) {

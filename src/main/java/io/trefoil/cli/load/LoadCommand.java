@@ -4,16 +4,16 @@ import static java.util.Comparator.naturalOrder;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.RetryPolicy;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,7 +88,7 @@ public final class LoadCommand implements Callable<Integer> {
   @Option(
       names = "--batch",
       paramLabel = "N",
-      defaultValue = "" + BatchClient.MOST_OPERATIONS,
+      defaultValue = "" + Transport.MOST_OPERATIONS,
       description = "The number of records in one request, 1 to 1000. Default: ${DEFAULT-VALUE}.")
   private int batch;
 
@@ -155,7 +157,7 @@ public final class LoadCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     check();
-    try (StoreClient client = nodes.client()) {
+    try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds))) {
       boolean isPipe = file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
       return isPipe ? runOnCopy(client).code() : run(file, client).code();
     } catch (IOException e) {
@@ -199,7 +201,7 @@ public final class LoadCommand implements Callable<Integer> {
 
   /// Copies standard input or a pipe to a file first, because it may be read twice. The file must
   /// not be replaced: only as it was created is it private.
-  private ExitCode runOnCopy(StoreClient client) throws IOException, InterruptedException {
+  private ExitCode runOnCopy(Trefoil client) throws IOException, InterruptedException {
     Path copy = temporaryFile();
     copy.toFile().deleteOnExit();
     try (InputStream in = file.equals(STANDARD_INPUT) ? console.in() : Files.newInputStream(file)) {
@@ -247,9 +249,8 @@ public final class LoadCommand implements Callable<Integer> {
     return new CommandFailedException(ExitCode.USAGE, what + " is empty");
   }
 
-  private ExitCode run(Path records, StoreClient client) throws IOException, InterruptedException {
-    Duration unknownLimit = repeatUnknown ? RetryPolicy.ALWAYS : Duration.ZERO;
-    RetryPolicy retryPolicy = RetryPolicy.of(Duration.ofSeconds(patienceSeconds), unknownLimit);
+  private ExitCode run(Path records, Trefoil client) throws IOException, InterruptedException {
+
     Set<String> listed = only == null ? Set.of() : keysIn(only);
     if (only != null && listed.isEmpty()) {
       throw empty(only.toString());
@@ -265,7 +266,8 @@ public final class LoadCommand implements Callable<Integer> {
             clients,
             batch,
             key -> isSelected(key, listed, unused));
-    BatchClient batches = new BatchClient(client, retryPolicy);
+    Function<List<ObjectNode>, List<KeyResult>> batches =
+        operations -> client.transport().batch(operations, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
       reports.put(

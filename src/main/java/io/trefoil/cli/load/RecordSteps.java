@@ -1,16 +1,15 @@
 package io.trefoil.cli.load;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.KeyOperation;
-import io.trefoil.cli.batch.KeyResult;
-import io.trefoil.cli.client.RequestProblem;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Value;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.RequestProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// The two steps of `trefoil load`. Each sends its records in one request.
@@ -43,11 +42,12 @@ public final class RecordSteps {
   /// Writes each record, and replaces any existing value.
   ///
   /// @param ttl how long the values live, such as `1h`; empty for ever
-  public static RecordStep writing(BatchClient client, Optional<String> ttl) {
+  public static RecordStep writing(
+      Function<List<ObjectNode>, List<KeyResult>> client, Optional<String> ttl) {
     return step(
         client,
         entry -> {
-          ObjectNode operation = KeyOperation.put(entry.key(), entry.value());
+          ObjectNode operation = Operation.put(entry.key().text(), Value.of(entry.value())).json();
           ttl.ifPresent(time -> operation.put("ttl", time));
           return operation;
         },
@@ -59,10 +59,10 @@ public final class RecordSteps {
   }
 
   /// Reads each record and compares it byte by byte.
-  public static RecordStep verifying(BatchClient client) {
+  public static RecordStep verifying(Function<List<ObjectNode>, List<KeyResult>> client) {
     return step(
         client,
-        entry -> KeyOperation.get(entry.key()),
+        entry -> Operation.get(entry.key().text()).json(),
         (entry, result) ->
             switch (result) {
               case KeyResult.Done done -> compared(entry, done);
@@ -74,12 +74,14 @@ public final class RecordSteps {
   }
 
   private static RecordStep step(
-      BatchClient client, Function<RecordLine.Entry, ObjectNode> operation, ResultCheck check) {
-    AtomicLong requests = new AtomicLong();
+      Function<List<ObjectNode>, List<KeyResult>> client,
+      Function<RecordLine.Entry, ObjectNode> operation,
+      ResultCheck check) {
+
     return entries -> {
       long started = System.nanoTime();
       List<ObjectNode> operations = entries.stream().map(operation).toList();
-      List<KeyResult> results = client.run(operations, requests.getAndIncrement());
+      List<KeyResult> results = client.apply(operations);
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - started);
       List<LineResult> lines = new ArrayList<>(entries.size());
       for (int i = 0; i < entries.size(); i++) {
@@ -107,7 +109,7 @@ public final class RecordSteps {
     String difference =
         String.format(
             "%s has %,d bytes, the file has %,d; the first difference is at byte %,d",
-            done.endpoint(),
+            done.answer().endpoint(),
             value.length,
             entry.value().length,
             Arrays.mismatch(value, entry.value()));

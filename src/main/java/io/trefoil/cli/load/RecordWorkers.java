@@ -1,7 +1,7 @@
 package io.trefoil.cli.load;
 
-import io.trefoil.cli.batch.BatchClient;
-import io.trefoil.cli.batch.Workers;
+import io.trefoil.cli.client.Workers;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class RecordWorkers {
           case RecordLine.Entry entry when !selected.test(entry.key()) -> {}
           case RecordLine.Entry entry -> {
             bytes += entry.value().length;
-            if (group.size() == groupSize || bytes > BatchClient.MOST_BYTES) {
+            if (group.size() == groupSize || bytes > Transport.MOST_BYTES) {
               submit(group, sending);
               group = new ArrayList<>();
               bytes = entry.value().length;

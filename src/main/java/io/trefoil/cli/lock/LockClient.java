@@ -1,15 +1,15 @@
 package io.trefoil.cli.lock;
 
-import io.trefoil.cli.batch.RetryPolicy;
-import io.trefoil.cli.batch.RetryingClient;
-import io.trefoil.cli.client.Answer;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.client.LockKeys;
-import io.trefoil.cli.client.RequestProblem;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.KeyPath;
+import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,8 +27,8 @@ final class LockClient {
   static final Duration LONGEST_POLL = Duration.ofSeconds(30);
   private static final Duration SHORTEST_POLL = Duration.ofMillis(50);
 
-  private final RetryingClient client;
-  private final RetryingClient poller;
+  private final Transport client;
+  private final Transport poller;
   private final Key lock;
 
   private final Duration ttl;
@@ -44,9 +44,9 @@ final class LockClient {
   /// @param poller a client whose requests may take [#LONGEST_POLL]
   /// @param name the name of the lock, part of a key
   /// @param ttl how long the lock is held after the last sign of life
-  LockClient(StoreClient client, StoreClient poller, String name, Duration ttl) {
-    this.client = new RetryingClient(client, RetryPolicy.of(ttl, RetryPolicy.KNOWN));
-    this.poller = new RetryingClient(poller, RetryPolicy.of(ttl, RetryPolicy.KNOWN));
+  LockClient(Trefoil client, Trefoil poller, String name, Duration ttl) {
+    this.client = client.transport();
+    this.poller = poller.transport();
     this.lock = LockKeys.of(name);
     this.ttl = ttl;
   }
@@ -59,7 +59,7 @@ final class LockClient {
     Optional<String> position = Optional.empty();
     while (true) {
       // A refused write costs the nodes as much as the holder's renewal, so waiters only read.
-      Optional<Answer.Done> holder = unlessRefused(HttpCall.get(KeyPath.of(ROOT, lock)));
+      Optional<Answer.Done> holder = unlessRefused(HttpCall.get(KeyPath.of(ROOT, lock.text())));
       Optional<Held> held = holder.isEmpty() ? tryAcquire() : Optional.empty();
       if (held.isPresent()) {
         return held;
@@ -103,7 +103,7 @@ final class LockClient {
 
   /// Frees the lock, if it is still held.
   synchronized void release() throws InterruptedException {
-    var _ = send(HttpCall.delete(KeyPath.of(ROOT, lock)).with("If-Match", etag));
+    var _ = send(HttpCall.delete(KeyPath.of(ROOT, lock.text())).with("If-Match", etag));
   }
 
   private static Duration untilExpiry(Optional<Answer.Done> holder) {
@@ -140,7 +140,7 @@ final class LockClient {
   }
 
   private HttpCall write() {
-    return HttpCall.put(KeyPath.of(ROOT, lock), session.getBytes(StandardCharsets.UTF_8))
+    return HttpCall.put(KeyPath.of(ROOT, lock.text()), session.getBytes(StandardCharsets.UTF_8))
         .with("Content-Type", "text/plain")
         .with("Idempotency-Key", UUID.randomUUID().toString());
   }
@@ -149,22 +149,22 @@ final class LockClient {
     return switch (send(call)) {
       case Answer.Done done -> Optional.of(done);
       case Answer.Failed(RequestProblem problem) when isRefused(problem) -> Optional.empty();
-      case Answer.Failed(RequestProblem problem) -> throw problem.failure();
+      case Answer.Failed(RequestProblem problem) -> throw Failures.of(problem);
     };
   }
 
   private static boolean isRefused(RequestProblem problem) {
-    return problem.failure().exitCode() == ExitCode.REFUSED;
+    return Failures.of(problem).exitCode() == ExitCode.REFUSED;
   }
 
   private Answer.Done poll(String path) throws InterruptedException {
-    return switch (poller.send(HttpCall.get(path), 0).answer()) {
+    return switch (poller.send(HttpCall.get(path))) {
       case Answer.Done done -> done;
-      case Answer.Failed(RequestProblem problem) -> throw problem.failure();
+      case Answer.Failed(RequestProblem problem) -> throw Failures.of(problem);
     };
   }
 
   private Answer send(HttpCall call) throws InterruptedException {
-    return client.send(call, 0).answer();
+    return client.send(call);
   }
 }

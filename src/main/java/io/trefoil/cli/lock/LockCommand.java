@@ -1,12 +1,12 @@
 package io.trefoil.cli.lock;
 
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Trefoil;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.time.Duration;
@@ -99,8 +99,8 @@ public final class LockCommand implements Callable<Integer> {
     OptionCheck.atLeast("--wait", waitSeconds, 0);
     checkSeparator();
     Duration ttl = Duration.ofSeconds(ttlSeconds);
-    try (StoreClient client = nodes.client();
-        StoreClient poller = nodes.client(LockClient.LONGEST_POLL)) {
+    try (Trefoil client = nodes.client();
+        Trefoil poller = nodes.client(LockClient.LONGEST_POLL)) {
       LockClient lock = new LockClient(client, poller, name, ttl);
       long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
       Optional<LockClient.Held> held = lock.acquire(deadline);

@@ -1,6 +1,5 @@
 package io.trefoil.cli.recovery;
 
-import io.trefoil.cli.client.KeyPath;
 import io.trefoil.cli.keys.KeyConverter;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
@@ -42,11 +41,6 @@ final class OtherVersionParameters {
   /// The key that it is kept under.
   Key place() {
     return new OtherVersion(key, version).place();
-  }
-
-  /// The path of that key.
-  String path() {
-    return KeyPath.of("/v1/kv", place());
   }
 
   @Override

@@ -1,11 +1,12 @@
 package io.trefoil.cli.recovery;
 
-import io.trefoil.cli.client.Answer;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.HttpCall;
+import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.Operation;
+import io.trefoil.client.http.Answer;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +31,9 @@ public final class RecoveryDiscardCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Answer.Done done = nodes.send(HttpCall.delete(value.path()));
+    Answer.Done done = nodes.run(Operation.delete(value.place().text())).answer();
     if (output.json()) {
-      console.json(done.summary(value.place()));
+      console.json(KeyJson.summary(value.place(), done));
     } else {
       console.print("discarded " + value);
     }

@@ -1,17 +1,14 @@
 package io.trefoil.cli.recovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.client.KeyListReader;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,8 +22,6 @@ import picocli.CommandLine.Parameters;
     description = "Prints the key, the version, and when it was written.",
     footer = {"  trefoil recovery list", "  trefoil recovery list orders/"})
 public final class RecoveryListCommand implements Callable<Integer> {
-
-  private static final int PAGE = 1_000;
 
   @Mixin private EndpointOptions nodes;
 
@@ -47,23 +42,16 @@ public final class RecoveryListCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    try (StoreClient client = nodes.client()) {
-      var pages = new KeyListReader(client, OtherVersion.PREFIX + prefix, Optional.empty(), "");
-      while (!pages.isAtEnd() && !console.isOutputClosed()) {
-        for (JsonNode each : pages.next(PAGE, "keys").path("keys")) {
-          OtherVersion.at(new Key(each.path("key").asText()))
-              .map(this::line)
-              .ifPresent(this::print);
-        }
-      }
+  public Integer call() {
+    try (Trefoil client = nodes.client()) {
+      client
+          .list(OtherVersion.PREFIX + prefix)
+          .takeWhile(_ -> !console.isOutputClosed())
+          .flatMap(each -> OtherVersion.at(new Key(each.key())).stream())
+          .forEach(value -> console.out().println(line(value)));
       console.out().flush();
       return ExitCode.OK.code();
     }
-  }
-
-  private void print(String line) {
-    console.out().println(line);
   }
 
   private String line(OtherVersion value) {

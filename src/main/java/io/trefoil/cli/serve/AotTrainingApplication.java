@@ -2,16 +2,15 @@ package io.trefoil.cli.serve;
 
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.QuarkusApplication;
-import io.trefoil.cli.batch.RetryPolicy;
-import io.trefoil.cli.batch.RetryingClient;
 import io.trefoil.cli.bench.BenchPlan;
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.bench.BenchRun;
 import io.trefoil.cli.bench.BenchedStore;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.StoreClient;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.Value;
+import io.trefoil.client.http.HttpCall;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.TrefoilSettings;
@@ -19,7 +18,6 @@ import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,18 +48,9 @@ public class AotTrainingApplication implements QuarkusApplication {
   private static final int KEYS = 10_000;
   private static final int VALUE_BYTES = 100;
 
-  private static final String KEY = "/v1/kv/training";
+  private static final String KEY = "training";
 
-  private static final List<HttpCall> CALLS =
-      List.of(
-          HttpCall.put(KEY, "once".getBytes(StandardCharsets.UTF_8)),
-          HttpCall.put(KEY, "again".getBytes(StandardCharsets.UTF_8)).with("If-Match", "*"),
-          HttpCall.get(KEY),
-          HttpCall.delete(KEY).with("Idempotency-Key", "training"),
-          HttpCall.get("/v1/cluster"),
-          HttpCall.get("/v1/cluster/keys/training"));
-
-  /// These are not of the API, so [StoreClient] would not take their answers for those of a node.
+  /// These are not of the API, so [Trefoil] would not take their answers for those of a node.
   private static final List<HttpCall> PAGES =
       List.of(HttpCall.get("/q/health"), HttpCall.get("/q/metrics"));
 
@@ -91,14 +80,13 @@ public class AotTrainingApplication implements QuarkusApplication {
     peers.forEach(TrainingPeer::start);
     new ReadinessReporter(node, Console.ofThisProcess(), false).awaitReady();
     List<URI> endpoints = List.of(URI.create(arguments[0]));
-    try (StoreClient client = new StoreClient(endpoints, PATIENCE)) {
-      var retrying = new RetryingClient(client, RetryPolicy.of(PATIENCE, PATIENCE));
-      for (HttpCall call : CALLS) {
-        retrying.send(call, 0).answer().orThrow();
-      }
-      for (HttpCall page : PAGES) {
-        client.send(page);
-      }
+    try (Trefoil client = Trefoil.builder().endpoints(endpoints).timeout(PATIENCE).build()) {
+      client.put(KEY, "once");
+      client.update(KEY, _ -> Value.of("again"));
+      client.delete(KEY);
+      client.send(HttpCall.get("/v1/cluster").expecting("members"));
+      client.send(HttpCall.get("/v1/cluster/keys/" + KEY));
+      PAGES.forEach(page -> client.transport().send(endpoints.getFirst(), page));
     }
     use(endpoints, BENCHMARK_TIME);
     peers.getFirst().stop();

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.batch.BatchClient;
+import io.trefoil.client.http.Transport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class BatchCommandTest {
   void aLongLineHasARequestOfItsOwn() throws IOException {
     String lines =
         WRITE.formatted("a", "1")
-            + WRITE.formatted("b", "x".repeat(BatchClient.MOST_BYTES))
+            + WRITE.formatted("b", "x".repeat(Transport.MOST_BYTES))
             + WRITE.formatted("c", "3");
     TestConsole captured = new TestConsole(lines.getBytes(StandardCharsets.UTF_8));
     try (FakeStore store = new FakeStore()) {

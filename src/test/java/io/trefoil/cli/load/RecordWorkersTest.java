@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
-import io.trefoil.cli.batch.BatchClient;
+import io.trefoil.client.http.Transport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,7 @@ class RecordWorkersTest {
           sizes.add(group.size());
           return done(group);
         };
-    String large = "x".repeat(BatchClient.MOST_BYTES + 1);
+    String large = "x".repeat(Transport.MOST_BYTES + 1);
     new RecordWorkers(1, 5, step, _ -> true, results::add)
         .processAll(reader("a\t1\nb\t2\nc\t" + large + "\nd\t4\ne\t5\n"));
     assertEquals(List.of(2, 1, 2), sizes);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.client.KeyPath;
+import io.trefoil.client.http.KeyPath;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -56,7 +56,7 @@ class RecoveryCommandsTest {
 
   @Test
   void exportPrintsTheValueAndDiscardDeletesIt() {
-    store.values().put(KeyPath.of("/v1/kv", PLACE), "lost".getBytes(StandardCharsets.UTF_8));
+    store.values().put(KeyPath.of("/v1/kv", PLACE.text()), "lost".getBytes(StandardCharsets.UTF_8));
     assertEquals(0, run("export", KEY.text(), VERSION.tag()));
     assertEquals("lost", captured.out());
     assertEquals(0, run("discard", KEY.text(), VERSION.tag()));

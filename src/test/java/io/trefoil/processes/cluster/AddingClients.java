@@ -1,11 +1,12 @@
 package io.trefoil.processes.cluster;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.WaitLimit;
-import io.trefoil.cli.client.Answer;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.StoreClient;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.HttpCall;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public final class AddingClients implements AutoCloseable {
 
   private static final int CLIENTS = 30;
 
-  private final StoreClient store;
+  private final Trefoil store;
   private final Queue<Long> sums = new ConcurrentLinkedQueue<>();
   private final List<CompletableFuture<Void>> clients = new ArrayList<>();
   private volatile boolean isStopped;
@@ -31,7 +32,11 @@ public final class AddingClients implements AutoCloseable {
   public AddingClients(String endpoints, String key) {
     List<URI> nodes = List.of(endpoints.split(",")).stream().map(URI::create).toList();
     store =
-        new StoreClient(nodes, WaitLimit.LONGEST, List.of(WaitLimit.HEADER, WaitLimit.DEADLINE));
+        Trefoil.builder()
+            .endpoints(nodes)
+            .timeout(WaitLimit.LONGEST)
+            .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
+            .build();
     HttpCall call = HttpCall.post("/v1/kv/" + key + "?add=1", "").with("Trefoil-TTL", "1d");
     for (int i = 0; i < CLIENTS; i++) {
       URI node = nodes.get(i % nodes.size());
@@ -40,15 +45,13 @@ public final class AddingClients implements AutoCloseable {
   }
 
   private void add(URI node, HttpCall call) {
-    try {
-      while (!isStopped) {
-        Answer answer = store.send(node, call);
-        if (!(answer instanceof Answer.Failed(var problem) && problem.name().equals("not-ready"))) {
-          sums.add(Long.valueOf(new String(answer.orThrow().body(), StandardCharsets.US_ASCII)));
-        }
+    while (!isStopped) {
+      switch (store.transport().send(node, call)) {
+        case Answer.Done done ->
+            sums.add(Long.valueOf(new String(done.body(), StandardCharsets.US_ASCII)));
+        case Answer.Failed(var problem) ->
+            assertEquals("not-ready", problem.name(), problem.message());
       }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
     }
   }
 

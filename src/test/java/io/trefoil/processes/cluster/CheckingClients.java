@@ -1,12 +1,13 @@
 package io.trefoil.processes.cluster;
 
 import io.trefoil.WaitLimit;
-import io.trefoil.cli.client.Answer;
-import io.trefoil.cli.client.Endpoint;
-import io.trefoil.cli.client.HttpCall;
-import io.trefoil.cli.client.OutcomeKind;
-import io.trefoil.cli.client.RequestProblem;
-import io.trefoil.cli.client.StoreClient;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.Endpoint;
+import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.OutcomeKind;
+import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class CheckingClients implements AutoCloseable {
 
   private final String name;
   private final int keysOfEach;
-  private final StoreClient http;
+  private final Transport http;
   private final List<SortedMap<String, String>> known = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
@@ -103,7 +104,7 @@ public final class CheckingClients implements AutoCloseable {
     this.name = name;
     this.keysOfEach = keysOfEach;
     List<URI> uris = Arrays.stream(endpoints.split(",")).map(Endpoint::parse).toList();
-    this.http = new StoreClient(uris, answer);
+    this.http = Trefoil.builder().endpoints(uris).timeout(answer).build().transport();
     for (int i = 0; i < CLIENTS; i++) {
       known.add(new TreeMap<>());
     }
@@ -268,7 +269,7 @@ public final class CheckingClients implements AutoCloseable {
           case Answer.Done done -> done.status() + " " + done.header("ETag");
           case Answer.Failed(RequestProblem problem) -> problem.name() + " " + problem.sentence();
         };
-    String body = call.body().map(it -> new String(it, StandardCharsets.UTF_8)).orElse("");
+    String body = new String(call.body(), StandardCharsets.UTF_8);
     Deque<String> notes = attempts.computeIfAbsent(call.path(), _ -> new ArrayDeque<>());
     notes.addLast(
         "%s to %s %s %s %s: %s"

@@ -3,7 +3,9 @@ package io.trefoil.client.http;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ public final class Credentials {
    * Checks them.
    *
    * @param headers names and values, alternating
-   * @param file a file with a token, which takes precedence. It is read again each second of use
+   * @param file where the token came from. It is read again each second of use
    * @throws IllegalArgumentException if one of them is wrong
    */
   public Credentials(List<String> headers, Optional<String> token, Optional<Path> file) {
@@ -41,7 +43,7 @@ public final class Credentials {
       throw new IllegalArgumentException("the token is empty, or has characters that no token has");
     }
     this.headers = List.copyOf(headers);
-    this.token = file.map(Credentials::readToken).or(() -> token);
+    this.token = token;
     // A pipe can be read only once.
     this.file = file.filter(Files::isRegularFile);
   }
@@ -69,8 +71,17 @@ public final class Credentials {
       }
       return text;
     } catch (IOException e) {
-      throw new IllegalArgumentException("the token file " + file + " cannot be read: " + e, e);
+      throw new IllegalArgumentException(file + reason(e), e);
     }
+  }
+
+  private static String reason(IOException error) {
+    if (error instanceof NoSuchFileException) {
+      return " does not exist";
+    }
+    return error instanceof AccessDeniedException
+        ? " cannot be opened: access denied"
+        : ": " + error.getMessage();
   }
 
   boolean has(String header) {

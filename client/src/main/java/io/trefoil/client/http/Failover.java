@@ -146,7 +146,9 @@ final class Failover {
     }
     long pause = pauseEnd - System.nanoTime();
     // A write that the deadline cuts off would turn "not done" into "unknown".
-    if (rounds > 0 && !call.isRead() && left() < Math.max(0, pause) + failureNanos + Node.TICK) {
+    if ((rounds > 0 || failureNanos > 0)
+        && !call.isRead()
+        && left() < Math.max(0, pause) + failureNanos + Node.TICK) {
       return false;
     }
     if (pause <= 0 && !round.isEmpty()) {

@@ -127,6 +127,16 @@ public final class HttpCall {
     return call;
   }
 
+  /** Such as GET. */
+  public String method() {
+    return method;
+  }
+
+  /** The body. It must not be changed. */
+  public byte[] body() {
+    return body;
+  }
+
   /** The path with its query. */
   public String path() {
     return path;

@@ -1,8 +1,7 @@
-package io.trefoil.cli.client;
+package io.trefoil.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trefoil.core.model.Key;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +29,7 @@ class KeyPathTest {
     "...,     /v1/kv/..."
   })
   void aKeyThatAPathCanCarryIsPercentEncodedIntoIt(String key, String path) {
-    assertEquals(path, KeyPath.of("/v1/kv", new Key(key)));
+    assertEquals(path, KeyPath.of("/v1/kv", key));
   }
 
   @ParameterizedTest
@@ -45,20 +44,20 @@ class KeyPathTest {
     "./a b&c=d, /v1/kv?key=.%2Fa%20b%26c%3Dd"
   })
   void aKeyWithSegmentsThatAPathLosesGoesIntoTheQuery(String key, String path) {
-    assertEquals(path, KeyPath.of("/v1/kv", new Key(key)));
+    assertEquals(path, KeyPath.of("/v1/kv", key));
   }
 
   @Test
   void everyKeyComesBackFromItsUri() {
     Random random = new Random(7);
     for (int i = 0; i < 5_000; i++) {
-      Key key = new Key(randomText(random));
+      String key = randomText(random);
       URI uri = URI.create("http://h" + KeyPath.of("/v1/kv", key));
       String raw =
           uri.getRawQuery() == null
               ? uri.getRawPath().substring("/v1/kv/".length())
               : uri.getRawQuery().substring("key=".length());
-      assertEquals(key.text(), URLDecoder.decode(raw, StandardCharsets.UTF_8));
+      assertEquals(key, URLDecoder.decode(raw, StandardCharsets.UTF_8));
     }
   }
 

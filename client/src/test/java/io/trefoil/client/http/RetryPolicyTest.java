@@ -1,23 +1,19 @@
-package io.trefoil.cli.batch;
+package io.trefoil.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {
 
-  private final RetryPolicy patience = RetryPolicy.of(Duration.ofSeconds(30), Duration.ZERO);
-  private final Random random = new Random(1);
-
   @Test
   void pausesDoubleUpToTheLongestLessUpToAHalf() {
     for (int round = 0; round < 40; round++) {
-      long full = Math.min(2_000, 50L << Math.min(round, 20));
+      long full = Math.min(1_000, 50L << Math.min(round, 20));
       for (int i = 0; i < 100; i++) {
-        long pause = patience.pause(round, Duration.ZERO, random).toMillis();
+        long pause = RetryPolicy.pause(round, Duration.ZERO).toMillis();
         assertTrue(pause >= full / 2 && pause <= full, round + ": " + pause);
       }
     }
@@ -26,6 +22,6 @@ class RetryPolicyTest {
   @Test
   void aNodeThatAsksForMoreIsGivenIt() {
     Duration asked = Duration.ofSeconds(3);
-    assertEquals(asked, patience.pause(0, asked, random));
+    assertEquals(asked, RetryPolicy.pause(0, asked));
   }
 }

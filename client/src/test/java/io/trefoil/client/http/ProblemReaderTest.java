@@ -1,4 +1,4 @@
-package io.trefoil.cli.client;
+package io.trefoil.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,11 +12,10 @@ class ProblemReaderTest {
   @Test
   void anErrorOfTlsIsExplainedWithoutNamesOfClasses() {
     var cause = new CertificateException("No name matching a found");
-    var error =
-        new SSLHandshakeException("java.security.cert.CertificateException: No name", cause);
+    var error = new SSLHandshakeException("java.security.cert.CertificateException: No name");
+    error.initCause(cause);
     assertEquals(
-        "https://a cannot be reached: no TLS connection (No name matching a found); --ca or --cert"
-            + " can help",
+        "https://a cannot be reached: no TLS connection (No name matching a found)",
         ProblemReader.of(URI.create("https://a"), HttpCall.get("/"), error).sentence());
   }
 }

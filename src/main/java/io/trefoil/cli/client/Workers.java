@@ -1,4 +1,4 @@
-package io.trefoil.cli.batch;
+package io.trefoil.cli.client;
 
 import java.io.IOException;
 import java.util.concurrent.Semaphore;

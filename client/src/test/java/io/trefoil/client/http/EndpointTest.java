@@ -1,4 +1,4 @@
-package io.trefoil.cli.client;
+package io.trefoil.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -47,7 +47,7 @@ class EndpointTest {
     URI endpoint = Endpoint.parse(typed);
 
     var request =
-        Endpoint.request(endpoint, "/v1/x", _ -> InetAddress.getByName("127.0.0.2")).build();
+        Endpoint.request(endpoint, "/v1/x", host -> InetAddress.getByName("127.0.0.2")).build();
 
     assertEquals(uri, request.uri().toString());
     assertEquals(Optional.of(endpoint.getRawAuthority()), request.headers().firstValue("Host"));

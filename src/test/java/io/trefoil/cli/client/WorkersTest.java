@@ -1,4 +1,4 @@
-package io.trefoil.cli.batch;
+package io.trefoil.cli.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;

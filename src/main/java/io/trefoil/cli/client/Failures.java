@@ -1,0 +1,43 @@
+package io.trefoil.cli.client;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.http.RequestProblem;
+import java.util.stream.Stream;
+
+/// What the command line makes of a request that failed.
+public final class Failures {
+  private Failures() {}
+
+  /// An exception that ends the command with this problem. An invalid request counts as a usage
+  /// error.
+  public static CommandFailedException of(RequestProblem problem) {
+    ExitCode exitCode =
+        switch (problem.outcome()) {
+          case REFUSED -> ExitCode.REFUSED;
+          case UNKNOWN -> ExitCode.UNKNOWN;
+          case NONE -> problem.isWorthRepeating() ? ExitCode.NOT_DONE : ExitCode.USAGE;
+        };
+    String advice =
+        problem.sentence().contains("no TLS connection") ? "; --ca or --cert can help" : "";
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("outcome", problem.outcome().word())
+            .put("problem", problem.name())
+            .put("status", problem.status())
+            .put("detail", problem.sentence())
+            .put("endpoint", problem.endpoint().toString());
+    Stream.of("version", "missing")
+        .filter(problem.document()::has)
+        .forEach(field -> json.set(field, problem.document().get(field)));
+    return new CommandFailedException(exitCode, problem.message() + advice, json);
+  }
+
+  /// What a command that watches says when no node serves it.
+  public static String outage(RequestProblem cause) {
+    return "no node sends events, trying on: " + of(cause).getMessage();
+  }
+}
