@@ -424,7 +424,6 @@
           <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags}</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
-            <jdk.httpclient.allowRestrictedHeaders>host</jdk.httpclient.allowRestrictedHeaders>
             <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
         </configuration>

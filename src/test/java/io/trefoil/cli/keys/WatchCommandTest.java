@@ -1,12 +1,14 @@
 package io.trefoil.cli.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WatchCommandTest {
@@ -14,7 +16,7 @@ class WatchCommandTest {
   private static final int ENDPOINTS = 20;
 
   @Test
-  void manyEndpointsAreAskedAsOftenAsOne() throws IOException {
+  void anOutageIsToldOnceAndOutlasted() throws IOException {
     TestConsole captured = new TestConsole();
     try (FakeStore store = new FakeStore()) {
       for (int i = 0; i < 3 * ENDPOINTS; i++) {
@@ -23,6 +25,10 @@ class WatchCommandTest {
       store.next(Reply.problem(403, "forbidden", "refused", "Not for you."));
       String endpoints = String.join(",", Collections.nCopies(ENDPOINTS, store.endpoint()));
       assertEquals(1, captured.run("watch", "-e", endpoints), captured.err());
+      List<String> told = captured.err().lines().toList();
+      assertEquals(2, told.size(), captured.err());
+      assertTrue(
+          told.getFirst().contains("no node sends events, trying on: Not yet."), captured.err());
     }
   }
 }

@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -27,7 +29,6 @@ import java.util.concurrent.TimeUnit;
  * It is then repeated only as its {@link Repeat} allows, and cannot end as "not done".
  */
 final class Failover {
-  private static final Duration USUAL_IDEMPOTENCY_TIME = Duration.ofMinutes(1);
 
   private final Nodes nodes;
   private final RetryPolicy policy;
@@ -37,6 +38,8 @@ final class Failover {
   private final List<Attempt> open = new ArrayList<>();
   private final BlockingQueue<Attempt> answered = new LinkedBlockingQueue<>();
   private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
+  private final Set<Node> probed = new HashSet<>();
+  private final Set<Node> passedOver = new HashSet<>();
   private HttpCall call;
   private Attempt last;
   private int attempts;
@@ -119,7 +122,7 @@ final class Failover {
       if (nodes.isClosed()) {
         return Optional.of(own("closed", "the client is closed"));
       }
-      if (answered.isEmpty() && (left() <= 0 || !advance() && open.isEmpty())) {
+      if (answered.isEmpty() && (left() <= 0 || !advance() && !isWorthWaiting())) {
         return Optional.empty();
       }
       long pause = pauseEnd - System.nanoTime();
@@ -152,8 +155,8 @@ final class Failover {
       return false;
     }
     if (pause <= 0 && !round.isEmpty()) {
-      Node node = next();
-      if (mayRepeat() && left() > 0) {
+      Node node = round.removeFirst();
+      if (isFit(node) && mayRepeat() && left() > 0) {
         start(node);
       }
     }
@@ -168,7 +171,7 @@ final class Failover {
           case NEVER -> false;
           case WHILE_KNOWN ->
               System.nanoTime() - since.getAsLong()
-                  < nodes.idempotencyTime.orElse(USUAL_IDEMPOTENCY_TIME).toNanos();
+                  < nodes.idempotencyTime.orElse(RetryPolicy.FOREVER).toNanos();
         };
   }
 
@@ -206,20 +209,43 @@ final class Failover {
   }
 
   /**
-   * What cannot be repeated goes to a node that shows signs of life, if there is one. Before a
-   * write in doubt is repeated, the node is asked for how long that is safe.
+   * Some attempts need a probe first. A write in doubt is repeated only when a node has told for
+   * how long that is safe. What cannot be repeated goes to a node that shows signs of life, unless
+   * it is the last one. A node whose probe is still open keeps a place in the round.
    */
-  private Node next() throws InterruptedException {
-    if (call.repeat() == Repeat.NEVER && round.size() > 1) {
-      for (int i = 0; i < round.size() && !round.getFirst().serves(deadline); i++) {
-        round.addLast(round.removeFirst());
-      }
-    }
+  private boolean isFit(Node node) throws InterruptedException {
     boolean isInDoubt = inDoubtSince.isPresent() || !open.isEmpty();
-    if (call.repeat() == Repeat.WHILE_KNOWN && isInDoubt && nodes.idempotencyTime.isEmpty()) {
-      round.getFirst().awaitProbe(deadline);
+    boolean needsTime =
+        call.repeat() == Repeat.WHILE_KNOWN && isInDoubt && nodes.idempotencyTime.isEmpty();
+    boolean hasAnswered = node.isLively() || !probed.add(node) && !node.isSuspect();
+    boolean needsLife =
+        call.repeat() == Repeat.NEVER
+            && !round.isEmpty()
+            && !hasAnswered
+            && !passedOver.contains(node);
+    if (!needsTime && !needsLife) {
+      return true;
     }
-    return round.removeFirst();
+    Optional<Boolean> isReady = node.awaitProbe(deadline);
+    if (needsTime ? nodes.idempotencyTime.isPresent() : isReady.orElse(false)) {
+      return true;
+    }
+    if (isReady.isEmpty() || needsLife && passedOver.add(node)) {
+      round.addLast(node);
+    }
+    return false;
+  }
+
+  /**
+   * The patience of a bulk is for repetitions. What cannot be repeated gets the rest of the
+   * timeout.
+   */
+  private boolean isWorthWaiting() {
+    long rest = policy.timeout().minus(policy.patience()).toNanos();
+    return !open.isEmpty()
+        && (!policy.isBulk()
+            || rest <= 0
+            || System.nanoTime() - open.get(open.size() - 1).startedAt < rest);
   }
 
   private void start(Node node) {
@@ -277,7 +303,7 @@ final class Failover {
     for (Attempt attempt : open) {
       attempt.task.cancel(true);
       // With timeouts too short for a probe, the next request still begins elsewhere.
-      if (left() <= 0) {
+      if (left() <= 0 || isOverdue(attempt)) {
         attempt.node.suspect();
       }
       note(attempt, ProblemReader.late(attempt.node.endpoint, call));
@@ -289,7 +315,8 @@ final class Failover {
     return problems.isEmpty()
         ? doubt
             .<Answer>map(Answer.Failed::new)
-            .orElseGet(() -> own("timeout", "the time was over before the request could be sent"))
+            .orElseGet(
+                () -> own("timeout", "the time was over before a node could take the request"))
         : new Answer.Failed(RequestProblem.mostTelling(problems.values()));
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.client.http;
 
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 final class Node {
 
   /** In nanoseconds. Half of the time in which a frozen node is left. */
-  static final long QUIET = TimeUnit.MILLISECONDS.toNanos(450);
+  static final long QUIET = TimeUnit.MILLISECONDS.toNanos(400);
 
   /** How often those who wait look at their node, in nanoseconds. */
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
@@ -64,20 +65,22 @@ final class Node {
     return isSuspect;
   }
 
-  /**
-   * Whether it serves clients now. Finding out takes {@link #QUIET} at most, and ends at the
-   * deadline.
-   */
-  boolean serves(long deadline) throws InterruptedException {
-    return !isSuspect && System.nanoTime() - heardAt < QUIET || awaitProbe(deadline);
+  /** Whether it has served something a moment ago. */
+  boolean isLively() {
+    return !isSuspect && System.nanoTime() - heardAt < QUIET;
   }
 
-  boolean awaitProbe(long deadline) throws InterruptedException {
+  /**
+   * Whether a probe finds it ready; empty if that is still open after {@link #QUIET}, or at the
+   * deadline.
+   */
+  Optional<Boolean> awaitProbe(long deadline) throws InterruptedException {
     try {
-      return probe().get(Math.min(QUIET, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+      return Optional.of(
+          probe().get(Math.min(QUIET, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
     } catch (ExecutionException | TimeoutException e) {
       suspect();
-      return false;
+      return Optional.empty();
     }
   }
 

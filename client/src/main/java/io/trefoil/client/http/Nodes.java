@@ -31,6 +31,9 @@ final class Nodes {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final long CLOSING_MILLIS = 500;
 
+  /** It counts if a proxy answers the probes itself. */
+  private static final Duration USUAL_IDEMPOTENCY_TIME = Duration.ofMinutes(1);
+
   final List<Node> all;
   final Credentials credentials;
 
@@ -152,6 +155,7 @@ final class Nodes {
       node.suspect();
       return false;
     }
+    idempotencyTime = idempotencyTime.or(() -> Optional.of(USUAL_IDEMPOTENCY_TIME));
     node.heard();
     return true;
   }

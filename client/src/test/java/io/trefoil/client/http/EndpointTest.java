@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,20 +36,18 @@ class EndpointTest {
     assertTrue(e.getMessage().contains("'" + typed + "' is not an endpoint"), e.getMessage());
   }
 
-  /// A proxy chooses the node by that header.
   @ParameterizedTest
   @CsvSource({
     "my_node:8080,        http://127.0.0.2:8080/v1/x",
     "http://my_node/kv,   http://127.0.0.2/kv/v1/x"
   })
-  void aNameWithAnUnderscoreIsToldInTheHeader(String typed, String uri) throws IOException {
+  void aNameWithAnUnderscoreIsReplacedByItsAddress(String typed, String uri) throws IOException {
     URI endpoint = Endpoint.parse(typed);
 
     var request =
         Endpoint.request(endpoint, "/v1/x", host -> InetAddress.getByName("127.0.0.2")).build();
 
     assertEquals(uri, request.uri().toString());
-    assertEquals(Optional.of(endpoint.getRawAuthority()), request.headers().firstValue("Host"));
   }
 
   @Test
@@ -77,7 +74,8 @@ class EndpointTest {
   void aPasswordIsNeitherTakenNorShown() {
     var e = assertThrows(IllegalArgumentException.class, () -> Endpoint.parse("http://u:pass@a"));
     assertEquals(
-        "an endpoint has no user and no password; write them into a file for --header-file",
+        "an endpoint has no user and no password; send them as a header"
+            + " (the command line has --header-file)",
         e.getMessage());
   }
 }

@@ -1,0 +1,174 @@
+package io.trefoil.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
+import io.trefoil.WaitLimit;
+import io.trefoil.client.Change;
+import io.trefoil.client.Entry;
+import io.trefoil.client.ListOptions;
+import io.trefoil.client.ListedKey;
+import io.trefoil.client.NotDoneException;
+import io.trefoil.client.Operation;
+import io.trefoil.client.Outcome;
+import io.trefoil.client.RefusedException;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.Value;
+import io.trefoil.client.WriteOptions;
+import io.trefoil.client.Written;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The Java client against a real node.
+@QuarkusTest
+@TestProfile(RealNode.class)
+class JavaClientTest {
+  private static final WriteOptions PLAIN = WriteOptions.defaults();
+
+  private Trefoil store;
+
+  @BeforeEach
+  void connect() {
+    store = client();
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private static Trefoil client() {
+    return Trefoil.builder()
+        .endpoints("localhost:" + RestAssured.port)
+        .timeout(WaitLimit.LONGEST)
+        .build();
+  }
+
+  @Test
+  void aProbeTellsTheIdempotencyTime() {
+    RestAssured.options("/").then().header("Trefoil-Idempotency-Time", "60000ms");
+  }
+
+  @Test
+  void conditionsHoldOrAreRefused() {
+    String key = "java/conditions";
+    assertThrows(RefusedException.class, () -> store.put(key, "a", PLAIN.ifPresent()));
+    Written first = store.create(key, "a");
+    assertEquals(
+        Optional.of(first.version()),
+        assertThrows(RefusedException.class, () -> store.create(key, "b")).currentVersion());
+    Written second = store.put(key, "ä", PLAIN.ifVersion(first.version()));
+    assertTrue(second.fencingToken() > first.fencingToken());
+    assertEquals(
+        Optional.of(new Entry(key, Value.of("ä"), second.version(), Optional.empty())),
+        store.async().get(key).join());
+    assertThrows(RefusedException.class, () -> store.add(key, 1));
+    assertThrows(RefusedException.class, () -> store.delete(key, PLAIN.ifVersion(first.version())));
+    assertTrue(store.delete(key));
+    assertFalse(store.delete(key));
+    assertEquals(
+        "value-too-large",
+        assertThrows(NotDoneException.class, () -> store.put(key, new byte[3 << 20]))
+            .problem()
+            .name());
+  }
+
+  @Test
+  void anExpiryIsSetAndRemoved() {
+    String key = "java/expiry";
+    store.update(key, _ -> Value.of("a"), PLAIN.ttl(Duration.ofHours(1)));
+    Instant first = store.get(key).orElseThrow().expires().orElseThrow();
+    store.expire(key, Duration.ofDays(365));
+    assertTrue(store.get(key).orElseThrow().expires().orElseThrow().isAfter(first));
+    store.persist(key);
+    assertEquals(Optional.empty(), store.get(key).orElseThrow().expires());
+  }
+
+  @Test
+  void oddKeysAreWrittenWatchedListedAndDeleted() throws InterruptedException {
+    List<String> keys =
+        Stream.of("", "\0\n", " +%2F?#&=;", "../x", "/", "a:batch", "☘\u2028😀")
+            .map("java/odd/"::concat)
+            .toList();
+    BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
+    store.watchPrefix("java/odd/", changes::add);
+    for (String key : keys) {
+      store.put(key, key);
+      Change change;
+      do {
+        change = changes.poll(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+      } while (!change.key().equals(key));
+      assertEquals(Optional.of(Value.of(key)), change.value());
+      assertEquals(key, store.get(key).orElseThrow().text());
+    }
+    ListOptions pages = ListOptions.defaults().pageSize(2);
+    assertEquals(
+        keys,
+        store
+            .list("java/odd/", pages.values())
+            .map(key -> key.value().orElseThrow().text())
+            .toList());
+    assertEquals(
+        List.of("java/odd/../", "java/odd//"),
+        store
+            .list("java/odd/", pages.delimiter("/"))
+            .filter(ListedKey::isFolder)
+            .map(ListedKey::key)
+            .toList());
+    assertEquals(keys.size(), store.count("java/odd/", pages));
+    assertTrue(store.count("") >= keys.size());
+    assertEquals(keys.size(), store.deletePrefix("java/odd/"));
+    assertEquals(0, store.count("java/odd/"));
+  }
+
+  @Test
+  void aBatchOfAnySizeKeepsTheOrderOfEachKey() {
+    String key = "java/batch/n";
+    List<Operation<?>> operations =
+        new ArrayList<>(
+            List.of(
+                Operation.get(key),
+                Operation.create(key, Value.of("1")),
+                Operation.add(key, 2),
+                Operation.expire(key, Duration.ofHours(1)),
+                Operation.get(key)));
+    IntStream.range(0, 1_001).forEach(i -> operations.add(Operation.put("java/batch/" + i, "")));
+    List<Outcome<Object>> outcomes = store.batch(operations);
+    assertInstanceOf(Outcome.Refused.class, outcomes.get(0));
+    assertEquals(3L, outcomes.get(2).orThrow());
+    assertEquals(store.get(key).orElseThrow(), outcomes.get(4).orThrow());
+    assertEquals(1_002, store.deletePrefix("java/batch/"));
+  }
+
+  @Test
+  void noUpdateOfContendingClientsIsLost() {
+    Function<Optional<Entry>, Value> append =
+        old -> Value.of(old.map(Entry::text).orElse("") + "x");
+    try (Trefoil other = client()) {
+      IntStream.range(0, 48)
+          .mapToObj(i -> (i % 2 == 0 ? store : other).async().update("java/updated", append))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    assertEquals("x".repeat(48), store.get("java/updated").orElseThrow().text());
+  }
+}
