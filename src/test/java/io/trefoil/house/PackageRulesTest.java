@@ -58,7 +58,8 @@ class PackageRulesTest {
       runtime            : files core wire storage transport
       service            : core.model core.operation runtime
       api                : core.model core.operation runtime service
-      cli                : files core.model core.operation runtime simulation
+      client             :
+      cli                : client files core.model core.operation runtime simulation
       """
           .lines()
           .toList();
@@ -203,9 +204,38 @@ class PackageRulesTest {
   }
 
   @Test
-  void noTwoTypesShareAName() {
+  void theClientNeedsOnlyJavaAndJackson() {
+    classes()
+        .that()
+        .resideInAPackage(within("client"))
+        .should()
+        .onlyDependOnClassesThat(
+            resideInAnyPackage(
+                within("client"), "java..", "javax.net.ssl", "com.fasterxml.jackson.."))
+        .check(MainClasses.ALL);
+  }
+
+  @Test
+  void theClientChangesNothingGlobal() {
+    String global = "javax?\\..*\\.(setProperty|setDefault\\w*|addShutdownHook|addProvider)\\(.*";
+    noClasses()
+        .that()
+        .resideInAnyPackage(within("client"), within("cli.client"))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "it changes the JVM", access -> access.getTarget().getFullName().matches(global)))
+        .check(MainClasses.ALL);
+  }
+
+  /// The client is a library with names of its own.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noTwoTypesShareAName(boolean isClient) {
     Map<String, Long> names =
-        topLevel().collect(Collectors.groupingBy(JavaClass::getSimpleName, Collectors.counting()));
+        topLevel()
+            .filter(type -> isWithin(type.getPackageName(), "io.trefoil.client") == isClient)
+            .collect(Collectors.groupingBy(JavaClass::getSimpleName, Collectors.counting()));
     names.values().removeIf(count -> count == 1);
     assertEquals(Map.of(), names);
   }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.Spliterators;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -84,10 +85,11 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
     if (isAtEnd) {
       return false;
     }
-    StringBuilder path = new StringBuilder("/v1/kv?prefix=").append(prefix);
-    options.parameters.forEach(
-        (name, value) ->
-            path.append('&').append(name).append('=').append(KeyPath.parameter(value)));
+    var path = new StringJoiner("&", "/v1/kv?", "");
+    if (!prefix.isEmpty() || !options.parameters.containsKey("count")) {
+      path.add("prefix=" + prefix);
+    }
+    options.parameters.forEach((name, value) -> path.add(name + "=" + KeyPath.parameter(value)));
     JsonNode page = store.send(kind.apply(HttpCall.get(path.toString()))).json();
     isAtEnd = !page.hasNonNull("next");
     options = options.after(page.path("next").asText());

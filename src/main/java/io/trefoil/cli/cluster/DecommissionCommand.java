@@ -65,7 +65,7 @@ public final class DecommissionCommand implements Callable<Integer> {
     if (lost) {
       return giveUp();
     }
-    JsonNode member = nodes.json(MemberOrder.of(name, "decommission"), "replicas");
+    JsonNode member = nodes.json(MemberCall.of(name, "decommission"), "replicas");
     if (watch) {
       member = awaitEmpty(member);
     }
@@ -82,7 +82,7 @@ public final class DecommissionCommand implements Callable<Integer> {
   }
 
   private int giveUp() {
-    nodes.send(MemberOrder.of(name, "give-up"));
+    nodes.send(MemberCall.of(name, "give-up"));
     if (output.json()) {
       console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
     } else {

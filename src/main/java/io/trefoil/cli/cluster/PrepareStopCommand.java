@@ -71,7 +71,7 @@ public final class PrepareStopCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.USAGE, "no member is named: give NAME, or set TREFOIL_NODE_NAME");
     }
-    await(MemberOrder.of(name, "prepare-stop"));
+    await(MemberCall.of(name, "prepare-stop"));
     if (output.json()) {
       console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
     } else {

@@ -32,7 +32,7 @@ public final class RecommissionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode member = nodes.json(MemberOrder.of(name, "recommission"), "replicas");
+    JsonNode member = nodes.json(MemberCall.of(name, "recommission"), "replicas");
     if (output.json()) {
       console.json(member);
     } else {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,24 @@ class ExamplesTest {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     assertEquals("204\n", run(java, source.toString()));
     request().get("/v1/kv/visits").then().body(equalTo("8"));
+  }
+
+  @Test
+  void theGuideOfTheJavaClientRuns(@TempDir Path folder) throws Exception {
+    String statements =
+        Pattern.compile("(?s)```java\n(.*?)```")
+            .matcher(Files.readString(Path.of("docs/guides/java.md")))
+            .results()
+            .map(
+                block -> block.group(1).replaceAll("\"localhost:\\d+\"", "System.getenv(\"HTTP\")"))
+            .collect(Collectors.joining());
+    Path source =
+        Files.writeString(
+            folder.resolve("Guide.java"),
+            "import io.trefoil.client.*;\nvoid main() {\n" + statements + "}");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String printed = run(java, "-cp", System.getProperty("java.class.path"), source.toString());
+    assertTrue(printed.lines().anyMatch("1"::equals), printed);
   }
 
   @Test

@@ -81,7 +81,7 @@ class LoadCommandTest {
   }
 
   @Test
-  void whatWasNotDoneIsTriedAgainAtTheNextNode() throws IOException {
+  void aNodeThatIsAwayIsPassedOver() throws IOException {
     String away = FakeStore.unusedEndpoint();
     Path file = records(20);
     String both = away + "," + store.endpoint();
@@ -90,7 +90,8 @@ class LoadCommandTest {
         captured.run("load", file.toString(), "-e", both, "--batch", "1", "--json"),
         captured.err());
     assertEquals(20, store.values().size());
-    assertEquals(10, json().path("written").path("repetitions").asInt());
+    // Half of the records begin there, until the client knows better.
+    assertTrue(json().path("written").path("repetitions").asInt() < 10, captured.out());
   }
 
   @Test

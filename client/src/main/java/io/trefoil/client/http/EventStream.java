@@ -53,8 +53,7 @@ final class EventStream {
         if (isEnough || nodes.isClosed()) {
           return Optional.empty();
         }
-        // A proxy may answer anything while its nodes are away.
-        if (!problem.isPassing() && !(hasBegun && problem.document().isMissingNode())) {
+        if (isFinal(problem)) {
           return Optional.of(problem);
         }
         if (!connection.hasServed) {
@@ -67,6 +66,14 @@ final class EventStream {
       }
       Thread.sleep(RetryPolicy.pause(failedRounds++, Duration.ZERO).toMillis());
     }
+  }
+
+  /**
+   * A proxy may answer anything while its nodes are away. Only its refusal of the caller counts.
+   */
+  private boolean isFinal(RequestProblem problem) {
+    boolean isOfProxy = hasBegun && problem.document().isMissingNode();
+    return isOfProxy ? problem.status() == 401 || problem.status() == 403 : !problem.isPassing();
   }
 
   /**

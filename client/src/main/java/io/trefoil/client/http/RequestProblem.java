@@ -59,7 +59,7 @@ public record RequestProblem(
     List<String> missing = new ArrayList<>();
     document.path("missing").forEach(node -> missing.add(node.asText()));
     return sentence
-        + (missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".")
+        + (missing.isEmpty() ? "" : " Missing: " + String.join(" ", missing) + ".")
         + (document.has("version")
             ? " The key's ETag is " + document.get("version").asText() + "."
             : "");

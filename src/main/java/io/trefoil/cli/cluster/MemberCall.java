@@ -6,8 +6,8 @@ import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.KeyPath;
 
 /// Requests for an action on a member of the cluster.
-final class MemberOrder {
-  private MemberOrder() {}
+final class MemberCall {
+  private MemberCall() {}
 
   /// @param action such as `decommission`
   /// @throws CommandFailedException if no member can have that name
