@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +50,14 @@ class ManyKeysTest {
         captured.out().lines().toList());
     done("list", "listed/", "--after", "listed/0009", "--limit", "2");
     assertEquals("listed/0010\nlisted/0011\n", captured.out());
+    done("delete", "--prefix", "listed/1", "--dry-run");
+    assertTrue(captured.out().endsWith("listed/1999\nwould delete 1000 keys\n"));
+    done("delete", "--prefix", "listed/1", "--json");
+    assertEquals(1000, json(captured.out()).path("count").asInt());
+    done("delete", "--prefix", "listed/");
+    assertEquals("deleted 1500 keys\n", captured.out());
+    done("delete", "--prefix", "listed/");
+    assertEquals("deleted 0 keys\n", captured.out());
   }
 
   @Test
@@ -56,10 +66,100 @@ class ManyKeysTest {
     Path bytes = Files.write(folder.resolve("bytes"), new byte[] {-1});
     done("put", "shown/c", "--file", bytes.toString());
     done("list", "shown/", "--values");
-    assertEquals("shown/a\\nb\tone\\ntwo\nshown/c\tbase64:/w==\n", captured.out());
+    assertEquals("/w==", json(captured.out().lines().toList().get(1)).path("base64").asText());
     done("list", "shown/", "--values", "--json");
     JsonNode first = json(captured.out().lines().toList().getFirst());
     assertEquals("one\ntwo", first.path("value").asText());
+  }
+
+  @Test
+  void whatListPrintsLoadReadsBackExactly() throws IOException {
+    List<String> texts =
+        List.of(
+            "",
+            "k\nx",
+            "k\\nx",
+            "\"k\\nx\"",
+            "a\tb",
+            "end\r",
+            " ",
+            "\0",
+            "base64:YQ==",
+            "{\"key\":\"a\"}",
+            "\uFEFF",
+            "\u0085\u2028",
+            "☘😀",
+            "/../%0A+");
+    for (String text : texts) {
+      done("put", "\"trip/k" + text, "v");
+      done("put", "\"trip/v" + texts.indexOf(text), text);
+    }
+    Path bytes = Files.write(folder.resolve("bytes"), new byte[] {-1, 0, '\n'});
+    done("put", "\"trip/bytes", "--file", bytes.toString());
+    done("put", "\"trip/typed", "{}", "--content-type", "application/json; a=\"b\"");
+    done("put", "\"trip/ends", "x", "--ttl", "300d");
+    List<JsonNode> before = records("\"trip/");
+    done("list", "\"trip/");
+    assertEquals(before.size(), captured.out().lines().distinct().count());
+    Path keys = Files.write(folder.resolve("keys"), captured.outBytes());
+
+    for (String form : List.of("--json=false", "--json")) {
+      done("list", "\"trip/", "--values", form);
+      Path listed = Files.write(folder.resolve("listed"), captured.outBytes());
+      done("delete", "--prefix", "\"trip/");
+      done("load", listed.toString(), "--verify", "--only", keys.toString());
+      assertEquals(before, records("\"trip/"));
+    }
+    done("put", "\"trip/typed", "{}");
+    done("put", "\"trip/ends", "x");
+    assertEquals(1, run("load", folder.resolve("listed").toString(), "--verify-only"));
+    assertTrue(captured.out().contains("2 different"), captured.out());
+  }
+
+  /// Without their versions, and with the whole hours until they expire.
+  private List<JsonNode> records(String prefix) throws IOException {
+    done("list", prefix, "--values", "--json");
+    List<JsonNode> records = new ArrayList<>();
+    for (String line : captured.out().lines().toList()) {
+      ObjectNode record = (ObjectNode) json(line);
+      if (record.has("expires")) {
+        Instant end = Instant.parse(record.get("expires").asText());
+        record.put("expires", Duration.between(Instant.now(), end).plusMinutes(30).toHours());
+      }
+      records.add(record.without("version"));
+    }
+    return records;
+  }
+
+  @Test
+  void oneLevelIsListedWithSizesAndMediaTypes() throws IOException {
+    load(List.of("tree/a/1\t", "tree/a/2\t", "tree/c/d/e\t"));
+    done("put", "tree/b", "four", "--content-type", "text/x");
+    done("list", "tree/", "--delimiter", "/", "--long");
+    assertEquals(
+        " - folder - tree/a/\n 4 text/x - tree/b\n - folder - tree/c/\n",
+        captured.out().replaceAll(" +", " "));
+  }
+
+  @Test
+  void aPrefixIsSavedPrivatelyAndAPartOfItRestored() throws IOException {
+    load(List.of("part\t0", "part/\t1", "part/a +\t2", "part/b\t3", "parts\t4"));
+    String saved = folder.resolve("saved").toString();
+    done("backup", saved, "--prefix", "part/");
+    assertTrue(captured.out().startsWith("saved 3 records under 'part/'"), captured.out());
+    try (var files = Files.newDirectoryStream(Path.of(saved), "[!.]*")) {
+      for (Path file : files) {
+        assertEquals(
+            "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+      }
+    }
+    assertEquals(1, run("backup", saved, "--resume"), "it is no backup of all keys");
+    done("delete", "--prefix", "part/");
+    assertEquals(1, run("restore", saved, "--prefix", "parts"));
+    done("restore", saved, "--prefix", "part/a +", "--verify", "--json");
+    assertEquals(0, json(captured.out()).path("expired").asInt());
+    done("list", "part/", "--values");
+    assertEquals("part/a +\t2\n", captured.out());
   }
 
   @Test

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
+import io.trefoil.cli.client.Failures;
+import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.Value;
@@ -31,12 +34,6 @@ import java.util.stream.Collectors;
 /// Reads and writes the records of a running cluster, for backup and restore. Requests are repeated
 /// as the client says; after that they fail with a [CommandFailedException]. Safe for many threads.
 public final class ClusterRecords {
-
-  /// A store takes no shorter `ttl`.
-  static final long LEAST_TTL_MILLIS = 100;
-
-  /// From here on a `ttl` is written in seconds.
-  private static final long LONG_TTL_MILLIS = 10_000_000_000L;
 
   private static final String CLUSTER = "/v1/cluster";
 
@@ -197,15 +194,7 @@ public final class ClusterRecords {
             .put("idempotencyKey", UUID.randomUUID().toString());
     return saved.expiresAtMillis() == 0
         ? operation
-        : operation.put("ttl", ttlUntil(saved.expiresAtMillis()));
-  }
-
-  /// The time until a moment, as `ttl` of an operation.
-  ///
-  /// @param millis the moment, in milliseconds since 1970
-  private static String ttlUntil(long millis) {
-    long left = Math.max(LEAST_TTL_MILLIS, millis - System.currentTimeMillis());
-    return left < LONG_TTL_MILLIS ? left + "ms" : left / 1000 + "s";
+        : operation.put("ttl", TimeLeft.until(saved.expiresAtMillis()));
   }
 
   private List<KeyResult> run(List<ObjectNode> operations) {
@@ -224,8 +213,9 @@ public final class ClusterRecords {
         problem.isWorthRepeating()
             ? ExitCode.NOT_DONE
             : problem.outcome() == OutcomeKind.UNKNOWN ? ExitCode.UNKNOWN : ExitCode.REFUSED;
-    String prefix = key.isEmpty() ? "" : "key '" + key + "': ";
-    return new CommandFailedException(
-        code, prefix + problem.sentence() + " Run the command again to continue.");
+    String prefix = key.isEmpty() ? "" : "key '" + OneLine.of(key) + "': ";
+    String advice =
+        code == ExitCode.REFUSED ? "" : " (to continue, run it again; a backup with --resume)";
+    return new CommandFailedException(code, prefix + Failures.of(problem).getMessage() + advice);
   }
 }

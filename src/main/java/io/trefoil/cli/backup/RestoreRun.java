@@ -5,6 +5,7 @@ import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.backup.file.RecordsReader;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.LockKeys;
+import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
@@ -223,7 +224,7 @@ final class RestoreRun {
   }
 
   private List<SavedRecord> next(RecordsReader reader) throws IOException {
-    long soon = System.currentTimeMillis() + ClusterRecords.LEAST_TTL_MILLIS;
+    long soon = System.currentTimeMillis() + TimeLeft.LEAST_MILLIS;
     List<SavedRecord> group = new ArrayList<>();
     long bytes = 0;
     while (group.size() < Transport.MOST_OPERATIONS && bytes < Transport.MOST_BYTES) {

@@ -22,6 +22,11 @@ final class ChangeOptions {
       description = "A name for this change. Repeated within a minute, it happens once.")
   private String idempotencyKey;
 
+  /// Whether one of these options is given.
+  boolean isGiven() {
+    return ifMatch != null || idempotencyKey != null;
+  }
+
   /// These options as the client takes them.
   WriteOptions options() {
     WriteOptions options = WriteOptions.defaults();

@@ -2,25 +2,35 @@ package io.trefoil.cli.keys;
 
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
+import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.client.Operation;
+import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trefoil delete`: removes one key.
+/// `trefoil delete`: removes one key, or all with a prefix.
 @Command(
     name = "delete",
-    header = "Remove one key.",
-    description = "If the key has no value, the exit code is 1.",
+    header = "Remove one key, or all keys with a prefix.",
+    description =
+        "If the key has no value, the exit code is 1."
+            + " With --prefix, the number of deleted keys"
+            + " is printed, which may be 0. Keys that are written meanwhile may stay.",
     footer = {
       "  trefoil delete greeting",
-      "  trefoil delete greeting --if-match ETAG   # only if it still has this version"
+      "  trefoil delete greeting --if-match ETAG   # only if it still has this version",
+      "  trefoil delete --prefix cache/ --dry-run  # shows what would be deleted",
+      "  trefoil delete --prefix cache/"
     })
 public final class DeleteCommand implements Callable<Integer> {
 
@@ -29,10 +39,25 @@ public final class DeleteCommand implements Callable<Integer> {
   @Mixin private ChangeOptions change;
 
   @Parameters(
+      arity = "0..1",
       paramLabel = "KEY",
       converter = KeyConverter.class,
       description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
+
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "Delete all keys that begin with this text. It may be empty only with --all.")
+  private String prefix;
+
+  @Option(names = "--all", description = "Delete every key of the store.")
+  private boolean all;
+
+  @Option(
+      names = "--dry-run",
+      description = "With --prefix or --all: print the keys and their number, and delete nothing.")
+  private boolean dryRun;
 
   private final Console console;
 
@@ -42,12 +67,47 @@ public final class DeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    misuse()
+        .ifPresent(
+            sentence -> {
+              throw new CommandFailedException(ExitCode.USAGE, sentence);
+            });
+    if (key == null) {
+      deleteMany();
+    } else {
+      deleteOne();
+    }
+    return ExitCode.OK.code();
+  }
+
+  private Optional<String> misuse() {
+    boolean isMany = all || prefix != null;
+    if (isMany == (key != null) || all && prefix != null && !prefix.isEmpty()) {
+      return Optional.of("give exactly one of KEY, --prefix TEXT and --all");
+    }
+    if (isMany && change.isGiven()) {
+      return Optional.of("--if-match and --idempotency-key are only for one key");
+    }
+    return dryRun && !isMany
+        ? Optional.of("--dry-run is only for --prefix and --all")
+        : Optional.empty();
+  }
+
+  private void deleteMany() {
+    if (!all) {
+      OptionCheck.prefix(prefix, "to delete every key of the store, use --all");
+    }
+    try (Trefoil store = nodes.builder().build()) {
+      new PrefixDeletion(store, console, output.json()).run(all ? "" : prefix, dryRun);
+    }
+  }
+
+  private void deleteOne() {
     var done = nodes.run(Operation.delete(key.text()).with(change.options()));
     if (output.json()) {
       console.json(KeyJson.summary(key, done.answer()));
     } else {
       console.print("deleted " + OneLine.of(key.text()));
     }
-    return ExitCode.OK.code();
   }
 }

@@ -1,15 +1,18 @@
 package io.trefoil.cli.keys;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
+import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.cli.load.ListedLine;
 import io.trefoil.client.ListOptions;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Trefoil;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -21,11 +24,13 @@ import picocli.CommandLine.Option;
     name = "list",
     header = "List keys in the order of their bytes.",
     description =
-        "Prints one key per line. Control characters in keys and values are printed as in JSON,"
-            + " such as \\n.",
+        "Prints one key per line. A key with control characters is printed as a JSON string."
+            + " What --values prints, 'trefoil load' reads back exactly: a key, a tab and the"
+            + " value, or JSON if the record has a media type, an expiry, or more than plain text.",
     footer = {
       "  trefoil list",
       "  trefoil list orders/ --limit 20",
+      "  trefoil list orders/ --delimiter / --long   # one level, with sizes and media types",
       "  trefoil list orders/ --values        # with a tab and the value",
       "  trefoil list orders/ --values --json # one JSON document per line"
     })
@@ -49,8 +54,19 @@ public final class ListCommand implements Callable<Integer> {
   private boolean values;
 
   @Option(
+      names = {"-d", "--delimiter"},
+      paramLabel = "TEXT",
+      description = "List one level: keys with this text after the prefix make one line, a folder.")
+  private String delimiter;
+
+  @Option(
+      names = {"-l", "--long"},
+      description = "Before each key, print the size in bytes, the media type and the expiry.")
+  private boolean isLong;
+
+  @Option(
       names = "--json",
-      description = "Print one JSON document per line, with the key and its version.")
+      description = "Print one JSON document per line, with key, version, size and media type.")
   private boolean json;
 
   private final Console console;
@@ -62,11 +78,19 @@ public final class ListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     OptionCheck.atLeast("--limit", limit, 1);
+    if (isLong && values) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--long prints no values; --values --json prints values and sizes");
+    }
+    if ("".equals(delimiter)) {
+      throw new CommandFailedException(ExitCode.USAGE, "--delimiter is empty");
+    }
     try (Trefoil client = nodes.client()) {
       ListOptions options =
           partial
               .addTo(scope.options(), console)
               .pageSize((int) Math.min(limit, values ? PAGE_WITH_VALUES : PAGE));
+      options = delimiter == null ? options : options.delimiter(delimiter);
       print(client.list(scope.prefix(), values ? options.values() : options));
       return ExitCode.OK.code();
     }
@@ -75,9 +99,9 @@ public final class ListCommand implements Callable<Integer> {
   private void print(Stream<ListedKey> keys) {
     keys.limit(limit)
         .takeWhile(_ -> !console.isOutputClosed())
-        .map(ListedKey::json)
-        .forEach(key -> console.out().println(json ? key.toString() : line(key)));
-    if (json) {
+        .forEach(key -> console.out().println(json ? OneLine.json(key.json()) : line(key)));
+    // A file of records must show that it is incomplete.
+    if (json || values) {
       partial
           .unavailable()
           .map(
@@ -91,8 +115,18 @@ public final class ListCommand implements Callable<Integer> {
     console.out().flush();
   }
 
-  private String line(JsonNode key) {
-    String name = OneLine.of(key.path("key").asText());
-    return values ? name + "\t" + OneLine.value(key) : name;
+  private String line(ListedKey key) {
+    if (values) {
+      return key.isFolder() ? OneLine.json(key.json()) : ListedLine.of((ObjectNode) key.json());
+    }
+    String name = OneLine.of(key.key());
+    return isLong
+        ? "%8s  %-25s  %-24s  %s"
+            .formatted(
+                key.isFolder() ? "-" : key.size(),
+                key.isFolder() ? "folder" : OneLine.of(key.contentType()),
+                key.expires().map(Instant::toString).orElse("-"),
+                name)
+        : name;
   }
 }

@@ -1,10 +1,13 @@
 package io.trefoil.cli.load;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Value;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,14 +44,20 @@ public final class RecordSteps {
 
   /// Writes each record, and replaces any existing value.
   ///
-  /// @param ttl how long the values live, such as `1h`; empty for ever
+  /// @param ttl how long values without an expiry live, such as `1h`; empty for ever
   public static RecordStep writing(
       Function<List<ObjectNode>, List<KeyResult>> client, Optional<String> ttl) {
     return step(
         client,
         entry -> {
           ObjectNode operation = Operation.put(entry.key().text(), Value.of(entry.value())).json();
-          ttl.ifPresent(time -> operation.put("ttl", time));
+          entry.contentType().ifPresent(type -> operation.put("contentType", type));
+          entry
+              .expires()
+              .map(Instant::toEpochMilli)
+              .map(TimeLeft::until)
+              .or(() -> ttl)
+              .ifPresent(time -> operation.put("ttl", time));
           return operation;
         },
         (_, result) ->
@@ -104,7 +113,7 @@ public final class RecordSteps {
   private static Verdict compared(RecordLine.Entry entry, KeyResult.Done done) {
     byte[] value = done.value();
     if (Arrays.equals(value, entry.value())) {
-      return Verdict.DONE;
+      return comparedProperties(entry, done.outcome());
     }
     String difference =
         String.format(
@@ -114,5 +123,16 @@ public final class RecordSteps {
             entry.value().length,
             Arrays.mismatch(value, entry.value()));
     return new Verdict(LineOutcome.DIFFERENT, difference);
+  }
+
+  /// Compares what the file says besides the value. The moment of an expiry shifts with each copy.
+  private static Verdict comparedProperties(RecordLine.Entry entry, JsonNode stored) {
+    String type = stored.path("contentType").asText();
+    if (!entry.contentType().orElse(type).equals(type)) {
+      return new Verdict(LineOutcome.DIFFERENT, "the stored media type is " + type);
+    }
+    return entry.expires().isPresent() && !stored.hasNonNull("expires")
+        ? new Verdict(LineOutcome.DIFFERENT, "the stored value never expires")
+        : Verdict.DONE;
   }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -316,16 +315,8 @@ class BackupCommandTest {
   }
 
   /// Other tests leave keys. Each backup and each restore would copy them.
-  private void emptyStore() throws IOException {
-    assertEquals(0, run("put", "a batch may not be empty", ""), captured.err());
-    assertEquals(0, run("list", "--json"), captured.err());
-    List<String> deletes = new ArrayList<>();
-    for (String line : captured.out().lines().toList()) {
-      ObjectNode key = (ObjectNode) new ObjectMapper().readTree(line);
-      deletes.add(key.retain("key").put("method", "DELETE").toString());
-    }
-    Path batch = Files.write(folder.resolve("deletes.ndjson"), deletes);
-    assertEquals(0, run("batch", batch.toString()), captured.err() + captured.out());
+  private void emptyStore() {
+    assertEquals(0, run("delete", "--all"), captured.err());
   }
 
   private void interrupt() throws IOException {

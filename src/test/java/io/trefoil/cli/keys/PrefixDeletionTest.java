@@ -1,0 +1,32 @@
+package io.trefoil.cli.keys;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.cli.FakeStore;
+import io.trefoil.cli.FakeStore.Reply;
+import io.trefoil.cli.TestConsole;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class PrefixDeletionTest {
+
+  @Test
+  void aFailureHalfwayTellsItsCauseAndWhatIsGone() throws IOException {
+    String page = "{\"keys\":[{\"key\":\"a1\"},{\"key\":\"a2\"},{\"key\":\"a3\"}]}";
+    String outcomes =
+        "{\"outcomes\":[%s,%s,{\"status\":204,\"version\":\"v\"}]}"
+            .formatted(
+                Reply.problem(404, "not-found", "refused", "No value.").body(),
+                Reply.problem(403, "forbidden", "none", "No right.").body());
+    TestConsole captured = new TestConsole();
+    try (FakeStore store = new FakeStore()) {
+      store.next(new Reply(200, "application/json", page));
+      store.next(new Reply(200, "application/json", outcomes));
+      assertEquals(
+          2, captured.run("delete", "--prefix", "a", "--timeout=300", "-e", store.endpoint()));
+    }
+    assertTrue(captured.err().contains("stopped after deleting 1 key: "), captured.err());
+    assertTrue(captured.err().contains("No right."), captured.err());
+  }
+}
