@@ -196,7 +196,9 @@ public final class CommandRunner {
   }
 
   private static void listExitCodes(CommandLine command) {
-    command.getCommandSpec().usageMessage().exitCodeList(exitCodes());
+    if (!(command.getCommand() instanceof LockCommand)) {
+      command.getCommandSpec().usageMessage().exitCodeList(exitCodes());
+    }
     command.getSubcommands().values().forEach(CommandRunner::listExitCodes);
   }
 

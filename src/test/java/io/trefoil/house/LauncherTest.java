@@ -92,6 +92,15 @@ class LauncherTest {
     assertTrue(run("local").contains("trefoil: building first"));
   }
 
+  /// `lock` gives these back to its command (LockCommandIT).
+  @Test
+  void theVariablesThatItChangesAreSaved() throws Exception {
+    at(NEWER, Files.writeString(home.resolve("target/quarkus-app/app.aot"), ""));
+    script("jdk/bin/java", "echo \"$_TREFOIL_CALLER_LC_ALL,${_TREFOIL_CALLER_HOME-missing}\"");
+    String launcher = home.resolve("trefoil").toString();
+    assertEquals("LC_ALL=C,\n", said(List.of("env", "-u", "HOME", "LC_ALL=C", launcher, "lock")));
+  }
+
   /// Otherwise the first file that Java opens would take the place of standard input.
   @Test
   void aClosedStandardInputIsAnEmptyOne() throws Exception {

@@ -1,5 +1,6 @@
 package io.trefoil.client;
 
+import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
 
@@ -11,6 +12,12 @@ import java.time.Duration;
 record Deadline(long nanos) {
   static Deadline of(Transport http) {
     return new Deadline(System.nanoTime() + http.timeout().toNanos());
+  }
+
+  /** This long from now, and at most a hundred years. */
+  static Deadline after(Duration time) {
+    Duration cut = time.compareTo(RetryPolicy.FOREVER) > 0 ? RetryPolicy.FOREVER : time;
+    return new Deadline(System.nanoTime() + cut.toNanos());
   }
 
   /** Negative when it has passed. */

@@ -257,6 +257,21 @@ public final class Trefoil implements AutoCloseable {
     return Watch.start(this, "prefix=" + KeyPath.parameter(prefix), listener, List.of(options));
   }
 
+  /**
+   * The lock of this name, the same as that of {@code trefoil lock}. Nothing is acquired yet.
+   *
+   * @throws IllegalArgumentException if the name is empty, has more than 480 bytes, or has a part
+   *     {@code /.queue}
+   */
+  public Lock lock(String name) {
+    return Lock.named(this, name);
+  }
+
+  /** The election that the {@linkplain #lock lock} of this name decides. */
+  public Election election(String name) {
+    return new Election(lock(name));
+  }
+
   /** Sends any request of the HTTP API, such as one about the cluster, with the same failover. */
   public Answer.Done send(HttpCall call) {
     Answer answer = transport.send(call);
@@ -283,6 +298,11 @@ public final class Trefoil implements AutoCloseable {
 
   Trefoil until(Deadline deadline) {
     return new Trefoil(this, deadline.left());
+  }
+
+  /** This client with a timeout of at most this time. */
+  Trefoil within(Duration time) {
+    return time.compareTo(transport.timeout()) < 0 ? new Trefoil(this, time) : this;
   }
 
   NotDoneException notDone(String name, String sentence) {

@@ -1,22 +1,22 @@
 package io.trefoil.cli.lock;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.client.HeldLock;
+import io.trefoil.client.Lock;
 import io.trefoil.client.Trefoil;
-import io.trefoil.files.FileErrors;
-import java.io.IOException;
+import io.trefoil.client.TrefoilException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,11 +29,21 @@ import picocli.CommandLine.Spec;
     name = "lock",
     header = "Run a command while no other one with the same lock runs.",
     description =
-        "Waits until the lock is free, and frees it when the command ends. If this process or its"
+        "Waits until the lock is free, and frees it when all processes of the command have ended."
+            + " They are stopped if the lock is lost. If this process or its"
             + " machine dies, the lock is free after --ttl. The command finds a number in"
             + " TREFOIL_LOCK_TOKEN. Each later holder has a higher one, so a resource can refuse a"
             + " holder that was frozen and does not know that its time is over. The exit code is"
             + " that of the command.",
+    exitCodeList = {
+      " 2:usage error: an option, an argument or a file is wrong",
+      " 69:the store still does not answer after --wait",
+      " 75:the lock is still taken after --wait",
+      " 76:the lock was lost, and the command was stopped",
+      " 77:the store does not accept the request, such as for a wrong token",
+      " 126:the command cannot be run",
+      " 127:the command was not found"
+    },
     footer = {
       "  trefoil lock nightly -- ./report.sh",
       "  trefoil lock leader --ttl 5 --wait 0 -- ./serve.sh   # give up if another one holds it"
@@ -43,14 +53,8 @@ public final class LockCommand implements Callable<Integer> {
   /// The environment variable with the fencing token.
   static final String TOKEN = "TREFOIL_LOCK_TOKEN";
 
-  private static final long STEP_MILLIS = 50;
-
-  /// How long the command may take to stop, as a part of the lock's time. The lock counts as lost a
-  /// quarter before its end, so everything has ended before another process can take it.
-  private static final int STOP_PER_TTL = 20;
-
-  /// How long a process that is told to stop tries to free its lock.
-  private static final Duration LONGEST_RELEASE = Duration.ofSeconds(5);
+  /// How long a process that is told to stop while it waits tries to leave the queue.
+  private static final Duration LONGEST_LEAVING = Duration.ofSeconds(5);
 
   @Mixin private EndpointOptions nodes;
 
@@ -83,33 +87,66 @@ public final class LockCommand implements Callable<Integer> {
       names = "--wait",
       paramLabel = "SECONDS",
       defaultValue = "86400",
-      description = "How long to wait for the lock. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long to wait for the lock, also through an outage. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
+  @Option(
+      names = {"-E", "--conflict-exit-code"},
+      paramLabel = "CODE",
+      defaultValue = "" + LockFailure.TAKEN,
+      description = "The exit code if the lock is still taken. Default: ${DEFAULT-VALUE}.")
+  private int conflictCode;
+
+  @Option(
+      names = "--kill-after",
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      description =
+          "How long processes that the command leaves behind may take after SIGTERM."
+              + " Default: ${DEFAULT-VALUE}.")
+  private int killAfterSeconds;
+
+  @Option(
+      names = "--holder",
+      paramLabel = "TEXT",
+      description = "The value of the key locks/NAME meanwhile. Default: the id of this process.")
+  private String holder;
+
   private final Console console;
-  private volatile boolean isStopping;
 
   public LockCommand(Console console) {
     this.console = console;
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     OptionCheck.between("--ttl", ttlSeconds, 1, 3_600);
     OptionCheck.atLeast("--wait", waitSeconds, 0);
+    OptionCheck.atLeast("--kill-after", killAfterSeconds, 0);
+    OptionCheck.between("--conflict-exit-code", conflictCode, 0, 255);
     checkSeparator();
-    Duration ttl = Duration.ofSeconds(ttlSeconds);
-    try (Trefoil client = nodes.client();
-        Trefoil poller = nodes.client(LockClient.LONGEST_POLL)) {
-      LockClient lock = new LockClient(client, poller, name, ttl);
-      long deadline = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-      Optional<LockClient.Held> held = lock.acquire(deadline);
-      if (held.isEmpty()) {
-        throw new CommandFailedException(ExitCode.REFUSED, "the lock is held by another process");
+    if (System.getProperty("os.name").startsWith("Windows")) {
+      throw new CommandFailedException(ExitCode.USAGE, "'lock' needs Linux or macOS");
+    }
+    var run =
+        new GuardedRun(
+            command, Duration.ofSeconds(ttlSeconds), Duration.ofSeconds(killAfterSeconds));
+    CompletableFuture<Void> left = interruptAtShutdown();
+    try (Trefoil store = nodes.builder().build()) {
+      HeldLock held = acquire(lock(store));
+      return run.under(held);
+    } catch (LockFailure e) {
+      if (output.json()) {
+        console.print(
+            JsonNodeFactory.instance.objectNode().put("detail", e.getMessage()).toString());
       }
-      return run(lock, held.get(), ttl);
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailedException(ExitCode.USAGE, "the name is not valid: " + e.getMessage());
+      console.message(e.getMessage());
+      return e.exitCode();
+    } catch (InterruptedException _) {
+      return Libc.SIGNALLED + Libc.SIGTERM; // The signal's own code takes precedence.
+    } finally {
+      left.complete(null);
     }
   }
 
@@ -122,71 +159,42 @@ public final class LockCommand implements Callable<Integer> {
     }
   }
 
-  private int run(LockClient lock, LockClient.Held held, Duration ttl) throws InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    builder.environment().put(TOKEN, Long.toString(held.token()));
-    Duration patience = ttl.dividedBy(STOP_PER_TTL);
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    CompletableFuture<Void> released = new CompletableFuture<>();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stopBefore(ended, released)));
+  /// A signal ends the wait. The process then ends when the returned future is complete.
+  private static CompletableFuture<Void> interruptAtShutdown() {
+    var left = new CompletableFuture<Void>();
+    Thread waiter = Thread.currentThread();
+    Runnable leave =
+        () -> {
+          if (!left.isDone()) {
+            waiter.interrupt();
+            left.completeOnTimeout(null, LONGEST_LEAVING.toMillis(), TimeUnit.MILLISECONDS).join();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(leave));
+    return left;
+  }
+
+  private Lock lock(Trefoil store) {
     try {
-      Process process = builder.start();
-      boolean isHeld = isHeldToTheEnd(process, new LockKeeper(lock, ttl, held.sinceNanos()));
-      stop(withChildren(process), patience);
-      ended.complete(null);
-      if (!isHeld) {
-        throw new CommandFailedException(
-            ExitCode.REFUSED, "the lock " + name + " was lost, and the command was stopped");
-      }
-      lock.release();
-      return process.waitFor();
-    } catch (IOException e) {
-      ended.complete(null);
-      lock.release();
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(e));
-    } finally {
-      ended.complete(null);
-      released.complete(null);
+      Lock lock = store.lock(name).ttl(Duration.ofSeconds(ttlSeconds));
+      return holder == null ? lock : lock.holder(holder);
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
   }
 
-  /// Lets this process end only when the command has ended and the lock is free, or when freeing it
-  /// takes too long.
-  private void stopBefore(CompletableFuture<Void> ended, CompletableFuture<Void> released) {
-    isStopping = true;
-    ended.join();
-    released.completeOnTimeout(null, LONGEST_RELEASE.toMillis(), TimeUnit.MILLISECONDS).join();
-  }
-
-  /// Keeps the lock until the command ends. If this process is told to stop, it tells the command,
-  /// which may take its time for that.
-  ///
-  /// @return false as soon as the lock is lost
-  private boolean isHeldToTheEnd(Process process, LockKeeper keeper) throws InterruptedException {
-    boolean isTold = false;
-    while (!process.waitFor(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-      if (isStopping && !isTold) {
-        isTold = true;
-        withChildren(process).forEach(ProcessHandle::destroy);
+  private HeldLock acquire(Lock lock) throws LockFailure, InterruptedException {
+    String taken = "another process holds the lock " + name + ", or is next to get it";
+    try {
+      return lock.onOutage(e -> console.message("still waiting for the lock: " + e.getMessage()))
+          .tryAcquire(Duration.ofSeconds(waitSeconds))
+          .orElseThrow(() -> new LockFailure(conflictCode, taken));
+    } catch (TrefoilException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
       }
-      if (!keeper.keep()) {
-        return false;
-      }
+      int code = e.problem().isPassing() ? LockFailure.UNAVAILABLE : LockFailure.DENIED;
+      throw new LockFailure(code, Failures.of(e.problem()).getMessage());
     }
-    return true;
-  }
-
-  private static List<ProcessHandle> withChildren(Process process) {
-    return Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
-  }
-
-  /// Stops processes. What does not end by itself is killed.
-  private static void stop(List<ProcessHandle> all, Duration patience) {
-    all.forEach(ProcessHandle::destroy);
-    long end = System.nanoTime() + patience.toNanos();
-    while (all.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < end) {
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-    }
-    all.forEach(ProcessHandle::destroyForcibly);
   }
 }

@@ -84,7 +84,7 @@ class CrowdsTest {
     assertEachAddCountedOnce();
   }
 
-  /// As with `trefoil lock`, each renewal wakes all waiters, and each request has an
+  /// As with careless clients, each renewal wakes all waiters, and each request has an
   /// Idempotency-Key.
   @Test
   void aHundredWaitersNeverCostAHolderItsLock() {

@@ -48,7 +48,7 @@ public record RequestProblem(
   }
 
   /** Whether the cause may go away by itself. */
-  boolean isPassing() {
+  public boolean isPassing() {
     return status == 0
         ? !name.equals("interrupted") && !name.equals("closed")
         : status == 408 || status == 429 || status >= 500;

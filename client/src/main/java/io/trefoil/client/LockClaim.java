@@ -1,0 +1,93 @@
+package io.trefoil.client;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The writes of one holder to a lock's key. Each has a condition, so only this class decides who
+ * holds a lock.
+ *
+ * <p>After a lost answer the key may have a version that its holder does not know. So the value's
+ * media type carries a random mark, by which the holder knows it again.
+ */
+final class LockClaim {
+
+  private final Lock lock;
+  private final String mark = UUID.randomUUID().toString();
+  private volatile String version;
+  private volatile Deadline safeUntil = Deadline.after(Duration.ZERO);
+  private volatile boolean mayBeWritten;
+
+  LockClaim(Lock lock) {
+    this.lock = lock;
+  }
+
+  /** How long nobody else can have the lock; negative after that. */
+  Duration left() {
+    return safeUntil.left();
+  }
+
+  /** Takes the lock if it is free. It reads first: a refused write costs as much as a renewal. */
+  Optional<Written> take(Trefoil store) {
+    Optional<Entry> found = store.get(lock.key);
+    return found.isEmpty()
+        ? write(store, WriteOptions.defaults().ifAbsent())
+        : found.filter(this::isMine).flatMap(mine -> write(store, ifVersion(mine.version())));
+  }
+
+  /** False if the lock is no longer this holder's. */
+  boolean renew(Trefoil store) {
+    while (write(store, ifVersion(version)).isEmpty()) {
+      if (!findVersion(store)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Frees the lock if it is this holder's. */
+  void release(Trefoil store) {
+    boolean isMine = version != null || mayBeWritten && findVersion(store);
+    while (isMine) {
+      try {
+        store.delete(lock.key, ifVersion(version));
+        return;
+      } catch (RefusedException e) {
+        isMine = findVersion(store);
+      }
+    }
+  }
+
+  /**
+   * The time counts from before the request, and only three quarters of it: the clocks of the nodes
+   * may be a tenth too fast, and that of this machine a tenth too slow.
+   */
+  private Optional<Written> write(Trefoil store, WriteOptions condition) {
+    Deadline until = Deadline.after(lock.ttl.dividedBy(4).multipliedBy(3));
+    Value value = Value.of(lock.holder, "text/plain; charset=utf-8; claim=" + mark);
+    mayBeWritten = true;
+    try {
+      Written written = store.put(lock.key, value, condition.ttl(lock.ttl));
+      version = written.version();
+      safeUntil = until;
+      return Optional.of(written);
+    } catch (RefusedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean findVersion(Trefoil store) {
+    Optional<Entry> mine = store.get(lock.key).filter(this::isMine);
+    mine.ifPresent(entry -> version = entry.version());
+    return mine.isPresent();
+  }
+
+  private boolean isMine(Entry entry) {
+    return entry.contentType().contains(mark);
+  }
+
+  private static WriteOptions ifVersion(String version) {
+    return WriteOptions.defaults().ifVersion(version);
+  }
+}

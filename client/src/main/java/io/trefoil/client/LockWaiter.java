@@ -1,0 +1,212 @@
+package io.trefoil.client;
+
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One wait for a lock (decision 0067). The waiter keeps a place in the queue: a key that expires,
+ * named by a rising ticket. It watches the place before its own, and the first one watches the
+ * lock. So a change wakes one waiter, however many there are.
+ *
+ * <p>The queue only says who tries next. If it is wrong, {@link LockClaim} still excludes.
+ */
+final class LockWaiter {
+
+  /** How long a dead waiter keeps its place. A late one gets the same place again. */
+  private static final WriteOptions PLACE = WriteOptions.defaults().ttl(Duration.ofSeconds(10));
+
+  /** How often a waiter renews its place and looks ahead. Events of expiry come later than that. */
+  private static final Duration BEAT = Duration.ofSeconds(3);
+
+  /** How often the first one looks at the lock. */
+  private static final Duration FIRST_BEAT = Duration.ofMillis(500);
+
+  private final Lock lock;
+  private final String queue;
+  private final LockClaim claim;
+  private final Deadline end;
+  private final Deadline firstTimeout;
+  private final Semaphore news = new Semaphore(0);
+  private volatile boolean isCancelled;
+  private boolean isInOutage;
+  private Deadline renewal = Deadline.after(Duration.ZERO);
+
+  /** Null until it has a ticket. */
+  private String place;
+
+  /** The key that must go first: a place, or the lock. Null if it is not known. */
+  private String ahead;
+
+  private String watched;
+  private Watch watch;
+
+  LockWaiter(Lock lock, Deadline end) {
+    this.lock = lock;
+    this.queue = lock.key + Lock.QUEUE;
+    this.claim = new LockClaim(lock);
+    this.end = end;
+    this.firstTimeout = Deadline.of(lock.store.transport());
+  }
+
+  /** Waits until it has the lock, its time is over, or it is cancelled. */
+  Optional<HeldLock> await() {
+    Optional<HeldLock> held = Optional.empty();
+    try {
+      for (held = step(); held.isEmpty() && !isOver(); held = isCancelled ? held : step()) {
+        Duration beat = lock.key.equals(ahead) ? FIRST_BEAT : BEAT;
+        news.tryAcquire(Math.min(beat.toNanos(), end.left().toNanos()), TimeUnit.NANOSECONDS);
+        news.drainPermits();
+      }
+      return held;
+    } catch (InterruptedException e) {
+      throw lock.store.interrupted();
+    } finally {
+      leave(held.isPresent());
+    }
+  }
+
+  void cancel() {
+    isCancelled = true;
+    news.release();
+  }
+
+  /** Removes what would also expire, even if the thread is interrupted. */
+  static void tidy(Runnable removal) {
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      removal.run();
+    } catch (TrefoilException e) {
+      // Others wait until it has expired.
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private boolean isOver() {
+    return isCancelled || end.left().isNegative();
+  }
+
+  private Optional<HeldLock> step() {
+    try {
+      Optional<HeldLock> held = isFirst() ? take() : Optional.empty();
+      isInOutage = false;
+      if (held.isEmpty() && !isOver()) {
+        keepPlace();
+        watchAhead();
+      }
+      return held;
+    } catch (TrefoilException e) {
+      if (!e.problem().isPassing() || isOver()) {
+        throw e;
+      }
+      if (!isInOutage) {
+        isInOutage = true;
+        lock.onOutage.accept(e);
+      }
+      return Optional.empty();
+    }
+  }
+
+  private boolean isFirst() {
+    if (ahead == null || !ahead.equals(lock.key) && store().get(ahead).isEmpty()) {
+      ahead =
+          store()
+              .list(queue, ListOptions.defaults().after(queue).partial(unavailable -> {}))
+              .map(ListedKey::key)
+              .takeWhile(other -> place == null || other.compareTo(place) < 0)
+              .reduce(lock.key, (earlier, later) -> later);
+    }
+    return ahead.equals(lock.key);
+  }
+
+  /** A slow answer may have used up much of the lock's time. It is then taken once more. */
+  private Optional<HeldLock> take() {
+    Optional<Written> taken = claim.take(store());
+    while (taken.isPresent() && claim.left().compareTo(lock.ttl.dividedBy(4)) < 0) {
+      taken = claim.take(store());
+    }
+    if (taken.isPresent() && taken.get().fencingToken() == 0) {
+      cancel();
+      throw lock.store.notDone(
+          "not-understood",
+          "the answer has no header Trefoil-Fencing-Token; does a proxy remove it?");
+    }
+    return taken.map(written -> HeldLock.keep(lock, claim, written.fencingToken()));
+  }
+
+  /** The ticket is the fencing token of the queue's own key, which rises even after its expiry. */
+  private void keepPlace() {
+    try {
+      if (place == null) {
+        place = queue + HexFormat.of().toHexDigits(store().put(queue, "", PLACE).fencingToken());
+        ahead = null;
+        news.release();
+      }
+      if (renewal.left().isNegative()) {
+        renewal = Deadline.after(BEAT);
+        store().put(place, lock.holder, PLACE);
+      }
+    } catch (TrefoilException e) {
+      // The lock may have a quorum while these keys have none.
+      if (!e.problem().isPassing()) {
+        throw e;
+      }
+    }
+  }
+
+  private void watchAhead() {
+    if (ahead != null && !ahead.equals(watched)) {
+      closeWatch();
+      watched = ahead;
+      watch = lock.store.watch(ahead, new Bell(), Watch.Option.KEYS_ONLY, Watch.Option.NO_WAIT);
+    }
+  }
+
+  private void closeWatch() {
+    if (watch != null) {
+      watch.close();
+    }
+  }
+
+  private void leave(boolean isHolder) {
+    closeWatch();
+    if (!isHolder) {
+      tidy(() -> claim.release(store()));
+    }
+    if (place != null) {
+      tidy(() -> lock.store.within(BEAT).delete(place));
+    }
+  }
+
+  /** Requests end soon after the wait, but a short wait does not cut the client's timeout. */
+  private Trefoil store() {
+    Duration left = end.left().plus(BEAT);
+    return lock.store.within(left.compareTo(firstTimeout.left()) > 0 ? left : firstTimeout.left());
+  }
+
+  /** Wakes the waiter before its next beat. */
+  private final class Bell implements WatchListener {
+
+    @Override
+    public void onChange(Change change) {
+      if (change.kind() != Change.Kind.PUT) {
+        news.release();
+      }
+    }
+
+    @Override
+    public void onBegin() {
+      news.release();
+    }
+
+    @Override
+    public void onError(Throwable cause) {
+      news.release();
+    }
+  }
+}
