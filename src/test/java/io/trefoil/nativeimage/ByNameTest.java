@@ -26,6 +26,13 @@ class ByNameTest {
           "runtime.settings.Setting.declaredIn -> Method.getAnnotation",
           "runtime.settings.Setting.declaredIn -> Method.getName",
           "runtime.settings.Setting.declaredIn -> Method.getReturnType",
+          // Registered in reachability-metadata.json.
+          "cli.lock.SignalRelay.handle -> Class.forName",
+          "cli.lock.SignalRelay.handle -> Class.getConstructor",
+          "cli.lock.SignalRelay.handle -> Class.getMethod",
+          "cli.lock.SignalRelay.handle -> Constructor.newInstance",
+          "cli.lock.SignalRelay.handle -> Method.invoke",
+          "cli.lock.SignalRelay.handle -> Proxy.newProxyInstance",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).

@@ -21,7 +21,7 @@ final class Descendants {
   private final Set<ProcessHandle> seen = new LinkedHashSet<>();
 
   /// A shell may leave children to the program that it becomes, as for `> >(tee log)`.
-  private final List<ProcessHandle> earlier = ProcessHandle.current().descendants().toList();
+  private final List<ProcessHandle> earlier = ProcessHandle.current().children().toList();
 
   Descendants(Libc libc) {
     this.libc = libc;
@@ -30,7 +30,8 @@ final class Descendants {
 
   /// Those that exist now, parents first.
   List<ProcessHandle> all() {
-    ProcessHandle.current().descendants().forEach(seen::add);
+    seen.addAll(ProcessHandle.current().descendants().toList());
+    earlier.stream().flatMap(ProcessHandle::descendants).forEach(seen::remove);
     seen.removeIf(each -> earlier.contains(each) || !each.isAlive());
     return List.copyOf(seen);
   }
