@@ -1,7 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.Answer;
-import io.trefoil.client.http.EntityTag;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,13 +71,8 @@ final class Updates {
       WriteOptions condition =
           found.map(entry -> options.ifVersion(entry.version())).orElseGet(options::ifAbsent);
       try {
-        Answer.Done done =
-            store.get().send(Operation.put(key, value).with(condition).named().call());
-        return new Entry(
-            key,
-            value,
-            EntityTag.bare(done.header("ETag")),
-            Operation.instant(done.header("Trefoil-Expires")));
+        Written written = store.get().put(key, value, condition.untimed());
+        return new Entry(key, value, written.version(), Optional.empty());
       } catch (RefusedException e) {
         long took = System.nanoTime() - begun;
         long pause = Math.min(took, LONGEST_PAUSE);

@@ -28,7 +28,7 @@ class WatchCommandTest {
       List<String> told = captured.err().lines().toList();
       assertEquals(2, told.size(), captured.err());
       assertTrue(
-          told.getFirst().contains("no node sends events, trying on: Not yet."), captured.err());
+          told.getFirst().contains("no node is available, trying on: Not yet."), captured.err());
     }
   }
 }

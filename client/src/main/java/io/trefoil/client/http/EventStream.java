@@ -59,12 +59,25 @@ final class EventStream {
         if (!connection.hasServed) {
           problems.put(node, problem);
         }
-        if (problems.size() == nodes.all.size() && !isInOutage) {
-          isInOutage = true;
-          listener.onOutage(RequestProblem.mostTelling(problems.values()));
+        if (problems.size() == nodes.all.size()) {
+          beginOutage(RequestProblem.mostTelling(problems.values()));
         }
       }
       Thread.sleep(RetryPolicy.pause(failedRounds++, Duration.ZERO).toMillis());
+    }
+  }
+
+  private void beginOutage(RequestProblem cause) {
+    if (!isInOutage) {
+      isInOutage = true;
+      listener.onOutage(cause);
+    }
+  }
+
+  private void endOutage() {
+    if (isInOutage) {
+      isInOutage = false;
+      listener.onRecovery();
     }
   }
 
@@ -82,6 +95,7 @@ final class EventStream {
    */
   private final class Connection implements Flow.Subscriber<String> {
     private static final int LINES_AHEAD = 32;
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Node node;
 
@@ -91,6 +105,9 @@ final class EventStream {
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     private final Map<String, String> fields = new HashMap<>();
     private boolean hasServed;
+    private long checkedAt = System.nanoTime();
+    private Optional<CompletableFuture<Node.Sign>> check = Optional.empty();
+    private int failedChecks;
 
     Connection(Node node) {
       this.node = node;
@@ -122,6 +139,7 @@ final class EventStream {
     private RequestProblem readLines(Duration firstSilence) throws InterruptedException {
       long heardAt = System.nanoTime();
       while (!isEnough && !nodes.isClosed()) {
+        check();
         Object next = arrived.poll(Node.TICK, TimeUnit.NANOSECONDS);
         if (next instanceof String line) {
           Optional<RequestProblem> end = take(line);
@@ -143,11 +161,40 @@ final class EventStream {
       return ProblemReader.late(node.endpoint, call);
     }
 
+    /**
+     * A node without a quorum keeps its streams open. Two failed probes in a row count as an
+     * outage.
+     */
+    private void check() {
+      if (check.isEmpty() && hasServed && System.nanoTime() - checkedAt > CHECK_NANOS) {
+        check = Optional.of(node.probe());
+      }
+      if (check.isEmpty() || !check.get().isDone()) {
+        return;
+      }
+      Node.Sign sign = check.get().join();
+      check = Optional.empty();
+      checkedAt = System.nanoTime();
+      failedChecks = sign == Node.Sign.READY ? 0 : failedChecks + 1;
+      if (failedChecks == 0) {
+        endOutage();
+      } else if (failedChecks == 2) {
+        beginOutage(
+            sign == Node.Sign.NONE
+                ? ProblemReader.late(node.endpoint, call)
+                : RequestProblem.notDone(
+                    "not-ready", node.endpoint + " is not ready", node.endpoint));
+      }
+    }
+
     /** If all nodes seem silent, it may be this process that is slow. */
     private boolean isAnotherBetter(long heardAt) {
       return nodes.all.size() > 1
           && node.isSilent(heardAt)
-          && nodes.all.stream().anyMatch(other -> other != node && other.probe().getNow(false));
+          && nodes.all.stream()
+              .anyMatch(
+                  other ->
+                      other != node && other.probe().getNow(Node.Sign.NONE) == Node.Sign.READY);
     }
 
     /** An event counts when the empty line behind it has come, and its id with it. */
@@ -181,9 +228,8 @@ final class EventStream {
       hasBegun = true;
       failedRounds = 0;
       problems.clear();
-      if (isInOutage) {
-        isInOutage = false;
-        listener.onRecovery();
+      if (failedChecks == 0) {
+        endOutage();
       }
     }
 

@@ -39,7 +39,7 @@ final class Failover {
   private final BlockingQueue<Attempt> answered = new LinkedBlockingQueue<>();
   private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
   private final Set<Node> probed = new HashSet<>();
-  private final Set<Node> passedOver = new HashSet<>();
+
   private HttpCall call;
   private Attempt last;
   private int attempts;
@@ -209,31 +209,48 @@ final class Failover {
   }
 
   /**
-   * Some attempts need a probe first. A write in doubt is repeated only when a node has told for
-   * how long that is safe. What cannot be repeated goes to a node that shows signs of life, unless
-   * it is the last one. A node whose probe is still open keeps a place in the round.
+   * Whether an attempt may begin at a node now. If not, the node may get a later place in the
+   * round.
    */
   private boolean isFit(Node node) throws InterruptedException {
     boolean isInDoubt = inDoubtSince.isPresent() || !open.isEmpty();
+    // A write in doubt is repeated only when a node has told for how long that is safe.
     boolean needsTime =
         call.repeat() == Repeat.WHILE_KNOWN && isInDoubt && nodes.idempotencyTime.isEmpty();
-    boolean hasAnswered = node.isLively() || !probed.add(node) && !node.isSuspect();
-    boolean needsLife =
-        call.repeat() == Repeat.NEVER
-            && !round.isEmpty()
-            && !hasAnswered
-            && !passedOver.contains(node);
-    if (!needsTime && !needsLife) {
+    if (!needsTime && !needsSignOfLife(node)) {
       return true;
     }
-    Optional<Boolean> isReady = node.awaitProbe(deadline);
-    if (needsTime ? nodes.idempotencyTime.isPresent() : isReady.orElse(false)) {
-      return true;
+    Optional<Node.Sign> sign = node.awaitProbe(deadline);
+    probed.add(node);
+    if (sign.isEmpty()) {
+      if (System.nanoTime() - lastRoundAt >= 0) {
+        round.addLast(node);
+      }
+      return false;
     }
-    if (isReady.isEmpty() || needsLife && passedOver.add(node)) {
-      round.addLast(node);
+    if (needsTime) {
+      return nodes.idempotencyTime.isPresent();
     }
-    return false;
+    if (sign.get() == Node.Sign.NONE) {
+      problems.putIfAbsent(node, ProblemReader.late(node.endpoint, HttpCall.get("/")));
+      return false;
+    }
+    // A node that is down or not ready is asked all the same: its problem names the cause.
+    return true;
+  }
+
+  /**
+   * A write to a frozen node is in doubt for good, and a second request to a slow cluster makes it
+   * slower. So a node is probed first, unless it is the only hope.
+   */
+  private boolean needsSignOfLife(Node node) {
+    if (nodes.all.size() == 1 || node.isLively() || probed.contains(node) && !node.isSuspect()) {
+      return false;
+    }
+    return !open.isEmpty()
+        || failureNanos > 0
+        || call.repeat() == Repeat.NEVER
+            && (!round.isEmpty() || System.nanoTime() - lastRoundAt < 0);
   }
 
   /**

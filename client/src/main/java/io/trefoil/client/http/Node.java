@@ -23,14 +23,23 @@ final class Node {
   /** How often those who wait look at their node, in nanoseconds. */
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** What a probe has found. */
+  enum Sign {
+    READY,
+    /** It says that it is not ready, or takes no connection. */
+    DOWN,
+    /** It has taken the probe, and not answered. */
+    NONE
+  }
+
   final URI endpoint;
-  private final Function<Node, CompletableFuture<Boolean>> prober;
-  private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
+  private final Function<Node, CompletableFuture<Sign>> prober;
+  private CompletableFuture<Sign> probe = CompletableFuture.completedFuture(Sign.READY);
   private long probedAt = System.nanoTime() - QUIET;
   private volatile long heardAt = probedAt;
   private volatile boolean isSuspect;
 
-  Node(URI endpoint, Function<Node, CompletableFuture<Boolean>> prober) {
+  Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
     this.endpoint = endpoint;
     this.prober = prober;
   }
@@ -59,7 +68,7 @@ final class Node {
     if (now - since < QUIET || now - heardAt < QUIET) {
       return false;
     }
-    if (!probe().getNow(now - probedAt < QUIET)) {
+    if (probe().getNow(now - probedAt < QUIET ? Sign.READY : Sign.NONE) != Sign.READY) {
       suspect();
     }
     return isSuspect;
@@ -70,11 +79,8 @@ final class Node {
     return !isSuspect && System.nanoTime() - heardAt < QUIET;
   }
 
-  /**
-   * Whether a probe finds it ready; empty if that is still open after {@link #QUIET}, or at the
-   * deadline.
-   */
-  Optional<Boolean> awaitProbe(long deadline) throws InterruptedException {
+  /** What a probe finds; empty if that is still open after {@link #QUIET}, or at the deadline. */
+  Optional<Sign> awaitProbe(long deadline) throws InterruptedException {
     try {
       return Optional.of(
           probe().get(Math.min(QUIET, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
@@ -85,7 +91,7 @@ final class Node {
   }
 
   /** The probe that is under way or recent, else a new one. */
-  synchronized CompletableFuture<Boolean> probe() {
+  synchronized CompletableFuture<Sign> probe() {
     if (probe.isDone() && System.nanoTime() - probedAt >= QUIET) {
       probedAt = System.nanoTime();
       probe = prober.apply(this);

@@ -3,10 +3,12 @@ package io.trefoil.client.http;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,18 +125,20 @@ final class Nodes {
     }
   }
 
-  private CompletableFuture<Boolean> probe(Node node) {
-    var serves = new CompletableFuture<Boolean>();
+  private CompletableFuture<Node.Sign> probe(Node node) {
+    var sign = new CompletableFuture<Node.Sign>();
     submit(
         () -> {
           try {
-            serves.complete(isReady(node));
+            sign.complete(isReady(node) ? Node.Sign.READY : Node.Sign.DOWN);
           } catch (IOException | InterruptedException | RuntimeException e) {
             node.suspect();
-            serves.complete(false);
+            boolean isMute =
+                e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException);
+            sign.complete(isMute ? Node.Sign.NONE : Node.Sign.DOWN);
           }
         });
-    return serves;
+    return sign;
   }
 
   private boolean isReady(Node node) throws IOException, InterruptedException {

@@ -44,6 +44,16 @@ class EventStreamTest extends StandIns implements WatchListener {
   }
 
   @Test
+  void anOutageIsToldAlthoughTheStreamStaysOpen() {
+    StandIn node = node(Reply.begun(RESUMED));
+    node.probeReply = Reply.of(503, "");
+    client(node).watch("k", this);
+    StandIn.await(() -> told.size() == 1 && told.get(0).startsWith("outage"));
+    node.probeReply = Reply.done("");
+    StandIn.await(() -> told.contains("recovery"));
+  }
+
+  @Test
   void aWatchLeavesAFrozenNode() {
     StandIn frozen = node(Reply.begun(BEGIN));
     frozen.probeReply = Reply.NEVER;

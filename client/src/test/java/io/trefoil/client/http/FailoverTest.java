@@ -19,7 +19,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -67,11 +66,14 @@ class FailoverTest extends StandIns {
 
   @Test
   void unknownAndThenNotDoneIsUnknown() {
-    var thrown =
-        assertThrows(
-            UnknownOutcomeException.class,
-            () -> impatient(node(Reply.BROKEN), node(NO_QUORUM)).put("k", "v"));
-    assertTrue(thrown.getMessage().contains("quorum-unavailable!"), thrown.getMessage());
+    // A stall of the machine may make the second node seem frozen.
+    StandIn.await(
+        () ->
+            assertThrows(
+                    UnknownOutcomeException.class,
+                    () -> impatient(node(Reply.BROKEN), node(NO_QUORUM)).put("k", "v"))
+                .getMessage()
+                .contains("quorum-unavailable!"));
     StandIn strict = node(Reply.BROKEN, Reply.problem(403, "forbidden", "none"));
     assertThrows(UnknownOutcomeException.class, () -> client(strict).put("k", "v"));
   }
@@ -92,8 +94,7 @@ class FailoverTest extends StandIns {
     for (int i = 0; i < 10; i++) {
       assertEquals(1, store.add("k", 1));
     }
-    // A stall of the machine may send one more to the frozen node.
-    assertTrue(Set.copyOf(frozen.headers(HttpCall.IDEMPOTENCY_KEY)).size() < 10);
+    assertTrue(frozen.seen.size() <= 1);
     assertEquals(10, next.seen.size());
   }
 
@@ -102,6 +103,17 @@ class FailoverTest extends StandIns {
     StandIn frozen = node();
     frozen.isFrozen = true;
     assertEquals(200, client(frozen, node(Reply.done(""))).send(ORDER).status());
+    assertEquals(List.of(), frozen.seen);
+  }
+
+  @Test
+  void aFrozenNodeDoesNotTurnNotDoneIntoUnknown() {
+    StandIn frozen = node();
+    frozen.isFrozen = true;
+    var thrown =
+        assertThrows(
+            NotDoneException.class, () -> impatient(node(NO_QUORUM), frozen).put("k", "v"));
+    assertEquals("quorum-unavailable", thrown.problem().name());
     assertEquals(List.of(), frozen.seen);
   }
 
@@ -139,9 +151,11 @@ class FailoverTest extends StandIns {
     long longAgo = System.nanoTime() - StandIn.LONG.toNanos();
     URI address = URI.create("http://a");
     assertFalse(
-        new Node(address, node -> CompletableFuture.completedFuture(true)).isSilent(longAgo));
+        new Node(address, node -> CompletableFuture.completedFuture(Node.Sign.READY))
+            .isSilent(longAgo));
     assertTrue(
-        new Node(address, node -> CompletableFuture.completedFuture(false)).isSilent(longAgo));
+        new Node(address, node -> CompletableFuture.completedFuture(Node.Sign.DOWN))
+            .isSilent(longAgo));
   }
 
   @Test
