@@ -38,6 +38,6 @@ public final class Failures {
 
   /// What a command that watches says when no node serves it.
   public static String outage(RequestProblem cause) {
-    return "no node is available, trying on:  " + of(cause).getMessage();
+    return "no node is available, trying on: " + of(cause).getMessage();
   }
 }
