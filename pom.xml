@@ -41,6 +41,7 @@
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
+    <invoker-plugin.version>3.9.1</invoker-plugin.version>
     <cyclonedx-plugin.version>2.9.2</cyclonedx-plugin.version>
     <spotless-plugin.version>3.8.0</spotless-plugin.version>
     <google-java-format.version>1.36.0</google-java-format.version>
@@ -69,6 +70,7 @@
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>
     <skipTests>false</skipTests>
+    <trefoil.skip-projects>${skipTests}</trefoil.skip-projects>
   </properties>
 
   <dependencyManagement>
@@ -509,10 +511,97 @@
           </execution>
         </executions>
       </plugin>
+
+      <!-- The projects with poms of their own, in the order of their invoker.properties (decision 0068). -->
+      <plugin>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <version>${invoker-plugin.version}</version>
+        <configuration>
+          <projectsDirectory>${project.basedir}</projectsDirectory>
+          <pomIncludes>
+            <pomInclude>client/pom.xml</pomInclude>
+            <pomInclude>testkit/pom.xml</pomInclude>
+          </pomIncludes>
+          <goals>
+            <goal>install</goal>
+          </goals>
+          <mergeUserSettings>true</mergeUserSettings>
+          <noLog>true</noLog>
+        </configuration>
+        <executions>
+          <!-- They are installed under target. The user's repository is only read. -->
+          <execution>
+            <id>test-projects</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skipInvocation>${trefoil.skip-projects}</skipInvocation>
+              <pomIncludes combine.children="append">
+                <pomInclude>examples/*/pom.xml</pomInclude>
+              </pomIncludes>
+              <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+              <properties>
+                <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
+                <argLine>${trefoil.short-test-flags}</argLine>
+              </properties>
+            </configuration>
+          </execution>
+          <execution>
+            <id>install-projects</id>
+            <phase>install</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skipInvocation>${trefoil.without-jars}</skipInvocation>
+              <properties>
+                <maven.test.skip>true</maven.test.skip>
+              </properties>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- Who chooses tests, or none, does not get those of client, test kit and example. -->
+    <profile>
+      <id>chosen-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <trefoil.skip-projects>true</trefoil.skip-projects>
+      </properties>
+    </profile>
+    <profile>
+      <id>chosen-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <trefoil.skip-projects>true</trefoil.skip-projects>
+      </properties>
+    </profile>
+    <profile>
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <trefoil.skip-projects>true</trefoil.skip-projects>
+      </properties>
+    </profile>
     <!-- Without -Dtest the tests run in three groups, by their tags, because each uses the cores in another way. The
          first has all tests that are in no other. Quarkus builds the application for every test class that JUnit
          looks at, even if its tag is excluded; prod.mode.tests switches that off. -->
@@ -633,6 +722,7 @@
         <trefoil.packaged-flags/>
         <trefoil.executable>${project.build.directory}/${project.build.finalName}-runner</trefoil.executable>
         <trefoil.without-jars>true</trefoil.without-jars>
+        <trefoil.skip-projects>true</trefoil.skip-projects>
       </properties>
     </profile>
     <profile>

@@ -1,0 +1,59 @@
+package io.trefoil.testkit;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * The two ports of a node, which must stay free while it is down. So they lie below those that
+ * systems hand out by themselves, and a socket on the port before them keeps other kits away.
+ */
+record NodePorts(ServerSocket claim) {
+  static final String HOST = "127.0.0.1";
+  private static final String PROPERTY = "trefoil.testkit.first-port";
+  private static final int FIRST = 14_000;
+  private static final int BLOCK = 3;
+  private static final int BLOCKS = 333;
+
+  /** Begins at random, so that a forgotten client seldom finds the next test's cluster. */
+  static NodePorts reserve() throws IOException {
+    int first = Integer.getInteger(PROPERTY, FIRST);
+    int offset = ThreadLocalRandom.current().nextInt(BLOCKS);
+    for (int i = 0; i < BLOCKS; i++) {
+      Optional<NodePorts> ports = at(first + (offset + i) % BLOCKS * BLOCK);
+      if (ports.isPresent()) {
+        return ports.get();
+      }
+    }
+    throw new IOException("No ports from " + first + " on are free: set " + PROPERTY);
+  }
+
+  private static Optional<NodePorts> at(int port) throws IOException {
+    InetAddress host = InetAddress.getByName(HOST);
+    NodePorts ports = null;
+    try {
+      ports = new NodePorts(new ServerSocket(port, 1, host));
+      new ServerSocket(ports.http(), 1, host).close();
+      new ServerSocket(ports.peer(), 1, host).close();
+      new DatagramSocket(ports.peer(), host).close();
+      return Optional.of(ports);
+    } catch (BindException taken) {
+      if (ports != null) {
+        ports.claim.close();
+      }
+      return Optional.empty();
+    }
+  }
+
+  int http() {
+    return claim.getLocalPort() + 1;
+  }
+
+  int peer() {
+    return claim.getLocalPort() + 2;
+  }
+}

@@ -1,0 +1,71 @@
+package io.trefoil.testkit;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** The program that nodes run: the server that is packed into this kit, or one that is named. */
+final class ServerProgram {
+  static final String PROPERTY = "trefoil.testkit.server";
+  private static final String JAR = "quarkus-run.jar";
+  private static final String HEAP = "-Xmx512m";
+
+  private ServerProgram() {}
+
+  /**
+   * The command line before the program's arguments.
+   *
+   * @param given a folder {@code quarkus-app} or an executable; empty for the kit's own server
+   * @param folder where to unpack the kit's own
+   */
+  static List<String> command(String given, Path folder) throws IOException {
+    if (given.isEmpty()) {
+      return jar(ServerJava.find(), unpack(folder));
+    }
+    Path server = Path.of(given);
+    if (Files.isRegularFile(server.resolve(JAR))) {
+      return jar(ServerJava.find(), server.toRealPath());
+    }
+    if (Files.isRegularFile(server) && Files.isExecutable(server)) {
+      return List.of(server.toAbsolutePath().toString(), HEAP);
+    }
+    throw new IllegalStateException(
+        "%s names %s, which is neither an executable nor a folder with %s"
+            .formatted(PROPERTY, given, JAR));
+  }
+
+  /** A test ends before the optimizing compiler would pay. A missing cache is no error. */
+  private static List<String> jar(Path java, Path app) {
+    return List.of(
+        java.toString(),
+        HEAP,
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-XX:Flags=" + app.resolve("java.flags"),
+        "-XX:AOTCache=" + app.resolve("app.aot"),
+        "-Xlog:aot=off,cds=off",
+        "--enable-native-access=ALL-UNNAMED",
+        "--sun-misc-unsafe-memory-access=allow",
+        "-jar",
+        app.resolve(JAR).toString());
+  }
+
+  private static Path unpack(Path folder) throws IOException {
+    InputStream packed = ServerProgram.class.getResourceAsStream("server.zip");
+    if (packed == null) {
+      throw new IllegalStateException("This kit was built without a server: set " + PROPERTY);
+    }
+    try (ZipInputStream zip = new ZipInputStream(packed)) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path file = folder.resolve(entry.getName());
+        Files.createDirectories(file.getParent());
+        Files.copy(zip, file);
+      }
+    }
+    return folder;
+  }
+}

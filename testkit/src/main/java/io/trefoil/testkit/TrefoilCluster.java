@@ -1,0 +1,270 @@
+package io.trefoil.testkit;
+
+import io.trefoil.client.Trefoil;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * A cluster of real nodes, each in a process of its own, on free ports of the loopback address. It
+ * runs on Linux and macOS. No node outlives this JVM, however that ends.
+ *
+ * <pre>
+ * &#64;RegisterExtension static TrefoilCluster cluster = TrefoilCluster.of(3);
+ *
+ * &#64;Test
+ * void anOrderOutlivesANode() {
+ *   cluster.client().put("order-17", "paid");
+ *   cluster.node(1).kill();
+ *   assertEquals("paid", cluster.client().get("order-17").orElseThrow().text());
+ * }
+ * </pre>
+ *
+ * <p>In a static field, the tests of a class share the cluster and its keys, and it is {@linkplain
+ * #heal healed} before each of them. In an instance field, each test gets a new cluster. After a
+ * failed test, the ends of the logs are printed, and the files stay. You can also call {@link
+ * #start} and {@link #close} yourself. For Quarkus, see {@link TrefoilTestResource}.
+ */
+public final class TrefoilCluster
+    implements AutoCloseable,
+        BeforeAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        AfterAllCallback {
+  private static final int MAX_NODES = 20;
+
+  private final int size;
+  private final Map<String, String> settings = new LinkedHashMap<>();
+  private Duration timeout = Duration.ofMinutes(5);
+  private volatile List<TrefoilNode> nodes = List.of();
+  private volatile boolean keepsLogs;
+  private ClusterSite site;
+  private Trefoil client;
+
+  /** The id of the class or test for which JUnit started the cluster. */
+  private String owner;
+
+  private TrefoilCluster(int size) {
+    this.size = size;
+  }
+
+  /**
+   * A cluster that is not started yet. With three nodes or more, it serves while one is down.
+   *
+   * @throws IllegalArgumentException unless there are 1 to 20 nodes
+   */
+  public static TrefoilCluster of(int nodes) {
+    if (nodes < 1 || nodes > MAX_NODES) {
+      throw new IllegalArgumentException(
+          "A cluster has 1 to " + MAX_NODES + " nodes, not " + nodes);
+    }
+    return new TrefoilCluster(nodes);
+  }
+
+  /**
+   * Gives every node a setting, by its full name. Paths must be absolute.
+   *
+   * @throws IllegalArgumentException for a name without a dot, and for the names, addresses and
+   *     folders that the kit chooses
+   * @throws IllegalStateException if the cluster runs
+   */
+  public synchronized TrefoilCluster withSetting(String name, String value) {
+    if (!name.contains(".")) {
+      throw new IllegalArgumentException("'" + name + "' is no setting; give its full name");
+    }
+    if (ClusterSite.RESERVED.contains(name)) {
+      throw new IllegalArgumentException("The test kit chooses " + name + " itself");
+    }
+    requireNotStarted();
+    settings.put(name, Objects.requireNonNull(value, name));
+    return this;
+  }
+
+  /**
+   * Sets how long a node may take to start or stop, and {@link #client} for a call. The default is
+   * five minutes, for busy build servers.
+   *
+   * @throws IllegalArgumentException unless it is positive
+   * @throws IllegalStateException if the cluster runs
+   */
+  public synchronized TrefoilCluster withTimeout(Duration timeout) {
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("The timeout must be positive, not " + timeout);
+    }
+    requireNotStarted();
+    this.timeout = timeout;
+    return this;
+  }
+
+  /**
+   * Starts the nodes without any keys, and waits until all are ready.
+   *
+   * @throws IllegalStateException if it runs already, if there is no Java 25 for the nodes, or if
+   *     one does not get ready. A failed start leaves nothing but logs.
+   */
+  public synchronized TrefoilCluster start() {
+    requireNotStarted();
+    keepsLogs = false;
+    try {
+      site = new ClusterSite();
+      site.prepare(size);
+      nodes =
+          IntStream.range(0, size)
+              .mapToObj(
+                  i ->
+                      new TrefoilNode(
+                          this, site.name(i), site.httpPort(i), site.command(i, settings)))
+              .toList();
+      heal();
+      return this;
+    } catch (IOException e) {
+      close();
+      throw new IllegalStateException("The cluster cannot start: " + e, e);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /**
+   * All nodes, also those that are down.
+   *
+   * @throws IllegalStateException if the cluster does not run; so do the methods below
+   */
+  public List<TrefoilNode> nodes() {
+    if (nodes.isEmpty()) {
+      throw new IllegalStateException(
+          "The cluster does not run. Give its field @RegisterExtension, or call start()."
+              + " A @QuarkusTest needs TrefoilTestResource instead.");
+    }
+    return nodes;
+  }
+
+  /**
+   * A node by the number in its name, from 1.
+   *
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public TrefoilNode node(int number) {
+    if (number < 1 || number > size) {
+      throw new IllegalArgumentException("The nodes are 1 to " + size + ", not " + number);
+    }
+    return nodes().get(number - 1);
+  }
+
+  /** The {@linkplain TrefoilNode#endpoint addresses} of all nodes, in order. */
+  public List<String> endpoints() {
+    return nodes().stream().map(TrefoilNode::endpoint).toList();
+  }
+
+  /** A client of all nodes, without a token. It is shared, and closed with the cluster. */
+  public synchronized Trefoil client() {
+    if (client == null) {
+      client =
+          Trefoil.builder().endpoints(endpoints().toArray(String[]::new)).timeout(timeout).build();
+    }
+    return client;
+  }
+
+  /** Resumes paused nodes, starts those that are down, and waits until all are ready. */
+  public void heal() {
+    nodes().forEach(TrefoilNode::revive);
+    awaitReady(nodes());
+  }
+
+  /** Waits until all nodes are ready that are neither down nor paused. They need a quorum. */
+  public void awaitReady() {
+    awaitReady(nodes().stream().filter(TrefoilNode::isWorking).toList());
+  }
+
+  private static void awaitReady(List<TrefoilNode> needed) {
+    needed.forEach(node -> node.awaitProbe("ready", needed));
+  }
+
+  /** Kills the nodes and removes their data. Does nothing if the cluster does not run. */
+  @Override
+  public synchronized void close() {
+    try {
+      if (client != null) {
+        client.close();
+      }
+    } finally {
+      nodes.forEach(TrefoilNode::discard);
+      nodes = List.of();
+      client = null;
+      owner = null;
+      if (site != null) {
+        site.release(keepsLogs);
+        site = null;
+      }
+    }
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    enter(context);
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    enter(context);
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    leave(context);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    leave(context);
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  void keepLogs() {
+    keepsLogs = true;
+  }
+
+  /** Shows the logs, unless the test only gave up on an assumption. */
+  void testThrew(Throwable thrown) {
+    if (!(thrown instanceof TestAbortedException)) {
+      keepLogs();
+      nodes.forEach(node -> System.err.println(node.endOfLog()));
+    }
+  }
+
+  private synchronized void enter(ExtensionContext context) {
+    if (site == null) {
+      start();
+      owner = context.getUniqueId();
+    } else {
+      heal();
+    }
+  }
+
+  private synchronized void leave(ExtensionContext context) {
+    context.getExecutionException().ifPresent(this::testThrew);
+    if (context.getUniqueId().equals(owner)) {
+      close();
+    }
+  }
+
+  private void requireNotStarted() {
+    if (site != null) {
+      throw new IllegalStateException("The cluster runs already");
+    }
+  }
+}

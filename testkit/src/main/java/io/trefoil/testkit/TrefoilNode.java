@@ -1,0 +1,219 @@
+package io.trefoil.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One node of a {@link TrefoilCluster}. It keeps its address and its data through restarts.
+ *
+ * <p>Methods throw {@link IllegalStateException} if the node is in the wrong state for them, ends
+ * by itself, or needs more than the cluster's timeout. In the last two cases the message has the
+ * end of its log.
+ */
+public final class TrefoilNode {
+  private static final int POLL_MILLIS = 100;
+  private static final int PROBE_MILLIS = 5_000;
+  private static final int LAST_LINES = 30;
+
+  private final TrefoilCluster cluster;
+  private final String name;
+  private final int port;
+  private final ProcessBuilder command;
+  private volatile GuardedProcess running;
+  private volatile boolean isPaused;
+
+  TrefoilNode(TrefoilCluster cluster, String name, int port, ProcessBuilder command) {
+    this.cluster = cluster;
+    this.name = name;
+    this.port = port;
+    this.command = command;
+  }
+
+  /** Its name in the cluster: {@code node-1} and so on. */
+  public String name() {
+    return name;
+  }
+
+  /** The address of its HTTP API, such as {@code http://127.0.0.1:14001}. */
+  public String endpoint() {
+    return "http://" + NodePorts.HOST + ":" + port;
+  }
+
+  /** The file with the output of all its runs. */
+  public Path log() {
+    return command.redirectOutput().file().toPath();
+  }
+
+  /** Whether it has a process, paused or not. */
+  public boolean isAlive() {
+    return running != null && running.process().isAlive();
+  }
+
+  /** Whether it is frozen by {@link #pause}. */
+  public boolean isPaused() {
+    return isPaused && isAlive();
+  }
+
+  /** Ends it as a crash does (SIGKILL), and returns when it is gone. */
+  public void kill() {
+    require(isAlive(), "is not running");
+    discard();
+  }
+
+  /** Ends it as an operator does (SIGTERM), and returns when it is gone. */
+  public void stop() {
+    require(isAlive(), "is not running");
+    if (isPaused) {
+      thaw();
+    }
+    running.process().destroy();
+    waitUntil(() -> !isAlive(), "stopped");
+  }
+
+  /** Freezes it (SIGSTOP). Its connections stay open, and it answers nothing. */
+  public void pause() {
+    require(isAlive(), "is not running");
+    require(!isPaused, "is paused already");
+    running.signal("STOP");
+    isPaused = true;
+  }
+
+  /** Lets it continue after {@link #pause}, and waits as {@link #restart} does. */
+  public void resume() {
+    require(isPaused(), "is not paused");
+    thaw();
+    awaitReturn();
+  }
+
+  /**
+   * Starts it again, after a {@link #stop} if it is alive. Returns when all nodes are ready. While
+   * others are down or paused that may never be; then it returns when this one answers HTTP.
+   */
+  public void restart() {
+    if (isAlive()) {
+      stop();
+    }
+    revive();
+    awaitReturn();
+  }
+
+  @Override
+  public String toString() {
+    return name + " at " + endpoint();
+  }
+
+  boolean isWorking() {
+    return isAlive() && !isPaused;
+  }
+
+  /** Makes it work, whatever its state, and does not wait. */
+  void revive() {
+    require(cluster.nodes().contains(this), "belongs to a cluster that was closed");
+    if (isPaused()) {
+      thaw();
+    } else if (!isAlive()) {
+      try {
+        running = GuardedProcess.start(command);
+        isPaused = false;
+      } catch (IOException e) {
+        throw new UncheckedIOException("Cannot start " + name + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  void discard() {
+    if (running != null) {
+      running.kill();
+    }
+  }
+
+  /** Waits until a probe of this node is up. Fails as soon as a needed node has ended. */
+  void awaitProbe(String probe, List<TrefoilNode> needed) {
+    waitUntil(
+        () -> {
+          needed.forEach(TrefoilNode::checkAlive);
+          return isUp(probe);
+        },
+        probe);
+  }
+
+  String endOfLog() {
+    try {
+      List<String> lines =
+          new String(Files.readAllBytes(log()), StandardCharsets.UTF_8).lines().toList();
+      List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+      return "The end of " + log() + ":\n  " + String.join("\n  ", last);
+    } catch (IOException e) {
+      return "The log cannot be read: " + e;
+    }
+  }
+
+  private void thaw() {
+    running.signal("CONT");
+    isPaused = false;
+  }
+
+  private void awaitReturn() {
+    awaitProbe("started", List.of(this));
+    if (cluster.nodes().stream().allMatch(TrefoilNode::isWorking)) {
+      cluster.awaitReady();
+    }
+  }
+
+  private void checkAlive() {
+    if (!isAlive()) {
+      throw failure("ended with exit code " + running.process().exitValue());
+    }
+  }
+
+  private boolean isUp(String probe) {
+    try {
+      URL url = URI.create(endpoint() + "/q/health/" + probe).toURL();
+      HttpURLConnection http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+      http.setConnectTimeout(PROBE_MILLIS);
+      http.setReadTimeout(PROBE_MILLIS);
+      try {
+        return http.getResponseCode() == HttpURLConnection.HTTP_OK;
+      } finally {
+        http.disconnect();
+      }
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  private void waitUntil(BooleanSupplier condition, String state) {
+    long start = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      if (cluster.timeout().minusNanos(System.nanoTime() - start).isNegative()) {
+        throw failure("is not " + state + " after " + cluster.timeout().toMillis() + " ms");
+      }
+      try {
+        Thread.sleep(POLL_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw failure("was not yet " + state + " when this thread was interrupted");
+      }
+    }
+  }
+
+  private IllegalStateException failure(String what) {
+    cluster.keepLogs();
+    return new IllegalStateException(name + " " + what + ". " + endOfLog());
+  }
+
+  private void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new IllegalStateException(name + " " + otherwise);
+    }
+  }
+}
