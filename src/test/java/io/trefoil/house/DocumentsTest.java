@@ -62,7 +62,7 @@ class DocumentsTest {
   @Test
   void everyLinkLeadsToAFileAndItsHeading() {
     List<String> broken =
-        Stream.of("README.md", "SECURITY.md", "docs", "helm")
+        Stream.of("README.md", "SECURITY.md", "docs", "helm", "examples")
             .flatMap(DocumentsTest::pages)
             .flatMap(
                 page ->

@@ -56,10 +56,10 @@ class TidyTest {
     assertNone(main().filter(file -> !isDocumented(linesOf(file))).map(Path::toString));
   }
 
-  /// Whether a `///` comment stands between the imports and the type, if the type is public.
+  /// Whether a doc comment stands between the imports and the type, if the type is public.
   private static boolean isDocumented(List<String> lines) {
     for (String line : lines) {
-      if (line.startsWith("///")) {
+      if (line.startsWith("///") || line.startsWith("/**")) {
         return true;
       }
       if (PUBLIC_TYPE.matcher(line).matches()) {
@@ -85,12 +85,17 @@ class TidyTest {
   }
 
   private static Stream<Path> main() {
-    return all().filter(file -> file.startsWith("src/main/java"));
+    return all().filter(file -> file.toString().contains("src/main/java/"));
   }
 
   /// Every Java and protobuf source, in the order of their names.
   private static Stream<Path> all() {
-    try (Stream<Path> tree = Files.walk(Path.of("src"))) {
+    return Stream.of("src", "client/src", "testkit/src", "examples/tickets/src")
+        .flatMap(TidyTest::sources);
+  }
+
+  private static Stream<Path> sources(String root) {
+    try (Stream<Path> tree = Files.walk(Path.of(root))) {
       return tree
           .filter(file -> file.toString().matches(".*\\.(java|proto)"))
           .sorted()
