@@ -170,8 +170,7 @@ public final class TrefoilCluster
   /** A client of all nodes, without a token. It is shared, and closed with the cluster. */
   public synchronized Trefoil client() {
     if (client == null) {
-      client =
-          Trefoil.builder().endpoints(endpoints().toArray(String[]::new)).timeout(timeout).build();
+      client = Trefoil.builder().endpoints(endpoints()).timeout(timeout).build();
     }
     return client;
   }

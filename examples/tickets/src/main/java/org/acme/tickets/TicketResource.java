@@ -1,7 +1,6 @@
 package org.acme.tickets;
 
 import io.quarkus.runtime.Startup;
-import io.trefoil.client.Entry;
 import io.trefoil.client.Trefoil;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -14,10 +13,11 @@ import jakarta.ws.rs.Path;
 @Path("/")
 public class TicketResource {
   private final Trefoil store;
-  private volatile String display = "";
+  private final Display display;
 
   TicketResource(Trefoil store) {
     this.store = store;
+    this.display = new Display(store);
   }
 
   /** A counter: no number is given twice or left out, even if a node dies during the request. */
@@ -44,13 +44,13 @@ public class TicketResource {
   /** A watch: it goes on at another node if its own dies, and ends with the client. */
   @Startup
   void followCalls() {
-    store.watch("display", change -> display = change.entry().map(Entry::text).orElse(""));
+    store.watch("display", display);
   }
 
   /** The last call, from memory. */
   @GET
   @Path("display")
   public String display() {
-    return display;
+    return display.text();
   }
 }
