@@ -523,6 +523,7 @@
             <pomInclude>testkit/pom.xml</pomInclude>
           </pomIncludes>
           <goals>
+            <goal>--no-transfer-progress</goal>
             <goal>install</goal>
           </goals>
           <mergeUserSettings>true</mergeUserSettings>

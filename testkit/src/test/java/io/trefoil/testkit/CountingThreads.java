@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 final class CountingThreads implements AutoCloseable {
   private static final int THREADS = 16;
 
-  /** Four threads compete for each key that is updated. All add to one key. */
+  /** All threads add to one key. For each key that is updated, threads of two clients compete. */
   private static final int KEYS = 4;
 
   private final Trefoil store;
@@ -31,9 +31,13 @@ final class CountingThreads implements AutoCloseable {
   private final AtomicLong longestUpdateMillis = new AtomicLong();
   private volatile boolean isFinished;
 
-  CountingThreads(Trefoil store) {
+  CountingThreads(Trefoil store, Trefoil other) {
     this.store = store;
-    IntStream.range(0, THREADS).forEach(thread -> threads.add(pool.submit(() -> count(thread))));
+    IntStream.range(0, THREADS)
+        .forEach(
+            thread ->
+                threads.add(
+                    pool.submit(() -> count(thread, thread < THREADS / 2 ? store : other))));
   }
 
   /** Waits until every thread has done a whole new round. Throws what a thread has thrown. */
@@ -80,13 +84,13 @@ final class CountingThreads implements AutoCloseable {
     pool.shutdownNow();
   }
 
-  private void count(int thread) {
+  private void count(int thread, Trefoil client) {
     String key = "updated/" + thread % KEYS;
     while (!isFinished) {
-      timed(longestAddMillis, () -> store.add("added", 1));
+      timed(longestAddMillis, () -> client.add("added", 1));
       timed(
           longestUpdateMillis,
-          () -> store.update(key, old -> Value.of(Long.toString(number(old) + 1))));
+          () -> client.update(key, old -> Value.of(Long.toString(number(old) + 1))));
       rounds.incrementAndGet(thread);
     }
   }

@@ -76,7 +76,7 @@ class LifecycleTest {
   void aFailedTestLeavesOnlyTheLogs() throws IOException {
     assertEquals(List.of("on purpose"), failures(run(Failing.class)));
     assertFalse(used.isAlive());
-    assertTrue(Files.readString(used.log()).contains("node-1"));
+    assertTrue(Files.readString(used.log()).contains(used.endpoint()));
     Files.delete(used.log());
     Files.delete(used.log().getParent());
   }

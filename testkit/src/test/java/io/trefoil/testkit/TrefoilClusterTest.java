@@ -3,6 +3,7 @@ package io.trefoil.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trefoil.client.Trefoil;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -17,38 +18,26 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TrefoilClusterTest {
   @RegisterExtension static TrefoilCluster cluster = TrefoilCluster.of(3);
 
-  @Test
-  void aPausedNodeIsSilentAndAKilledOneRefuses() throws IOException {
-    cluster.client().put("order-17", "paid");
-    TrefoilNode node = cluster.node(1);
-
-    node.pause();
-    assertThrows(SocketTimeoutException.class, () -> status(node, 1_000));
-    node.resume();
-    assertEquals(200, status(node, 0));
-    node.kill();
-    assertThrows(ConnectException.class, () -> status(node, 0));
-    assertEquals(
-        "node-1 is not running",
-        assertThrows(IllegalStateException.class, node::pause).getMessage());
-
-    assertEquals("paid", cluster.client().get("order-17").orElseThrow().text());
-  }
-
   /** Each node is frozen once, so that the client's own is among them. */
   @Test
   void sumsAreExactThroughAKillFreezesAndARollingRestart() throws Exception {
-    try (CountingThreads threads = new CountingThreads(cluster.client())) {
+    try (Trefoil other =
+            Trefoil.builder().endpoints(cluster.endpoints()).timeout(cluster.timeout()).build();
+        CountingThreads threads = new CountingThreads(cluster.client(), other)) {
       threads.report("start");
       threads.report("no fault");
       cluster.node(1).kill();
+      assertThrows(ConnectException.class, () -> status(cluster.node(1), 0));
+      assertThrows(IllegalStateException.class, cluster.node(1)::pause);
       threads.awaitProgress();
       cluster.node(1).restart();
       threads.report("kill");
       for (TrefoilNode node : cluster.nodes()) {
         node.pause();
         threads.awaitProgress();
+        assertThrows(SocketTimeoutException.class, () -> status(node, 300));
         node.resume();
+        assertEquals(200, status(node, 0));
       }
       threads.report("freezes");
       cluster.nodes().forEach(TrefoilNode::restart);
