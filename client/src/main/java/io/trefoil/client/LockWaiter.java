@@ -1,24 +1,20 @@
 package io.trefoil.client;
 
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One wait for a lock (decision 0067). The waiter keeps a place in the queue: a key that expires,
- * named by a rising ticket. It watches the place before its own, and the first one watches the
- * lock. So a change wakes one waiter, however many there are.
+ * One wait for a lock (decision 0067). The waiter keeps a {@link LockPlace}. It watches the place
+ * before its own, and the first one watches the lock. So a change wakes one waiter, however many
+ * there are.
  *
  * <p>The queue only says who tries next. If it is wrong, {@link LockClaim} still excludes.
  */
 final class LockWaiter {
 
-  /** How long a dead waiter keeps its place. A late one gets the same place again. */
-  private static final WriteOptions PLACE = WriteOptions.defaults().ttl(Duration.ofSeconds(10));
-
-  /** How often a waiter renews its place and looks ahead. Events of expiry come later than that. */
+  /** How often a waiter looks ahead. Events of expiry come later than that. */
   private static final Duration BEAT = Duration.ofSeconds(3);
 
   /** How often the first one looks at the lock. */
@@ -32,10 +28,9 @@ final class LockWaiter {
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isCancelled;
   private boolean isInOutage;
-  private Deadline renewal = Deadline.after(Duration.ZERO);
 
   /** Null until it has a ticket. */
-  private String place;
+  private LockPlace place;
 
   /** The key that must go first: a place, or the lock. Null if it is not known. */
   private String ahead;
@@ -96,7 +91,7 @@ final class LockWaiter {
       Optional<HeldLock> held = isFirst() ? take() : Optional.empty();
       isInOutage = false;
       if (held.isEmpty() && !isOver()) {
-        keepPlace();
+        join();
         watchAhead();
       }
       return held;
@@ -112,13 +107,17 @@ final class LockWaiter {
     }
   }
 
+  /** A listing costs much more than a read, and a newcomer needs none for a lock that is held. */
   private boolean isFirst() {
+    if (place == null && ahead == null && store().get(lock.key).isPresent()) {
+      return false;
+    }
     if (ahead == null || !ahead.equals(lock.key) && store().get(ahead).isEmpty()) {
       ahead =
           store()
               .list(queue, ListOptions.defaults().after(queue).partial(unavailable -> {}))
               .map(ListedKey::key)
-              .takeWhile(other -> place == null || other.compareTo(place) < 0)
+              .takeWhile(other -> place == null || other.compareTo(place.key) < 0)
               .reduce(lock.key, (earlier, later) -> later);
     }
     return ahead.equals(lock.key);
@@ -139,17 +138,12 @@ final class LockWaiter {
     return taken.map(written -> HeldLock.keep(lock, claim, written.fencingToken()));
   }
 
-  /** The ticket is the fencing token of the queue's own key, which rises even after its expiry. */
-  private void keepPlace() {
+  private void join() {
     try {
       if (place == null) {
-        place = queue + HexFormat.of().toHexDigits(store().put(queue, "", PLACE).fencingToken());
+        place = LockPlace.take(lock, store());
         ahead = null;
         news.release();
-      }
-      if (renewal.left().isNegative()) {
-        renewal = Deadline.after(BEAT);
-        store().put(place, lock.holder, PLACE);
       }
     } catch (TrefoilException e) {
       // The lock may have a quorum while these keys have none.
@@ -179,7 +173,7 @@ final class LockWaiter {
       tidy(() -> claim.release(store()));
     }
     if (place != null) {
-      tidy(() -> lock.store.within(BEAT).delete(place));
+      tidy(place::leave);
     }
   }
 

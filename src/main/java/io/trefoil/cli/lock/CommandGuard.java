@@ -124,9 +124,18 @@ public final class CommandGuard {
     if (pid == -ENOEXEC) {
       pid = libc.spawn(command.inShell(), group);
     }
-    libc.call("setpgid", 0, 0);
+    leaveSession();
     if (pid > 0 && Libc.isLinux()) {
       tieCommandToThisProcess();
+    }
+  }
+
+  /// With a parent in another group of its session, the command's end could bring SIGHUP to the
+  /// caller's group. The leader of a group cannot leave, so this process returns for a moment.
+  private void leaveSession() {
+    if (libc.call("setsid") < 0) {
+      libc.call("setpgid", 0, group);
+      libc.call("setsid");
     }
   }
 

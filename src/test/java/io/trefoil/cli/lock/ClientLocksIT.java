@@ -25,7 +25,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -65,7 +67,10 @@ class ClientLocksIT {
         Stream.generate(() -> lock("crowd").acquireAsync().thenAccept(held -> work(held, log)))
             .limit(200)
             .toArray(CompletableFuture<?>[]::new);
-    await().pollInterval(Duration.ofSeconds(1)).until(() -> waiters("crowd") == 200);
+    Set<String> places = ConcurrentHashMap.newKeySet();
+    try (var _ = store.watchPrefix("locks/crowd/.queue/0", change -> places.add(change.key()))) {
+      await().until(() -> places.size() >= 200);
+    }
     assertEquals(List.of(), log);
     first.close();
     result(CompletableFuture.allOf(turns));
@@ -172,6 +177,7 @@ class ClientLocksIT {
   void aLockWithoutATokenIsFreed() throws IOException {
     try (var proxy = new FakeStore();
         var client = patient(proxy.endpoint())) {
+      proxy.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
       proxy.next(new Reply(200, "application/json", "{\"keys\":[],\"next\":null}"));
       proxy.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
       proxy.next(new Reply(201, "text/plain", ""));
@@ -185,7 +191,6 @@ class ClientLocksIT {
   void aWaiterDoesNotWriteToALockThatIsHeld() throws IOException {
     try (var node = new FakeStore();
         var client = patient(node.endpoint())) {
-      node.next(new Reply(200, "application/json", "{\"keys\":[],\"next\":null}"));
       node.values().put("/v1/kv/locks/job", new byte[] {1});
       assertEquals(Optional.empty(), client.lock("job").tryAcquire(Duration.ZERO));
       assertTrue(node.requests().stream().allMatch(each -> each.startsWith("GET")));
