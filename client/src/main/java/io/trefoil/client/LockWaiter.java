@@ -28,6 +28,7 @@ final class LockWaiter {
   private final Semaphore news = new Semaphore(0);
   private volatile boolean isCancelled;
   private boolean isInOutage;
+  private Duration rest = Duration.ZERO;
 
   /** Null until it has a ticket. */
   private LockPlace place;
@@ -51,7 +52,7 @@ final class LockWaiter {
     Optional<HeldLock> held = Optional.empty();
     try {
       for (held = step(); held.isEmpty() && !isOver(); held = isCancelled ? held : step()) {
-        Duration beat = lock.key.equals(ahead) ? FIRST_BEAT : BEAT;
+        Duration beat = lock.key.equals(ahead) ? FIRST_BEAT : BEAT.plus(rest);
         news.tryAcquire(Math.min(beat.toNanos(), end.left().toNanos()), TimeUnit.NANOSECONDS);
         news.drainPermits();
       }
@@ -82,11 +83,20 @@ final class LockWaiter {
     }
   }
 
+  /**
+   * The added pause after a request that began at this {@link System#nanoTime}: ten times as long
+   * as it took, up to 10 s. So waiters leave a slow store to the holder.
+   */
+  static Duration restAfter(long begun) {
+    return Duration.ofNanos(10 * Math.min(System.nanoTime() - begun, TimeUnit.SECONDS.toNanos(1)));
+  }
+
   private boolean isOver() {
     return isCancelled || end.left().isNegative();
   }
 
   private Optional<HeldLock> step() {
+    long begun = System.nanoTime();
     try {
       Optional<HeldLock> held = isFirst() ? take() : Optional.empty();
       isInOutage = false;
@@ -104,6 +114,8 @@ final class LockWaiter {
         lock.onOutage.accept(e);
       }
       return Optional.empty();
+    } finally {
+      rest = restAfter(begun);
     }
   }
 
@@ -113,14 +125,28 @@ final class LockWaiter {
       return false;
     }
     if (ahead == null || !ahead.equals(lock.key) && store().get(ahead).isEmpty()) {
-      ahead =
-          store()
-              .list(queue, ListOptions.defaults().after(queue).partial(unavailable -> {}))
-              .map(ListedKey::key)
-              .takeWhile(other -> place == null || other.compareTo(place.key) < 0)
-              .reduce(lock.key, (earlier, later) -> later);
+      ahead = findAhead();
     }
     return ahead.equals(lock.key);
+  }
+
+  private String findAhead() {
+    try {
+      if (!lock.store.queueListings.tryAcquire(timeLeft().toNanos(), TimeUnit.NANOSECONDS)) {
+        throw lock.store.notDone("timeout", "the queue of the lock could not be listed in time");
+      }
+    } catch (InterruptedException e) {
+      throw lock.store.interrupted();
+    }
+    try {
+      return store()
+          .list(queue, ListOptions.defaults().after(queue).partial(unavailable -> {}))
+          .map(ListedKey::key)
+          .takeWhile(other -> place == null || other.compareTo(place.key) < 0)
+          .reduce(lock.key, (earlier, later) -> later);
+    } finally {
+      lock.store.queueListings.release();
+    }
   }
 
   /** A slow answer may have used up much of the lock's time. It is then taken once more. */
@@ -177,10 +203,14 @@ final class LockWaiter {
     }
   }
 
-  /** Requests end soon after the wait, but a short wait does not cut the client's timeout. */
   private Trefoil store() {
+    return lock.store.within(timeLeft());
+  }
+
+  /** Requests end soon after the wait, but a short wait does not cut the client's timeout. */
+  private Duration timeLeft() {
     Duration left = end.left().plus(BEAT);
-    return lock.store.within(left.compareTo(firstTimeout.left()) > 0 ? left : firstTimeout.left());
+    return left.compareTo(firstTimeout.left()) > 0 ? left : firstTimeout.left();
   }
 
   /** Wakes the waiter before its next beat. */

@@ -8,6 +8,7 @@ import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,16 +32,21 @@ public final class Trefoil implements AutoCloseable {
   private final Updates updates;
   private final AsyncCalls calls;
 
+  /** Few waiters for locks list their queues at once: a crowd would use up what a node allows. */
+  final Semaphore queueListings;
+
   Trefoil(Transport transport) {
     this.transport = transport;
     this.updates = new Updates();
     this.calls = new AsyncCalls();
+    this.queueListings = new Semaphore(2, true);
   }
 
   private Trefoil(Trefoil origin, Duration timeout) {
     this.transport = origin.transport.withTimeout(timeout);
     this.updates = origin.updates;
     this.calls = origin.calls;
+    this.queueListings = origin.queueListings;
   }
 
   /**
