@@ -159,7 +159,8 @@ class LockCommandIT {
     Files.writeString(script, "cat >&3; printf %s \"$RAW$A${B-}\" | od -An -tx1; ls /proc/self/fd");
     assertTrue(script.toFile().setExecutable(true));
     String caller =
-        "export RAW=$'\\xff' A=x B=y _TREFOIL_CALLER_A=A=0 _TREFOIL_CALLER_B=; exec 3>three <<<typed; ";
+        "export RAW=$'\\xff' A=x B=y _TREFOIL_CALLER_A=A=0 _TREFOIL_CALLER_B=;"
+            + " exec 3>three <<<typed; ";
     assertEquals(0, exitCode(run(caller, List.of(LONG, "--", "./script"))));
     assertEquals("typed\n", text("three"));
     assertEquals(" ff 30\n0\n1\n2\n3\n4\n", text("out"), "the last one is that of ls");
