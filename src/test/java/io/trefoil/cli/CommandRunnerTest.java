@@ -57,7 +57,8 @@ class CommandRunnerTest {
     assertEquals(0, captured.run((command + " --help").split(" ")));
     String help = captured.out();
     assertTrue(help.contains("Usage: trefoil " + command), help);
-    assertTrue(help.contains("\n   4    unknown"), help);
+    String code = command.equals("lock") ? "76    the lock was lost" : "4    unknown";
+    assertTrue(help.contains("\n   " + code), help);
     assertTrue(help.contains("\nExamples:\n  trefoil " + command), help);
     assertTrue(!EMPTY_SECTION.matcher(help).find(), help);
   }

@@ -47,7 +47,7 @@ class ByNameTest {
           "cli.backup.file.Manifest.read -> ObjectMapper.writeValueAsBytes",
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
           "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
-          "cli.batch.BatchClient$Batch.call -> ObjectMapper.writeValueAsBytes",
+          "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
           // Quarkus registers these files (PackagedIT).
           "api.description.SwaggerPage.read -> Class.getResourceAsStream",
           // The builder runs the feature, which registers the library (RocksMetadataTest).
