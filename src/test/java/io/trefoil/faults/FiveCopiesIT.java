@@ -71,7 +71,7 @@ class FiveCopiesIT {
       assertEquals(clients.values(), console.out().lines().count());
       assertEquals(
           0,
-          Patient.run(console, "backup", folder.resolve("backup").toString(), first),
+          Patient.run(console, "backup", "--resume", folder.resolve("backup").toString(), first),
           console.err());
     }
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +51,9 @@ public final class BatchCommand implements Callable<Integer> {
 
   private static final Path STANDARD_INPUT = Path.of("-");
   private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      new ObjectMapper()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
   private static final String NO_OBJECT = "The line is not a JSON object.";
 
   @Mixin private EndpointOptions nodes;
@@ -98,7 +100,7 @@ public final class BatchCommand implements Callable<Integer> {
 
   private ExitCode run(BufferedReader lines, Transport client) throws IOException {
     ExitCode worst = ExitCode.OK;
-    List<Optional<ObjectNode>> operations = new ArrayList<>();
+    List<JsonNode> operations = new ArrayList<>();
     long bytes = 0;
     boolean isEmpty = true;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -124,29 +126,30 @@ public final class BatchCommand implements Callable<Integer> {
   }
 
   /// @param line its bytes, each as one character, so that wrong UTF-8 is noticed
-  private static Optional<ObjectNode> operation(String line) {
+  /// @return the operation, or a text that says why the line is none
+  private static JsonNode operation(String line) {
     try {
-      return JSON.readTree(line.getBytes(StandardCharsets.ISO_8859_1))
-              instanceof ObjectNode operation
-          ? Optional.of(operation)
-          : Optional.empty();
-    } catch (IOException _) {
-      return Optional.empty();
+      JsonNode operation = JSON.readTree(line.getBytes(StandardCharsets.ISO_8859_1));
+      return operation.isObject() ? operation : TextNode.valueOf(NO_OBJECT);
+    } catch (IOException e) {
+      boolean isRepeated = String.valueOf(e.getMessage()).startsWith("Duplicate field");
+      return TextNode.valueOf(isRepeated ? "The line has a field twice." : NO_OBJECT);
     }
   }
 
   /// Sends the lines that are operations, and prints an outcome for each line.
-  private ExitCode send(List<Optional<ObjectNode>> lines, Transport client) {
-    List<ObjectNode> operations = lines.stream().flatMap(Optional::stream).toList();
+  private ExitCode send(List<JsonNode> lines, Transport client) {
+    List<ObjectNode> operations =
+        lines.stream().filter(JsonNode::isObject).map(ObjectNode.class::cast).toList();
     Iterator<KeyResult> results = client.batch(operations, false).iterator();
     ExitCode worst = ExitCode.OK;
-    for (Optional<ObjectNode> line : lines) {
-      if (line.isEmpty()) {
+    for (JsonNode line : lines) {
+      if (line.isTextual()) {
         worst = worse(worst, ExitCode.REFUSED);
-        print(noOperation(), "none: " + NO_OBJECT);
+        print(noOperation(line.asText()), "none: " + line.asText());
         continue;
       }
-      String key = OneLine.of(line.get().path("key").asText());
+      String key = OneLine.of(line.path("key").asText());
       switch (results.next()) {
         case KeyResult.Done done -> {
           boolean hasValue = done.outcome().has("value") || done.outcome().has("base64");
@@ -170,12 +173,12 @@ public final class BatchCommand implements Callable<Integer> {
     console.out().println(json ? outcome.toString() : text);
   }
 
-  private static ObjectNode noOperation() {
+  private static ObjectNode noOperation(String reason) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("outcome", "none")
         .put("problem", "bad-request")
-        .put("detail", NO_OBJECT);
+        .put("detail", reason);
   }
 
   /// A wrong operation is refused alone, so it is no usage error of the command.

@@ -26,4 +26,14 @@ class BatchCommandTest {
       assertEquals(3, store.requests().size());
     }
   }
+
+  @Test
+  void ofTwoValuesInALineNoneIsDropped() throws IOException {
+    String line = "{\"method\":\"PUT\",\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}";
+    TestConsole piped = new TestConsole(line.getBytes(StandardCharsets.UTF_8));
+    try (FakeStore node = new FakeStore()) {
+      assertEquals(1, piped.run("batch", "-", "-e", node.endpoint()));
+    }
+    assertEquals("none: The line has a field twice.\n", piped.out());
+  }
 }
