@@ -37,7 +37,7 @@ class DocumentedCommandsTest {
     List<String> wrong = new ArrayList<>();
     for (String call : calls) {
       try {
-        line.parseArgs(words(call));
+        line.parseArgs(ArgumentOrder.of(List.of(words(call)), _ -> line).toArray(String[]::new));
       } catch (UnmatchedArgumentException e) {
         wrong.add("trefoil " + call + ": " + e.getMessage());
       } catch (ParameterException _) {

@@ -23,7 +23,7 @@ class PartialOptionTest {
     try (var store = new FakeStore()) {
       store.next(new FakeStore.Reply(200, "application/json", PAGE));
       assertEquals(0, console.run(command, prefix, "--partial", "--json", "-e", store.endpoint()));
-      assertTrue(store.requests().getFirst().contains("&partial=true"));
+      assertTrue(store.requests().getFirst().matches(".*[?&]partial=true.*"));
     }
     assertTrue(console.err().contains("3 of 8 partitions are left out; cannot reach d, e"));
     assertTrue(console.out().contains("unavailable"), console.out());
