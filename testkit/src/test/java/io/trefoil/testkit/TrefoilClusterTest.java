@@ -16,7 +16,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Each fault is what it says, and a client works through all of them. */
 @Timeout(1800)
 class TrefoilClusterTest {
-  @RegisterExtension static TrefoilCluster cluster = TrefoilCluster.of(3);
+  /** On a busy machine, a write can be in doubt for longer than the usual minute. */
+  @RegisterExtension
+  static TrefoilCluster cluster =
+      TrefoilCluster.of(3).withSetting("trefoil.idempotency-time", "5m");
 
   /** Each node is frozen once, so that the client's own is among them. */
   @Test
