@@ -53,7 +53,8 @@ public final class Endpoint {
     }
     if (full.contains("@")) {
       throw new IllegalArgumentException(
-          "an endpoint has no user and no password; send them as a header (the command line has --header-file)");
+          "an endpoint has no user and no password; send them as a header"
+              + " (the command line has --header-file)");
     }
     Matcher api = API.matcher(full);
     if (api.find()) {
