@@ -1,6 +1,5 @@
 package io.trefoil.api;
 
-import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.HttpSecurityPolicy;
@@ -8,6 +7,7 @@ import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
+import io.trefoil.api.access.TokenProblems;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.runtime.access.Need;
@@ -15,8 +15,6 @@ import io.trefoil.runtime.access.Role;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
-import io.trefoil.service.problem.Problem;
-import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -64,28 +62,40 @@ public class AccessPolicy implements HttpSecurityPolicy {
     HttpServerRequest request = http.request();
     var origin =
         new Caller.Origin(request.remoteAddress(), () -> request.method() + " " + request.path());
-    Optional<Caller> known =
-        Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
-            .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-            .flatMap(header -> tokens.withToken(header.substring(BEARER.length()).strip(), origin));
+    Optional<String> token = tokenOf(request);
+    Optional<Caller> known = token.flatMap(text -> tokens.withToken(text, origin));
     if (known.isPresent() || !tokens.hasProvider()) {
       return Uni.createFrom()
           .item(() -> check(http, known.orElseGet(() -> anonymous(request, origin))));
     }
     return identity
         .onFailure()
-        .transform(failure -> log.unidentified(origin, problemOf(failure)))
+        .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token.orElse(""))))
         .map(who -> who.isAnonymous() ? anonymous(request, origin) : tokens.identified(who, origin))
         .map(caller -> check(http, caller));
   }
 
   private Caller anonymous(HttpServerRequest request, Caller.Origin origin) {
-    String missing =
-        "The request needs the header 'Authorization: Bearer TOKEN' with a valid token.";
+
     return tokens
         .withoutToken(isFromThisMachine(request), origin)
         .filter(_ -> !tokens.isNeeded() || !request.headers().contains(HttpHeaders.AUTHORIZATION))
-        .orElseThrow(() -> log.unauthenticated(origin, missing));
+        .orElseThrow(() -> log.unauthenticated(origin, whatIsMissing(request)));
+  }
+
+  private static Optional<String> tokenOf(HttpServerRequest request) {
+    return Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
+        .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .map(header -> header.substring(BEARER.length()).strip());
+  }
+
+  private static String whatIsMissing(HttpServerRequest request) {
+    if (tokenOf(request).isPresent()) {
+      return "The token is not valid: it is not in this node's file trefoil.security.tokens.";
+    }
+    return request.headers().contains(HttpHeaders.AUTHORIZATION)
+        ? "The header Authorization does not have the form 'Bearer TOKEN'."
+        : "The request needs the header 'Authorization: Bearer TOKEN' with a valid token.";
   }
 
   /// A proxy adds one of the headers. A Unix domain socket has no host.
@@ -95,14 +105,6 @@ public class AccessPolicy implements HttpSecurityPolicy {
         && !request.headers().contains("Forwarded")
         && !request.headers().contains("X-Forwarded-For")
         && !request.headers().contains("Via");
-  }
-
-  /// Why an identity provider did not identify a client.
-  static Problem problemOf(Throwable failure) {
-    return failure instanceof AuthenticationException
-        ? Problem.of(
-            ProblemKind.UNAUTHENTICATED, "The token is not valid: it is unknown or has expired.")
-        : Problem.of(ProblemKind.NOT_READY, "The identity provider does not answer this node.");
   }
 
   /// Throws the problem of a request that is not allowed.

@@ -1,5 +1,6 @@
 package io.trefoil.api;
 
+import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.runtime.NodeFacade;
@@ -33,8 +34,10 @@ final class AnswerHeaders {
 
   private final NodeFacade node;
   private final Duration idempotencyTime;
+  private final AllowedSites sites;
 
-  AnswerHeaders(NodeFacade node, Duration idempotencyTime) {
+  AnswerHeaders(NodeFacade node, Duration idempotencyTime, AllowedSites sites) {
+    this.sites = sites;
     this.idempotencyTime = idempotencyTime;
     this.node = node;
   }
@@ -45,6 +48,7 @@ final class AnswerHeaders {
     HttpServerResponse response = http.response();
     response.putHeader(HttpHeaders.DATE, HttpDate.now());
     addLength(http.request());
+    sites.addHeaders(http.request(), response.headers());
     boolean hasNoEnd = response.isChunked() && http.request().version() == HttpVersion.HTTP_1_0;
     if (isBodyMissing(http) || hasNoEnd) {
       closeAfter(http);

@@ -1,8 +1,8 @@
 package io.trefoil.api;
 
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
-import io.quarkus.vertx.http.runtime.cors.CORSFilter;
 import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.api.http.HttpDate;
@@ -36,11 +36,8 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// Handles every request before it is routed, and refuses what is malformed or comes from another
 /// site.
@@ -65,8 +62,7 @@ public class RequestFilter {
   private final AnswerHeaders headers;
   private final boolean isCorsEnabled;
 
-  /// Whether the pages of an origin may use this node.
-  private final Predicate<String> isAllowedSite;
+  private final AllowedSites sites;
 
   private final RootPage rootPage;
   private final UnreadAnswers unreadAnswers;
@@ -91,19 +87,10 @@ public class RequestFilter {
     this.scrapes = scrapes;
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
-    this.headers = new AnswerHeaders(node, settings.idempotencyTime());
+    this.sites = new AllowedSites(config.cors());
+    this.headers = new AnswerHeaders(node, settings.idempotencyTime(), sites);
     this.rootPage = new RootPage(node);
     this.isCorsEnabled = config.cors().enabled();
-    this.isAllowedSite = isCorsEnabled ? allowedSites(config.cors().origins()) : _ -> false;
-  }
-
-  private static Predicate<String> allowedSites(Optional<List<String>> origins) {
-    List<Pattern> patterns = CORSFilter.parseAllowedOriginsRegex(origins);
-    boolean isAny = CORSFilter.isConfiguredWithWildcard(origins);
-    return origin ->
-        isAny
-            || origins.orElse(List.of()).contains(origin)
-            || CORSFilter.isOriginAllowedByRegex(patterns, origin);
   }
 
   void register(@Observes Filters filters) {
@@ -167,13 +154,18 @@ public class RequestFilter {
     if (http.request().method() == HttpMethod.PUT || http.request().method() == HttpMethod.POST) {
       http.addEndHandler(_ -> limitRest(http));
     }
+    if (sites.isPreflight(http.request())) {
+      // If it were refused, the page would not learn what is wrong with its request.
+      unreadAnswers.await(http.request(), http::next);
+      return;
+    }
     try {
       checkTarget(target, http.request().uri());
       if (!tokens.isNeeded()) {
-        RequestCheck.checkHost(http.request(), tokens.isLocal(), isAllowedSite);
+        RequestCheck.checkHost(http.request(), tokens.isLocal(), sites::include);
       }
-      if (!isCorsEnabled) {
-        RequestCheck.checkOrigin(http.request());
+      if (!sites.sent(http.request())) {
+        RequestCheck.checkOrigin(http.request(), isCorsEnabled);
       }
     } catch (ProblemException refusal) {
       ProblemAnswers.refuse(http.response(), refusal.problem());

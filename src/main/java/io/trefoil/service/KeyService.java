@@ -219,7 +219,7 @@ public class KeyService {
       ReadMemory.Share share) {
     int size = !left.isEmpty() && share.bytes() < answerBytes ? share.reserve(left.size()) : 0;
     if (size == 0) {
-      left.forEach(item -> item.refused.accept(answerIsFull()));
+      left.forEach(item -> item.refused.accept(answerIsFull(share)));
       return Uni.createFrom().item(List.of());
     }
     long timeout = left.getFirst().request.timeoutMillis();
@@ -245,12 +245,13 @@ public class KeyService {
         .anyMatch(each -> each instanceof Outcome.NotDone(Outcome.Reason.NoQuorum _));
   }
 
-  private Problem answerIsFull() {
-    return Problem.of(
-        ProblemKind.OVERLOADED,
-        ("The values in the answer have %d bytes or more (trefoil.limits.batch-bytes), or this node"
-                + " has no memory for more. Read this key in another request.")
-            .formatted(answerBytes));
+  private Problem answerIsFull(ReadMemory.Share share) {
+    String cause =
+        share.bytes() < answerBytes
+            ? "This node has no memory for more values now."
+            : "The values in the answer have %d bytes or more (trefoil.limits.batch-bytes)."
+                .formatted(answerBytes);
+    return Problem.of(ProblemKind.OVERLOADED, cause + " Read this key in another request.");
   }
 
   private Uni<List<Outcome>> run(Admission.Client client, List<Item> items, long waited) {

@@ -92,7 +92,11 @@ public record QueryParameters(Map<String, String> values) {
       return raw;
     }
     throw ProblemException.badRequest(
-        "The query parameter '" + raw + "' is unknown; write a question mark in a key as %3F.");
+        "The query parameter '%s' is unknown; this request takes %s.%s"
+            .formatted(
+                raw,
+                known.isEmpty() ? "none" : String.join(", ", known),
+                known.contains("key") ? " Write a question mark in a key as %3F." : ""));
   }
 
   private static String decode(String value) {

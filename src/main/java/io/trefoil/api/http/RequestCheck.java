@@ -105,8 +105,17 @@ public final class RequestCheck {
   /// write to a store on the user's own machine. Reads need no check: browsers do not show their
   /// answers to other sites.
   ///
+  /// @param isCorsEnabled then Quarkus would refuse reads too, but without an explanation
   /// @throws ProblemException if it must be refused
-  public static void checkOrigin(HttpServerRequest request) {
+  public static void checkOrigin(HttpServerRequest request, boolean isCorsEnabled) {
+    String origin = request.getHeader(HttpHeaders.ORIGIN);
+    if (isCorsEnabled && origin != null && isCrossSite(request)) {
+      throw new ProblemException(
+          Problem.of(
+              ProblemKind.CROSS_SITE,
+              "The request comes from a page of '%s', which is not in quarkus.http.cors.origins."
+                  .formatted(origin)));
+    }
     if (!READ_METHODS.contains(request.method()) && isCrossSite(request)) {
       throw new ProblemException(
           Problem.of(

@@ -54,6 +54,10 @@ public record RequestOptions(
   ///
   /// @throws ProblemException naming the header that is wrong
   public static RequestOptions ofBatch(MultiMap headers) {
+    if (headers.contains(TTL)) {
+      throw ProblemException.badRequest(
+          "A batch takes no header " + TTL + "; give each operation the field ttl.");
+    }
     RequestOptions options = of(headers);
     return headers.contains(TIMEOUT)
         ? options

@@ -187,7 +187,9 @@ record BatchOperation(Method method, Condition condition, Request request) {
     Optional<String> base64 = fields.optionalText(ValueJson.BASE64);
     if (text.isPresent() == base64.isPresent()) {
       throw ProblemException.badRequest(
-          "The operation needs one of the fields value, for text, and base64, for any bytes.");
+          text.isPresent()
+              ? "The operation takes only one of the fields value and base64."
+              : "The operation needs one of the fields value, for text, and base64, for any bytes.");
     }
     byte[] bytes = text.map(BatchOperation::encoded).orElseGet(() -> decoded(base64.orElseThrow()));
     if (bytes.length > limits.valueBytes()) {

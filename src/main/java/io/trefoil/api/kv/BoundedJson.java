@@ -1,10 +1,13 @@
 package io.trefoil.api.kv;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
@@ -41,10 +44,19 @@ final class BoundedJson {
         fields.forEach((name, value) -> json.put((String) name, value));
         return json;
       }
-    } catch (IOException _) {
-      // The exception below explains this case, too.
+    } catch (StreamConstraintsException _) {
+      throw ProblemException.badRequest(
+          what + " has more parts, or larger ones, than a batch can have.");
+    } catch (MismatchedInputException _) {
+      throw ProblemException.badRequest(what + " must have exactly one JSON object.");
+    } catch (IOException malformed) {
+      String reason =
+          malformed instanceof JsonProcessingException json
+              ? json.getOriginalMessage()
+              : malformed.getMessage();
+      throw ProblemException.badRequest(
+          what + " is not valid JSON: " + reason.replaceFirst(" \\([^(]*\\[Source.*", "") + ".");
     }
-    throw ProblemException.badRequest(
-        what + " is not one JSON object, has a name twice, or has too many parts.");
+    throw ProblemException.badRequest(what + " is not a JSON object.");
   }
 }

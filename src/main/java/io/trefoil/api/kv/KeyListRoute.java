@@ -68,7 +68,11 @@ public class KeyListRoute {
       case PAGE -> answer(http, page(keys, !query.keys().level().delimiter().isEmpty()));
       case COUNT ->
           answer(
-              http, keys.count().chain(n -> end(keys).map(end -> end.put("count", n).toBuffer())));
+              http,
+              keys.count()
+                  .chain(
+                      n ->
+                          end(keys).map(end -> new ListDocument("keys").end(end.put("count", n)))));
       case LINES -> stream(http, keys);
     }
   }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// What a client wants to have listed, from the parameters and headers of its request.
@@ -23,8 +24,8 @@ record ListQuery(KeyCursor.Query keys, Form form) {
   /// The media type of [Form#LINES].
   static final String LINES_TYPE = "application/x-ndjson";
 
-  /// The quality of a media type that a client does not accept.
-  private static final Pattern REFUSED = Pattern.compile(";q=0(\\.0*)?$");
+  /// How much a client likes a media type, from 0 to 1.
+  private static final Pattern QUALITY = Pattern.compile(";q=([01](\\.[0-9]*)?)$");
 
   /// How many keys a page has if the client does not say.
   private static final int DEFAULT_LIMIT = 1_000;
@@ -71,6 +72,7 @@ record ListQuery(KeyCursor.Query keys, Form form) {
         form);
   }
 
+  /// Of two media types that a client likes equally, it gets the first.
   private static Form formOf(HttpServerRequest http, QueryParameters parameters) {
     if (parameters.flag(COUNT)) {
       return Form.COUNT;
@@ -79,8 +81,17 @@ record ListQuery(KeyCursor.Query keys, Form form) {
     boolean wantsLines =
         Arrays.stream(accept.toLowerCase(Locale.ROOT).split(","))
             .map(each -> each.replace(" ", ""))
-            .anyMatch(each -> each.startsWith(LINES_TYPE) && !REFUSED.matcher(each).find());
+            .filter(each -> each.startsWith(LINES_TYPE) || each.startsWith("application/json"))
+            .filter(each -> quality(each) > 0)
+            .reduce((best, each) -> quality(each) > quality(best) ? each : best)
+            .filter(best -> best.startsWith(LINES_TYPE))
+            .isPresent();
     return wantsLines ? Form.LINES : Form.PAGE;
+  }
+
+  private static double quality(String type) {
+    Matcher quality = QUALITY.matcher(type);
+    return quality.find() ? Double.parseDouble(quality.group(1)) : 1;
   }
 
   /// A stream and a number have no limit unless the client sets one.
@@ -94,8 +105,9 @@ record ListQuery(KeyCursor.Query keys, Form form) {
     long limit = isNumber ? Long.parseLong(text.get()) : 0;
     if (limit < 1 || limit > unlimited) {
       throw ProblemException.badRequest(
-          "The query parameter limit is '%s'; it must be 1 to %d (trefoil.limits.list-keys)."
-              .formatted(text.get(), unlimited));
+          "The query parameter limit is '%s'; it must be 1 to %d%s."
+              .formatted(
+                  text.get(), unlimited, form == Form.PAGE ? " (trefoil.limits.list-keys)" : ""));
     }
     return (int) limit;
   }

@@ -50,7 +50,9 @@ record WatchQuery(
     boolean hasPrefix = parameters.values().containsKey(PREFIX);
     if (parameters.values().containsKey(KEY) == hasPrefix) {
       throw ProblemException.badRequest(
-          "A watch needs one of the query parameters key and prefix; prefix= means all keys.");
+          hasPrefix
+              ? "A watch takes only one of the query parameters key and prefix."
+              : "A watch needs one of the query parameters key and prefix; prefix= means all keys.");
     }
     if (!hasPrefix) {
       return new WatchedKeys.One(parameters.key(KEY).orElseThrow());

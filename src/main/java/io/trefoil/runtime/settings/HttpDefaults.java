@@ -6,12 +6,14 @@ import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 
-/// Replaces two defaults of Quarkus:
+/// Replaces three defaults of Quarkus:
 /// - `quarkus.http.host`: a node listens on all interfaces if it has tokens or is open, else for
 ///   this machine only.
 /// - `quarkus.vertx.event-loops-pool-size`: one event loop for two processors serves HTTP. The node
 ///   has a loop of its own, and each further one makes it wake up more often for less work
 ///   (decision 0037).
+/// - `quarkus.oidc.token.allow-jwt-introspection`: a node asks the provider about a JWT with an
+///   unknown key only if it has a client id. Without one, the question's failure hides the cause.
 public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
 
   @Override
@@ -24,6 +26,7 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
     private static final long serialVersionUID = 1L;
     private static final String HOST = "quarkus.http.host";
     private static final String LOOPS = "quarkus.vertx.event-loops-pool-size";
+    private static final String INTROSPECTION = "quarkus.oidc.token.allow-jwt-introspection";
 
     @Override
     public ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
@@ -35,6 +38,10 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
       return switch (name) {
         case HOST -> ConfigValue.builder().withName(name).withValue(host(context)).build();
         case LOOPS -> ConfigValue.builder().withName(name).withValue(loops()).build();
+        case INTROSPECTION ->
+            context.restart("quarkus.oidc.client-id") == null
+                ? ConfigValue.builder().withName(name).withValue("false").build()
+                : given;
         default -> given;
       };
     }

@@ -12,6 +12,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
 import io.smallrye.jwt.build.Jwt;
+import io.smallrye.jwt.build.JwtClaimsBuilder;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
@@ -77,7 +78,11 @@ class IdentityProviderTest extends ApiTest {
   }
 
   private static String token(PrivateKey signer, Duration life, String... roles) {
-    return Jwt.upn("shop").groups(Set.of(roles)).expiresAt(Instant.now().plus(life)).sign(signer);
+    return claims()
+        .upn("shop")
+        .groups(Set.of(roles))
+        .expiresAt(Instant.now().plus(life))
+        .sign(signer);
   }
 
   @Test
@@ -92,28 +97,53 @@ class IdentityProviderTest extends ApiTest {
     String shop = token(Duration.ofHours(1), "writer:orders/", "cook");
     assertStatus(204, "PUT", "/v1/kv/orders/1", shop);
     assertStatus(403, "PUT", "/v1/kv/k", shop);
+    assertStatus(200, "GET", "/v1/kv?prefix=orders/&delimiter=/", shop);
+    assertStatus(403, "GET", "/v1/kv?delimiter=/", shop);
     assertStatus(403, "POST", "/v1/cluster/members/node-b:decommission", shop);
     assertStatus(403, "GET", "/v1/kv/k", token(Duration.ofHours(1), "cook"));
   }
 
   @Test
-  void anExpiredOrForgedTokenIsNone() throws Exception {
-    assertUnknown(token(Duration.ofHours(-1), "reader"));
-    assertUnknown(token(newKeys().getPrivate(), Duration.ofHours(1), "reader"));
-    assertUnknown("no-token");
+  void eachCauseOfARefusalIsNamed() throws Exception {
+    assertRefused("has expired", token(Duration.ofHours(-1), "reader"));
+    assertRefused("signature", token(newKeys().getPrivate(), Duration.ofHours(1), "reader"));
+    assertRefused("not a JWT", "no-token");
+    assertRefused("malformed", "a.b.c");
+    assertRefused("its audience", claims().audience("other").sign(privateKey()));
+    assertRefused("no audience", claims().remove("aud").sign(privateKey()));
+    assertRefused("its issuer", claims().issuer("other").sign(privateKey()));
+    assertRefused("required-claims", claims().claim("team", "other").sign(privateKey()));
+    assertRefused("Refresh token", claims().claim("typ", "Refresh").sign(privateKey()));
+    assertRefused("algorithm", claims().signWithSecret("s".repeat(32)));
+    Instant later = Instant.now().plus(Duration.ofHours(1));
+    assertRefused(
+        "not begun",
+        claims().claim("nbf", later.getEpochSecond()).expiresAt(later).sign(privateKey()));
+    request()
+        .header("Authorization", "Basic YTpi")
+        .get("/v1/kv/k")
+        .then()
+        .body("detail", containsString("the form 'Bearer TOKEN'"));
     assertProblem(request().get("/v1/kv/k").then(), 401, "unauthenticated", "none");
   }
 
-  private static void assertUnknown(String token) {
+  private static JwtClaimsBuilder claims() {
+    return Jwt.audience("trefoil").issuer("provider").claim("team", "shop");
+  }
+
+  private static void assertRefused(String cause, String token) {
     assertProblem(with(token).get("/v1/kv/k").then(), 401, "unauthenticated", "none")
         .header("WWW-Authenticate", "Bearer")
-        .body("detail", containsString("unknown or has expired"));
+        .body("detail", containsString(cause));
   }
 
   @Test
   void aTokenNeedNotNameItsClient() throws Exception {
     String reader =
-        Jwt.groups("reader").expiresAt(Instant.now().plus(Duration.ofHours(1))).sign(privateKey());
+        claims()
+            .groups("reader")
+            .expiresAt(Instant.now().plus(Duration.ofHours(1)))
+            .sign(privateKey());
     assertStatus(404, "GET", "/v1/kv/k", reader);
     assertStatus(403, "PUT", "/v1/kv/k", reader);
   }
@@ -157,6 +187,9 @@ class IdentityProviderTest extends ApiTest {
       Map<String, String> settings = new HashMap<>(new FakeNode().getConfigOverrides());
       settings.put("trefoil.security.tokens", "src/test/resources/guest.tokens");
       settings.put("quarkus.oidc.tenant-enabled", "true");
+      settings.put("quarkus.oidc.token.audience", "trefoil");
+      settings.put("quarkus.oidc.token.issuer", "provider");
+      settings.put("quarkus.oidc.token.required-claims.team", "shop");
       settings.put(
           "quarkus.oidc.public-key", Base64.getEncoder().encodeToString(publicKey().getEncoded()));
       return settings;

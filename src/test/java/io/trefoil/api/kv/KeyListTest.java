@@ -89,6 +89,16 @@ class KeyListTest extends ApiTest {
     assertEquals(new JsonObject("{\"next\": null}"), new JsonObject(lines.getLast()));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'application/json, application/x-ndjson', application/json",
+    "'application/x-ndjson, application/json', application/x-ndjson",
+    "'application/json;q=0.5, application/x-ndjson', application/x-ndjson"
+  })
+  void aClientThatAcceptsBothFormsGetsTheOneThatItPrefers(String accepted, String answered) {
+    request().header("Accept", accepted).get("/v1/kv").then().header("Content-Type", answered);
+  }
+
   @Test
   void keysAreCounted() {
     put("a/1", "v");

@@ -1,6 +1,8 @@
 package io.trefoil.api.proxy;
 
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -8,8 +10,10 @@ import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.RealNode;
+import io.trefoil.api.description.DescribedAnswers;
 import io.trefoil.runtime.FakeFacade;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,37 @@ class AllowedSitesTest extends ApiTest {
         .statusCode(403);
     assertTrue(node.commands().isEmpty());
     request().get("/v1/kv/k").then().body(equalTo("old"));
+  }
+
+  @Test
+  void anAllowedSiteMayReadEveryHeaderThatIsDescribed() {
+    String exposed =
+        request()
+            .header("Origin", ALLOWED)
+            .get("/v1/kv/k")
+            .then()
+            .header("Vary", "Origin")
+            .extract()
+            .header("Access-Control-Expose-Headers");
+    List<String> readable = List.of((exposed + ", Content-Length, Last-Modified").split(", "));
+    for (var operation : DescribedAnswers.all()) {
+      for (var response : operation.responses().values()) {
+        if (response.get("headers") instanceof Map<?, ?> headers) {
+          assertTrue(readable.containsAll(headers.keySet()), headers.keySet()::toString);
+        }
+      }
+    }
+  }
+
+  @Test
+  void anotherSiteIsToldTheSettingThatLacksIt() {
+    assertProblem(
+            request().header("Origin", "https://example.org").get("/v1/kv/k").then(),
+            403,
+            "cross-site",
+            "none")
+        .header("Access-Control-Allow-Origin", nullValue())
+        .body("detail", containsString("'https://example.org', which is not in"));
   }
 
   /// Its name can resolve to the user's machine. Then its page counts as one of this node.
