@@ -33,6 +33,8 @@
     <commons-codec.version>1.21.0</commons-codec.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
+    <playwright.version>1.64.0</playwright.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <archunit.version>1.5.0</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
 
@@ -258,6 +260,19 @@
       <artifactId>archunit</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- Drives the Chromium of this machine. Its large driver comes with the profile test-tools. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${playwright.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The chart: Helm itself as a library, and Kubernetes' objects to read what it renders as. -->
     <dependency>
@@ -663,6 +678,59 @@
                       junit.jupiter.execution.parallel.mode.classes.default=concurrent
                     </configurationParameters>
                   </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- What a build without tests need not download. -->
+    <profile>
+      <id>test-tools</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>driver-bundle</artifactId>
+          <version>${playwright.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <!-- Validates the API's description, and makes a client of it, which DescriptionIT compiles and runs. -->
+          <plugin>
+            <groupId>org.openapitools</groupId>
+            <artifactId>openapi-generator-maven-plugin</artifactId>
+            <version>${openapi-generator.version}</version>
+            <executions>
+              <execution>
+                <id>generate-client</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>generate</goal>
+                </goals>
+                <configuration>
+                  <inputSpec>${project.basedir}/src/main/resources/META-INF/openapi.yaml</inputSpec>
+                  <output>${project.build.directory}/generated-client</output>
+                  <cleanupOutput>true</cleanupOutput>
+                  <generatorName>java</generatorName>
+                  <library>native</library>
+                  <addCompileSourceRoot>false</addCompileSourceRoot>
+                  <generateApiTests>false</generateApiTests>
+                  <generateModelTests>false</generateModelTests>
+                  <generateApiDocumentation>false</generateApiDocumentation>
+                  <generateModelDocumentation>false</generateModelDocumentation>
+                  <configOptions>
+                    <useJakartaEe>true</useJakartaEe>
+                    <openApiNullable>false</openApiNullable>
+                  </configOptions>
                 </configuration>
               </execution>
             </executions>

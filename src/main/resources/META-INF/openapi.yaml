@@ -1,4 +1,5 @@
 # The HTTP API of Trefoil, as served at /q/openapi. It is written by hand; OpenApiTest compares it with the code.
+# The Swagger page fills in the `example` of a parameter. So optional ones have `x-sample`, which only tests use.
 openapi: 3.1.0
 info:
   title: Trefoil
@@ -10,6 +11,9 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
+servers:
+  - url: /
+    description: The node that serves this description.
 tags:
   - name: Keys and values
     description: Create, read, write, compare and set, delete, list; many at once.
@@ -20,62 +24,6 @@ paths:
     parameters:
       - $ref: '#/components/parameters/Key'
       - $ref: '#/components/parameters/Timeout'
-    get:
-      operationId: getValue
-      tags: [Keys and values]
-      summary: Read a key
-      description: |
-        The value as it was stored, with its media type. The read is linearizable: it sees every write
-        that was acknowledged before the request began.
-      parameters:
-        - $ref: '#/components/parameters/Consistency'
-        - $ref: '#/components/parameters/IfNoneMatch'
-      responses:
-        '200':
-          description: The value.
-          headers:
-            ETag: {$ref: '#/components/headers/ETag'}
-            Last-Modified: {$ref: '#/components/headers/LastModified'}
-            Trefoil-Expires: {$ref: '#/components/headers/Expires'}
-            Trefoil-Consistency: {$ref: '#/components/headers/Consistency'}
-            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
-            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
-          content:
-            '*/*':
-              schema: {$ref: '#/components/schemas/Value'}
-              example: hello
-        '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/Overloaded'}
-        '503': {$ref: '#/components/responses/Unavailable'}
-    head:
-      operationId: headValue
-      tags: [Keys and values]
-      summary: Read a key without its value
-      description: The same status and headers as GET. Content-Length is the length of the value.
-      parameters:
-        - $ref: '#/components/parameters/Consistency'
-        - $ref: '#/components/parameters/IfNoneMatch'
-      responses:
-        '200':
-          description: The key has a value.
-          headers:
-            Content-Length:
-              description: The value's length in bytes.
-              schema: {type: integer}
-              example: 5
-            ETag: {$ref: '#/components/headers/ETag'}
-            Last-Modified: {$ref: '#/components/headers/LastModified'}
-            Trefoil-Expires: {$ref: '#/components/headers/Expires'}
-            Trefoil-Consistency: {$ref: '#/components/headers/Consistency'}
-            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
-            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
-        '304': {$ref: '#/components/responses/NotModified'}
-        '400': {$ref: '#/components/responses/BadRequest'}
-        '404': {$ref: '#/components/responses/NotFound'}
-        '429': {$ref: '#/components/responses/Overloaded'}
-        '503': {$ref: '#/components/responses/Unavailable'}
     post:
       operationId: createValue
       tags: [Keys and values]
@@ -88,13 +36,13 @@ paths:
         - name: add
           in: query
           description: The whole number to add. There is no body then.
-          schema: {type: integer}
-          example: 1
+          schema: {type: integer, format: int64}
+          x-sample: 1
         - name: expire
           in: query
           description: How long the value lives from now on, as in `Trefoil-TTL`, or `never`. There is no body then.
           schema: {type: string, pattern: '^([0-9]{1,11}(ms|s|m|h|d)|never)$'}
-          example: 30s
+          x-sample: 30s
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Ack'
@@ -109,7 +57,7 @@ paths:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             text/plain:
-              schema: {type: integer}
+              schema: {type: integer, format: int64}
               example: 43
         '201':
           description: The key was created.
@@ -130,7 +78,8 @@ paths:
             Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
             Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '408': {$ref: '#/components/responses/TooSlow'}
         '409':
@@ -184,7 +133,7 @@ paths:
           in: header
           description: '`*`: the value is written only if the key has none.'
           schema: {type: string, enum: ['*']}
-          example: '*'
+          x-sample: '*'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Ack'
         - $ref: '#/components/parameters/TimeToLive'
@@ -207,7 +156,8 @@ paths:
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '408': {$ref: '#/components/responses/TooSlow'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -216,6 +166,66 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+    get:
+      operationId: getValue
+      tags: [Keys and values]
+      summary: Read a key
+      description: |
+        The value as it was stored, with its media type. The read is linearizable: it sees every write
+        that was acknowledged before the request began.
+      parameters:
+        - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/IfNoneMatch'
+      responses:
+        '200':
+          description: The value.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Last-Modified: {$ref: '#/components/headers/LastModified'}
+            Trefoil-Expires: {$ref: '#/components/headers/Expires'}
+            Trefoil-Consistency: {$ref: '#/components/headers/Consistency'}
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            '*/*':
+              schema: {$ref: '#/components/schemas/Value'}
+              example: hello
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headValue
+      tags: [Keys and values]
+      summary: Read a key without its value
+      description: The same status and headers as GET. Content-Length is the length of the value.
+      parameters:
+        - $ref: '#/components/parameters/Consistency'
+        - $ref: '#/components/parameters/IfNoneMatch'
+      responses:
+        '200':
+          description: The key has a value.
+          headers:
+            Content-Length:
+              description: The value's length in bytes.
+              schema: {type: integer}
+              example: 5
+            ETag: {$ref: '#/components/headers/ETag'}
+            Last-Modified: {$ref: '#/components/headers/LastModified'}
+            Trefoil-Expires: {$ref: '#/components/headers/Expires'}
+            Trefoil-Consistency: {$ref: '#/components/headers/Consistency'}
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
     delete:
       operationId: deleteValue
       tags: [Keys and values]
@@ -233,7 +243,8 @@ paths:
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
@@ -254,36 +265,43 @@ paths:
           in: query
           description: Only keys that begin with this text.
           schema: {type: string}
-          example: greetings/
+          x-sample: greetings/
+        - name: delimiter
+          in: query
+          description: |
+            Lists one level, such as with `/`. Keys that have this text behind the prefix are left out. Their
+            folders are in `prefixes`, or in a stream in lines with `prefix`. A folder counts as one key.
+          schema: {type: string}
+          x-sample: /
         - name: after
           in: query
-          description: The list begins after this key.
+          description: The list begins after this key or folder.
           schema: {type: string}
-          example: greetings/en
+          x-sample: greetings/en
         - name: limit
           in: query
           description: |
-            How many keys; a page has at most 10,000 (`trefoil.limits.list-keys`). A stream has no limit
-            unless you set one.
-          schema: {type: integer, minimum: 1, default: 1000}
-          example: 100
+            How many keys. A page has 1,000 unless you set it, and at most 10,000 (`trefoil.limits.list-keys`).
+            A stream and a count have no limit unless you set one.
+          schema: {type: integer, minimum: 1}
+          x-sample: 100
         - name: values
           in: query
           description: Whether each key comes with its value.
           schema: {type: boolean, default: false}
-          example: true
+          x-sample: true
         - name: partial
           in: query
           description: |
             Whether keys without a quorum are left out. The answer, or the last line of a stream, then has
             `unavailable`. Otherwise such keys make the request fail.
           schema: {type: boolean, default: false}
-          example: true
+          x-sample: true
         - name: count
           in: query
           description: Whether the answer is only the number of keys.
           schema: {type: boolean, default: false}
-          example: true
+          x-sample: true
         - $ref: '#/components/parameters/Timeout'
       responses:
         '200':
@@ -293,24 +311,26 @@ paths:
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
           content:
             application/json:
-              schema:
-                oneOf:
-                  - $ref: '#/components/schemas/KeyPage'
-                  - $ref: '#/components/schemas/KeyCount'
+              schema: {$ref: '#/components/schemas/KeyPage'}
               examples:
                 keys:
                   value:
                     keys:
-                      - {key: greetings/en, version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1}
+                      - key: greetings/en
+                        version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
+                        size: 5
+                        contentType: text/plain
                     next: greetings/en
                 count:
-                  value: {count: 120000}
+                  value: {keys: [], next: null, count: 120000}
             application/x-ndjson:
               schema: {type: string}
               example: |
-                {"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"}
+                {"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1","size":5,"contentType":"text/plain"}
                 {"next":null}
         '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/watch:
@@ -333,27 +353,27 @@ paths:
           in: query
           description: In place of `key`, all keys that begin with this text; empty for all keys.
           schema: {type: string}
-          example: greetings/
+          x-sample: greetings/
         - name: values
           in: query
           description: Whether a `put` comes with the new value.
           schema: {type: boolean, default: false}
-          example: true
+          x-sample: true
         - name: since
           in: query
           description: The position after the last known change. `Last-Event-ID` is used first.
           schema: {type: string}
-          example: 1.1231d8071f18a553-1-13
+          x-sample: 1.1231d8071f18a553-1-13
         - name: wait
           in: query
-          description: For long polling, how long to wait for a change; 1ms to 60s.
+          description: For long polling, how long to wait for a change; 1ms to 60s. Without it the answer is a stream.
           schema: {type: string}
           example: 30s
         - name: Last-Event-ID
           in: header
           description: The same as `since`, as browsers send it.
           schema: {type: string}
-          example: 1.1231d8071f18a553-1-13
+          x-sample: 1.1231d8071f18a553-1-13
       responses:
         '200':
           description: The changes.
@@ -361,15 +381,6 @@ paths:
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
           content:
-            text/event-stream:
-              schema: {type: string}
-              example: |
-                event:put
-                data:{"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"}
-                id:1.5f1c9e0a77b3d214-1-13
-
-                event:end
-                data:{"type":"urn:trefoil:problem:answer-not-read","title":"The client did not read the answer in time","status":408,"detail":"The client left events unread for 30000 ms (trefoil.limits.slow-watcher).","outcome":"none"}
             application/json:
               schema: {$ref: '#/components/schemas/KeyChanges'}
               example:
@@ -379,7 +390,18 @@ paths:
                     key: greetings/en
                     version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
                 position: 1.5f1c9e0a77b3d214-1-14
+            text/event-stream:
+              schema: {type: string}
+              example: |
+                event:put
+                data:{"key":"greetings/en","version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"}
+                id:1.5f1c9e0a77b3d214-1-13
+
+                event:end
+                data:{"type":"urn:trefoil:problem:answer-not-read","title":"The client did not read the answer in time","status":408,"detail":"The client left events unread for 30000 ms (trefoil.limits.slow-watcher).","outcome":"none"}
         '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/kv:batch:
@@ -421,7 +443,8 @@ paths:
                 {"status":204,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1","acknowledgements":2}
                 {"status":200,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000004.1","value":"bonjour"}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '408': {$ref: '#/components/responses/TooSlow'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Encoded'}
@@ -486,6 +509,8 @@ paths:
                     diskUsePercent: 41
                     epoch: 1
                     clockOffsetMs: 0
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/ring:
@@ -520,6 +545,8 @@ paths:
                     share: 1.0
                 voters: [[0], [0]]
                 moving: {}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/partitions/{partition}/keys:
@@ -542,7 +569,7 @@ paths:
           in: query
           description: The page begins after this key.
           schema: {type: string}
-          example: greetings/en
+          x-sample: greetings/en
       responses:
         '200':
           description: The keys.
@@ -554,6 +581,8 @@ paths:
               schema: {$ref: '#/components/schemas/PartitionKeys'}
               example: {partition: 17, partitions: 4096, keys: [a, greetings/en], next: greetings/en}
         '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/events:
@@ -579,6 +608,8 @@ paths:
               example: |
                 event:member
                 data:{"at":"2026-11-23T02:00:00Z","node":"node-1","name":"node-3","state":"dead"}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '429': {$ref: '#/components/responses/Overloaded'}
   /v1/cluster:preview:
@@ -609,7 +640,8 @@ paths:
                 members:
                   - {name: node-1, before: 4096, after: 3051}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/MemberNeeded'}
         '429': {$ref: '#/components/responses/Overloaded'}
@@ -629,7 +661,8 @@ paths:
       responses:
         '202': {$ref: '#/components/responses/Ordered'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/MemberNeeded'}
         '503': {$ref: '#/components/responses/StewardSilent'}
@@ -645,7 +678,8 @@ paths:
       responses:
         '202': {$ref: '#/components/responses/Ordered'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '503': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/members/{name}:give-up:
@@ -663,7 +697,8 @@ paths:
         '204':
           description: Nothing waits for the member any more.
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/MemberNeeded'}
         '503': {$ref: '#/components/responses/StewardSilent'}
@@ -687,7 +722,8 @@ paths:
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '503': {$ref: '#/components/responses/NotSafeToStop'}
   /v1/cluster/replication:
@@ -703,7 +739,8 @@ paths:
         '204':
           description: The cluster map has the number.
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/ReplicationRefused'}
         '503': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/council:force:
@@ -728,7 +765,8 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Cluster'}
         '400': {$ref: '#/components/responses/BadRequest'}
-        '403': {$ref: '#/components/responses/CrossSite'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/CouncilNotLost'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -767,6 +805,8 @@ paths:
                     complete: true
                     deleted: false
         '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -794,7 +834,7 @@ components:
       in: query
       description: How long to wait for the result; 1ms to 60s, default 8s. Only prepare-stop waits for more than 25s.
       schema: {type: string}
-      example: 30s
+      x-sample: 30s
     Key:
       name: key
       in: path
@@ -812,19 +852,19 @@ components:
         `one` reads the nearest copy, which may be stale; the answer is marked
         `Trefoil-Consistency: one`. A 404 is never stale, and needs a quorum.
       schema: {type: string, enum: [linearizable, one], default: linearizable}
-      example: linearizable
+      x-sample: linearizable
     IfMatch:
       name: If-Match
       in: header
       description: '`*` for any value, or a list of entity tags. One of them must be the current one.'
       schema: {type: string}
-      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
+      x-sample: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IfNoneMatch:
       name: If-None-Match
       in: header
       description: Entity tags of values that the client already has.
       schema: {type: string}
-      example: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
+      x-sample: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -833,7 +873,7 @@ components:
         with an unknown outcome can be sent again to any node, and is not done twice. A different
         request gets 422. Callers with different names do not share idempotency keys.
       schema: {type: string, minLength: 1, maxLength: 64}
-      example: 8e03978e-40d5-43e8-bc93-6894a57f9324
+      x-sample: 8e03978e-40d5-43e8-bc93-6894a57f9324
     Ack:
       name: Trefoil-Ack
       in: header
@@ -841,7 +881,7 @@ components:
         Which replicas must acknowledge a write before the answer. `quorum` waits for a majority. `all`
         waits for all replicas, for at least nine tenths of the timeout; then a majority is enough.
       schema: {type: string, enum: [quorum, all], default: quorum}
-      example: quorum
+      x-sample: quorum
     TimeToLive:
       name: Trefoil-TTL
       in: header
@@ -849,30 +889,32 @@ components:
         How long the value lives: 100 ms to 365 days (`trefoil.limits.ttl`), as a whole number with ms, s,
         m, h or d. Then the key has no value.
       schema: {type: string, pattern: '^[0-9]{1,11}(ms|s|m|h|d)$'}
-      example: 30s
+      x-sample: 30s
     Timeout:
       name: Trefoil-Timeout
       in: header
       description: The deadline for the answer; 1ms to 60s. Without it, 2s, and 8s for a batch.
       schema: {type: string, pattern: '^[0-9]{1,5}(ms|s)$'}
-      example: 500ms
+      x-sample: 500ms
   requestBodies:
     Batch:
       description: 1 to 1,000 operations (`trefoil.limits.batch-requests`), at most 8 MiB.
+      required: true
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Batch'}
           example:
             operations:
-              - {method: PUT, key: greetings/en, value: hello, contentType: text/plain, ttl: 1h}
+              - {method: PUT, key: greetings/fr, value: bonjour, contentType: text/plain, ttl: 1h}
               - {method: GET, key: greetings/fr}
         application/x-ndjson:
           schema: {type: string}
           example: |
-            {"method":"PUT","key":"greetings/en","value":"hello"}
+            {"method":"PUT","key":"greetings/fr","value":"bonjour"}
             {"method":"GET","key":"greetings/fr"}
     Change:
       description: A node that joins, or a member that leaves.
+      required: true
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Change'}
@@ -883,12 +925,14 @@ components:
               value: {leave: node-2}
     Replication:
       description: The number of copies.
+      required: true
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Replication'}
           example: {copies: 5}
     GiveUp:
       description: The names of all lost members of the council.
+      required: true
       content:
         application/json:
           schema: {$ref: '#/components/schemas/GiveUp'}
@@ -896,6 +940,9 @@ components:
     Value:
       description: The value, 0 bytes to 1 MiB, of any media type.
       content:
+        text/plain:
+          schema: {type: string}
+          example: hello
         '*/*':
           schema: {$ref: '#/components/schemas/Value'}
           example: hello
@@ -1109,29 +1156,29 @@ components:
             detail: "The request needs the header 'Authorization: Bearer TOKEN' with a valid token."
             outcome: none
     Forbidden:
-      description: The token does not have the role that the request needs. Nothing was done.
+      description: |
+        The token does not have the role that the request needs, or a browser sent the request for a page of
+        another site. Nothing was done.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example:
-            type: urn:trefoil:problem:forbidden
-            title: The token does not allow this
-            status: 403
-            detail: The token 'shop' does not have the role writer of 'k'.
-            outcome: none
-    CrossSite:
-      description: A browser sent the request for a page of another site. Nothing was changed.
-      content:
-        application/problem+json:
-          schema: {$ref: '#/components/schemas/Problem'}
-          example:
-            type: urn:trefoil:problem:cross-site
-            title: Pages of other sites may not change anything
-            status: 403
-            detail: >-
-              The request comes from a page of another site. To allow sites, set quarkus.http.cors.enabled
-              and quarkus.http.cors.origins.
-            outcome: none
+          examples:
+            forbidden:
+              value:
+                type: urn:trefoil:problem:forbidden
+                title: The token does not allow this
+                status: 403
+                detail: The token 'shop' does not have the role writer of 'k'.
+                outcome: none
+            cross-site:
+              value:
+                type: urn:trefoil:problem:cross-site
+                title: Pages of other sites may not change anything
+                status: 403
+                detail: >-
+                  The request comes from a page of another site. To allow sites, set quarkus.http.cors.enabled
+                  and quarkus.http.cors.origins.
+                outcome: none
     TooSlow:
       description: The value took too long to arrive. Nothing was changed.
       content:
@@ -1295,13 +1342,19 @@ components:
           description: The current version of the key's value, as in its ETag.
           type: string
     KeyPage:
-      description: One page of keys.
+      description: One page of keys, or their number.
       type: object
+      required: [keys, next]
       properties:
         keys:
-          description: In the order of their bytes.
+          description: In the order of their bytes; empty with `count`.
           type: array
           items: {$ref: '#/components/schemas/ListedKey'}
+        prefixes:
+          description: With `delimiter`, the folders in which some key has a value, in the order of their bytes.
+          type: array
+          items: {type: string}
+        count: {type: integer, format: int64, description: 'With `count`, the number of keys and folders.'}
         next:
           description: What to send as `after` for the next page; null if there is none.
           type: [string, 'null']
@@ -1309,6 +1362,7 @@ components:
     UnavailableKeys:
       description: What a partial list or count lacks; absent if it is complete.
       type: object
+      required: [partitions, of, missing]
       properties:
         partitions: {type: integer, description: How many partitions are left out with all their keys.}
         of: {type: integer, description: How many partitions there are.}
@@ -1319,26 +1373,34 @@ components:
     KeyChanges:
       description: The next changes of watched keys.
       type: object
+      required: [resumed, changes, position]
       properties:
         resumed: {type: boolean, description: Whether no change was missed since the position.}
         changes:
-          description: The fields of a listed key, and `event`, which is put, delete or expire.
+          description: Those of one key are in order.
           type: array
-          items: {$ref: '#/components/schemas/ListedKey'}
+          items: {$ref: '#/components/schemas/KeyChange'}
         position: {type: string, description: What to send as `since` next.}
-    KeyCount:
-      description: A number of keys.
+    KeyChange:
+      description: What became of a key.
       type: object
+      required: [event, key, version]
       properties:
-        count: {type: integer, description: How many keys have a value.}
-        unavailable: {$ref: '#/components/schemas/UnavailableKeys'}
+        event: {type: string, enum: [put, delete, expire], description: What happened.}
+        key: {type: string, description: The key.}
+        version: {type: string, description: 'The version that was written, or that expired.'}
+        expires: {type: string, format: date-time, description: When the new value expires; absent if never.}
+        value: {type: string, description: 'The value, if it was asked for and is text.'}
+        base64: {type: string, description: 'The value, if it was asked for and is not text.'}
+        contentType: {type: string, description: 'The media type of the value, if that was asked for.'}
     ListedKey:
       description: A key that has a value.
       type: object
-      required: [key, version]
+      required: [key, version, size, contentType]
       properties:
         key: {type: string, description: The key.}
         version: {type: string, description: 'The version of its value, as in an ETag.'}
+        size: {type: integer, description: The length of the value in bytes.}
         expires: {type: string, format: date-time, description: When the value expires; absent if never.}
         value: {type: string, description: 'The value, if it was asked for and is text.'}
         base64: {type: string, description: 'The value, if it was asked for and is not text.'}
@@ -1371,19 +1433,22 @@ components:
     BatchOutcomes:
       description: One outcome for each operation, in the same order.
       type: object
+      required: [outcomes]
       properties:
         outcomes:
           type: array
-          items:
-            oneOf:
-              - $ref: '#/components/schemas/BatchOutcome'
-              - $ref: '#/components/schemas/Problem'
+          items: {$ref: '#/components/schemas/BatchOutcome'}
     BatchOutcome:
-      description: The result of an operation that was done.
+      description: The result of an operation. With a status of 400 or more, it is a Problem.
       type: object
       required: [status]
       properties:
         status: {type: integer, description: The HTTP status that a request of its own would have had.}
+        type: {type: string, description: As in a Problem.}
+        title: {type: string, description: As in a Problem.}
+        detail: {type: string, description: As in a Problem.}
+        outcome: {type: string, enum: [refused, none, unknown], description: As in a Problem.}
+        missing: {type: array, items: {type: string}, description: As in a Problem.}
         version: {type: string, description: The version that was written or read.}
         acknowledgements: {type: integer, description: How many replicas had acknowledged a write.}
         expires: {type: string, format: date-time, description: When a value that was read expires.}
@@ -1393,10 +1458,13 @@ components:
     Cluster:
       description: The cluster as one node sees it.
       type: object
+      required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
+        damaged, outdated, awaited, partitions, members]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
           type: object
+          required: [level, sentence, reason, advice]
           properties:
             level:
               description: With `warning` all keys are served; with `critical` some are not.
@@ -1407,7 +1475,7 @@ components:
             advice: {type: [string, 'null'], description: What to do; null if all is well.}
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
-        epoch: {type: integer, description: The version of the cluster map; 0 while none is known.}
+        epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus copy.'}
         council:
           description: Ids of the members that vote on changes of the cluster map.
@@ -1418,6 +1486,7 @@ components:
         outage:
           description: The keys that wait for members that are away; null if none waits.
           type: [object, 'null']
+          required: [share, secondsLeft, commands, sentence]
           properties:
             share: {type: number, description: 'Their part of all keys, up to 1.'}
             secondsLeft:
@@ -1432,6 +1501,7 @@ components:
         forcedEpoch:
           description: The epoch in which an operator last forced the council; 0 for never.
           type: integer
+          format: int64
         damaged:
           description: |
             Partitions of which the answering node's copy is damaged. It does not vote for them.
@@ -1452,6 +1522,7 @@ components:
         partitions:
           description: How many partitions are in each state.
           type: object
+          required: [total, fullyReplicated, unverified, moving, underReplicated, unavailable, forced]
           properties:
             total: {type: integer, description: All partitions.}
             fullyReplicated: {type: integer, description: 'All copies are complete and equal.'}
@@ -1467,6 +1538,8 @@ components:
     Member:
       description: One node.
       type: object
+      required: [name, id, standing, state, http, peer, zone, version, primaries, replicas, keys, bytes,
+        diskUsePercent, epoch, clockOffsetMs]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: 'Its identity, which dies with its data directory.'}
@@ -1489,27 +1562,31 @@ components:
         keys:
           description: About how many keys with a value it stores; null if not known.
           type: [integer, 'null']
+          format: int64
         bytes:
           description: About how many bytes these keys and their values have; null if not known.
           type: [integer, 'null']
+          format: int64
         diskUsePercent:
           description: |
             How full its disk is, without the reserve. At 100 it takes no new values. Null if not known.
           type: [integer, 'null']
-        epoch: {type: integer, description: The last known epoch of its cluster map.}
+        epoch: {type: integer, format: int64, description: The last known epoch of its cluster map.}
         clockOffsetMs:
           description: |
             Its clock minus the time of most of its peers, in milliseconds; null for all but the answering
             node.
           type: [integer, 'null']
+          format: int64
     KeyPlace:
       description: The position of a key, and what its replicas hold.
       type: object
+      required: [key, token, partition, epoch, replicas]
       properties:
         key: {type: string, description: The key.}
         token: {type: string, description: 'Its position on the ring, 16 hexadecimal digits.'}
         partition: {type: [integer, 'null'], description: Its partition; null while no map is known.}
-        epoch: {type: integer, description: The map epoch in which its replicas last changed.}
+        epoch: {type: integer, format: int64, description: The map epoch in which its replicas last changed.}
         replicas:
           description: In ring order.
           type: array
@@ -1517,6 +1594,7 @@ components:
     Replica:
       description: One replica of a key.
       type: object
+      required: [role, id, name, alive, answered, accepted, version, complete, deleted]
       properties:
         role: {type: string, enum: [primary, secondary, tertiary, voter], description: Its place in ring order.}
         id: {type: string, description: Its identity.}
@@ -1538,8 +1616,9 @@ components:
     Ring:
       description: The voters of each partition.
       type: object
+      required: [epoch, partitions, replication, members, voters, moving]
       properties:
-        epoch: {type: integer, description: The version of the cluster map; 0 while none is known.}
+        epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         partitions: {type: integer, description: How many there are.}
         replication: {type: integer, description: How many copies each key should have.}
         members:
@@ -1558,16 +1637,18 @@ components:
     PartitionKeys:
       description: One page of a partition's keys.
       type: object
+      required: [partition, partitions, keys, next]
       properties:
         partition: {type: integer, description: The partition's number.}
         partitions: {type: integer, description: How many there are.}
-        keys: {type: array, items: {type: string}, description: The keys, ordered by their bytes.}
+        keys: {type: array, items: {type: string}, description: 'The keys, ordered by their bytes.'}
         next:
           description: What to send as `after` for the next page; null if there is none.
           type: [string, 'null']
     RingMember:
       description: One member's share of the ring.
       type: object
+      required: [name, id, zone, weight, standing, primaries, replicas, share]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: Its identity.}
@@ -1605,17 +1686,20 @@ components:
     Preview:
       description: What a change would move.
       type: object
+      required: [epoch, partitions, copies, total, bytes, peakToMean, members]
       properties:
-        epoch: {type: integer, description: The version of the cluster map that this is computed from.}
+        epoch: {type: integer, format: int64, description: The version of the cluster map that this is computed from.}
         partitions: {type: integer, description: How many partitions would get a new voter.}
         copies: {type: integer, description: How many copies would be made.}
         total: {type: integer, description: How many copies there would be in all.}
         bytes:
           description: About how many bytes would be copied; null if not known.
           type: [integer, 'null']
+          format: int64
         peakToMean:
           description: The largest number of partitions on a member, divided by the mean.
           type: object
+          required: [before, after]
           properties:
             before: {type: number, description: Now.}
             after: {type: number, description: After the change.}
@@ -1624,6 +1708,7 @@ components:
           type: array
           items:
             type: object
+            required: [name, before, after]
             properties:
               name: {type: string, description: The operator's name for it.}
               before: {type: integer, description: Now.}

@@ -1,5 +1,10 @@
 package io.trefoil;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
@@ -13,6 +18,17 @@ public final class Programs {
     if (!isInstalled) {
       missing(program, Boolean.parseBoolean(System.getenv("CI")));
     }
+  }
+
+  /// Finds a program on the PATH, and [requires][#require] it.
+  public static Path onPath(String name) {
+    Optional<Path> program =
+        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .map(folder -> Path.of(folder, name))
+            .filter(Files::isExecutable)
+            .findFirst();
+    require(name, program.isPresent());
+    return program.orElseThrow();
   }
 
   static void missing(String program, boolean isBuildServer) {

@@ -57,7 +57,11 @@ class DescribedStatusesTest extends ApiTest {
     for (DescribedAnswers.Described operation : DescribedAnswers.all()) {
       for (String status : operation.responses().keySet()) {
         String name = operation.method() + " " + operation.path() + " " + status;
-        if (operation.path().startsWith("/v1/") && !ELSEWHERE.contains(name)) {
+        // These need a node with tokens: TokensTest.
+        boolean isOfTokens =
+            status.equals("401")
+                || status.equals("403") && Set.of("GET", "HEAD").contains(operation.method());
+        if (operation.path().startsWith("/v1/") && !isOfTokens && !ELSEWHERE.contains(name)) {
           count++;
           Response answer = answer(operation, Integer.parseInt(status));
           if (answer.statusCode() != Integer.parseInt(status)) {

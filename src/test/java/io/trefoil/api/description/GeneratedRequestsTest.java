@@ -62,7 +62,11 @@ class GeneratedRequestsTest extends ApiTest {
       for (Map<String, Object> parameter : parameters(operation)) {
         String name = parameter.get("name").toString();
         boolean isWait = name.equals(WAIT);
-        String value = isWait ? "1ms" : changed(String.valueOf(parameter.get("example")));
+        String value =
+            isWait
+                ? "1ms"
+                : changed(
+                    String.valueOf(parameter.getOrDefault("example", parameter.get("x-sample"))));
         switch (parameter.get("in").toString()) {
           case "path" -> target = target.replace("{" + name + "}", encoded(value));
           case "query" ->

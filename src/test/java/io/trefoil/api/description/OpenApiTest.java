@@ -69,7 +69,9 @@ class OpenApiTest extends ApiTest {
       parts.forEach(
           (name, part) ->
               assertTrue(
-                  part.keySet().containsAll(Set.of("description", "example")), kind + " " + name));
+                  part.containsKey("description")
+                      && (part.containsKey("example") || part.containsKey("x-sample")),
+                  kind + " " + name));
     }
     for (String kind : List.of("responses", "requestBodies")) {
       Map<String, Map<String, Object>> parts = description().getMap("components." + kind);
@@ -158,6 +160,10 @@ class OpenApiTest extends ApiTest {
     assertEquals(
         new TreeSet<>(Arrays.stream(answered.getRecordComponents()).map(c -> c.getName()).toList()),
         new TreeSet<>(properties.keySet()));
+    assertEquals(
+        properties.keySet(),
+        Set.copyOf(description().getList("components.schemas." + schema + ".required")),
+        schema);
   }
 
   private static List<Map<String, Object>> operations() {

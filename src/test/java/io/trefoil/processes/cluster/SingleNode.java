@@ -18,7 +18,9 @@ public final class SingleNode implements AutoCloseable {
   }
 
   private final int port = Ports.free(1, 1);
-  private final Process process;
+  private final Program program;
+  private final List<String> arguments = new ArrayList<>();
+  private Process process;
 
   /// Starts a node whose output goes to the files `out` and `err`.
   ///
@@ -32,11 +34,20 @@ public final class SingleNode implements AutoCloseable {
 
   /// Starts a node in another way.
   public SingleNode(Path folder, Program program, String... settings) throws IOException {
-    List<String> arguments = new ArrayList<>();
+    this.program = program;
     arguments.addAll(List.of("serve", "--name=solo", "--http-port=" + port, "--peer-port=0"));
     arguments.add("--data=" + folder.resolve("data"));
     arguments.addAll(List.of(settings));
     process = program.start(arguments);
+  }
+
+  /// Starts the node again after it has ended, with the same port and data.
+  public void startAgain() throws IOException {
+    process = program.start(arguments);
+  }
+
+  public int port() {
+    return port;
   }
 
   /// Returns when the node takes writes.
