@@ -189,7 +189,7 @@ record BatchOperation(Method method, Condition condition, Request request) {
       throw ProblemException.badRequest(
           text.isPresent()
               ? "The operation takes only one of the fields value and base64."
-              : "The operation needs one of the fields value, for text, and base64, for any bytes.");
+              : "The operation needs one of the fields value (text) and base64 (any bytes).");
     }
     byte[] bytes = text.map(BatchOperation::encoded).orElseGet(() -> decoded(base64.orElseThrow()));
     if (bytes.length > limits.valueBytes()) {

@@ -52,7 +52,7 @@ record WatchQuery(
       throw ProblemException.badRequest(
           hasPrefix
               ? "A watch takes only one of the query parameters key and prefix."
-              : "A watch needs one of the query parameters key and prefix; prefix= means all keys.");
+              : "A watch needs one of the parameters key and prefix; prefix= means all keys.");
     }
     if (!hasPrefix) {
       return new WatchedKeys.One(parameters.key(KEY).orElseThrow());

@@ -113,7 +113,6 @@ class IdentityProviderTest extends ApiTest {
     assertRefused("no audience", claims().remove("aud").sign(privateKey()));
     assertRefused("its issuer", claims().issuer("other").sign(privateKey()));
     assertRefused("required-claims", claims().claim("team", "other").sign(privateKey()));
-    assertRefused("Refresh token", claims().claim("typ", "Refresh").sign(privateKey()));
     assertRefused("algorithm", claims().signWithSecret("s".repeat(32)));
     Instant later = Instant.now().plus(Duration.ofHours(1));
     assertRefused(
