@@ -157,7 +157,9 @@ final class RunningProxy implements AutoCloseable {
   @Override
   public void close() {
     // Apache would first wait for the connections that it checks the other nodes with.
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    List<ProcessHandle> workers = process.descendants().toList();
+    // It would replace workers that end before it.
     process.destroyForcibly();
+    workers.forEach(ProcessHandle::destroyForcibly);
   }
 }
