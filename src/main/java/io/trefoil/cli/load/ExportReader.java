@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,12 @@ public final class ExportReader implements RecordSource {
   /// The record itself, and etcd's versions of it: a record that is loaded gets a new version.
   private static final Set<String> KNOWN =
       Set.of("key", "value", "create_revision", "mod_revision", "version");
+
+  /// The fields of a document of etcd.
+  private static final Set<String> OF_A_PAGE = Set.of("header", "kvs", "more", "count");
+
+  /// How many fields of another document an error shows.
+  private static final int MOST_QUOTED = 3;
 
   /// The values, as JSON, of a field that is not in use.
   private static final Set<String> UNSET = Set.of("null", "0", "\"0\"", "\"\"", "\"default\"");
@@ -120,7 +127,10 @@ public final class ExportReader implements RecordSource {
 
   private RecordLine line(JsonNode json) {
     if (!json.path("key").isTextual()) {
-      return malformedRecord("the record has no key");
+      return malformedRecord(
+          json.has("Key")
+              ? "the record is from Consul's HTTP API; use 'consul kv export'"
+              : "the record has no key");
     }
     Optional<byte[]> value = valueOf(json.path("value"));
     if (value.isEmpty()) {
@@ -168,14 +178,22 @@ public final class ExportReader implements RecordSource {
         : key.asText();
   }
 
+  /// A document without the field must be an empty page, and not an error in the place of one.
   private boolean skipTo(String field) throws IOException {
+    List<String> foreign = new ArrayList<>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      boolean isFound = parser.currentName().equals(field);
-      if (parser.nextToken() == JsonToken.START_ARRAY && isFound) {
+      String name = parser.currentName();
+      if (parser.nextToken() == JsonToken.START_ARRAY && name.equals(field)) {
         return true;
       }
       noteMore();
+      if (!OF_A_PAGE.contains(name) && foreign.size() < MOST_QUOTED) {
+        foreign.add(OneLine.of("%.200s".formatted(name + ": " + parser.getText())));
+      }
       parser.skipChildren();
+    }
+    if (!foreign.isEmpty()) {
+      throw malformed(NO_LIST + " in the document with " + String.join(", ", foreign));
     }
     return false;
   }

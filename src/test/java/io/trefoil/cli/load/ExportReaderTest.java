@@ -134,4 +134,21 @@ class ExportReaderTest {
   private static RecordLine entry(long number, String key, String value) {
     return new RecordLine.Entry(number, new Key(key), value.getBytes(StandardCharsets.UTF_8));
   }
+
+  @Test
+  void anErrorAmongThePagesIsNoEmptyPage() {
+    String pages =
+        """
+        {"kvs":[{"key":"YQ=="}],"more":true}
+        {"code":11,"message":"compacted"}
+        """;
+    var thrown = assertThrows(IOException.class, () -> readAll(pages, FileFormat.ETCD));
+    assertTrue(thrown.getMessage().contains("compacted"), thrown.getMessage());
+  }
+
+  @Test
+  void anAnswerOfConsulsApiIsNotSaidToLackItsKey() throws IOException {
+    String lines = readAll("[{\"Key\":\"a\"}]", FileFormat.CONSUL).toString();
+    assertTrue(lines.contains("consul kv export"), lines);
+  }
 }
