@@ -41,6 +41,11 @@ public record ListedKey(JsonNode json) {
     return Operation.instant(json.path("expires").asText(""));
   }
 
+  /** Whether it belongs to a held {@link Lock} or to a waiter: it has their prefix and expires. */
+  public boolean isLock() {
+    return key().startsWith(Lock.PREFIX) && expires().isPresent();
+  }
+
   /** The value; empty without {@link ListOptions#values}. */
   public Optional<Value> value() {
     return Value.in(json);

@@ -237,7 +237,8 @@ public final class Trefoil implements AutoCloseable {
 
   /**
    * Deletes the keys that begin with a text, page by page, and says how many. Keys that are written
-   * meanwhile may stay. After an exception some are deleted; call it again.
+   * meanwhile may stay, and {@linkplain ListedKey#isLock held locks} do. After an exception some
+   * are deleted; call it again.
    *
    * @throws IllegalArgumentException if the prefix is empty
    */
@@ -246,7 +247,12 @@ public final class Trefoil implements AutoCloseable {
       throw new IllegalArgumentException("an empty prefix would delete all keys");
     }
     return Pages.keys(this, prefix, ListOptions.defaults())
-        .map(page -> page.stream().map(key -> Operation.delete(key.key())).toList())
+        .map(
+            page ->
+                page.stream()
+                    .filter(key -> !key.isLock())
+                    .map(key -> Operation.delete(key.key()))
+                    .toList())
         .flatMap(deletes -> batch(deletes).stream())
         .filter(outcome -> unlessAbsent(outcome).isPresent())
         .count();

@@ -186,4 +186,16 @@ class TrefoilTest extends StandIns {
   private static Throwable failure(CompletableFuture<?> call) {
     return assertThrows(CompletionException.class, call::join).getCause();
   }
+
+  @Test
+  void deletingAPrefixLeavesHeldLocks() throws IOException {
+    String page =
+        """
+        {"keys":[{"key":"locks/held","expires":"2999-01-01T00:00:00Z"},{"key":"locks/data"}]}
+        """;
+    StandIn node =
+        node(Reply.done(page), Reply.done("{\"outcomes\":[{\"status\":204,\"version\":\"v\"}]}"));
+    assertEquals(1, open(builder(node)).deletePrefix("lo"));
+    assertFalse(node.seen.get(1).body().contains("locks/held"));
+  }
 }

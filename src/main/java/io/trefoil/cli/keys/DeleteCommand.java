@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
     description =
         "If the key has no value, the exit code is 1."
             + " With --prefix, the number of deleted keys"
-            + " is printed, which may be 0. Keys that are written meanwhile may stay.",
+            + " is printed, which may be 0. Keys that are written meanwhile may stay."
+            + " Held locks stay, and are counted.",
     footer = {
       "  trefoil delete greeting",
       "  trefoil delete greeting --if-match ETAG   # only if it still has this version",
@@ -51,7 +52,7 @@ public final class DeleteCommand implements Callable<Integer> {
       description = "Delete all keys that begin with this text. It may be empty only with --all.")
   private String prefix;
 
-  @Option(names = "--all", description = "Delete every key of the store.")
+  @Option(names = "--all", description = "Delete every key of the store but held locks.")
   private boolean all;
 
   @Option(

@@ -15,15 +15,18 @@ import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
-/// Deletes the keys with a prefix, and tells how many, also if it fails halfway.
+/// Deletes the keys with a prefix, and tells how many, also if it fails halfway. Held locks stay:
+/// without its key, a lock would get a second holder while the first still works.
 final class PrefixDeletion {
 
   private final Trefoil store;
   private final Console console;
   private final boolean isJson;
   private long count;
+  private long locksKept;
 
   PrefixDeletion(Trefoil store, Console console, boolean isJson) {
     this.store = store;
@@ -38,7 +41,7 @@ final class PrefixDeletion {
     try {
       store
           .list(prefix)
-          .map(ListedKey::key)
+          .<String>mapMulti(this::unlessLock)
           .gather(Gatherers.windowFixed(Transport.MOST_OPERATIONS))
           .forEach(isDry ? this::show : this::delete);
     } catch (TrefoilException e) {
@@ -47,8 +50,12 @@ final class PrefixDeletion {
           ? cause
           : new CommandFailedException(
               cause.exitCode(),
-              "stopped after deleting " + keys() + ": " + cause.getMessage(),
+              "stopped after deleting " + keys(count) + ": " + cause.getMessage(),
               cause.json().put("count", count));
+    }
+    if (locksKept > 0) {
+      console.message(
+          "kept %s of held locks; 'trefoil delete KEY' breaks a lock".formatted(keys(locksKept)));
     }
     if (isJson) {
       console.json(
@@ -56,9 +63,18 @@ final class PrefixDeletion {
               .objectNode()
               .put("prefix", prefix)
               .put("count", count)
+              .put("locksKept", locksKept)
               .put("dryRun", isDry));
     } else {
-      console.print((isDry ? "would delete " : "deleted ") + keys());
+      console.print((isDry ? "would delete " : "deleted ") + keys(count));
+    }
+  }
+
+  private void unlessLock(ListedKey listed, Consumer<String> doomed) {
+    if (listed.isLock()) {
+      locksKept++;
+    } else {
+      doomed.accept(listed.key());
     }
   }
 
@@ -85,7 +101,7 @@ final class PrefixDeletion {
     }
   }
 
-  private String keys() {
+  private static String keys(long count) {
     return count == 1 ? "1 key" : count + " keys";
   }
 }

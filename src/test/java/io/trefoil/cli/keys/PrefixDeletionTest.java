@@ -29,4 +29,20 @@ class PrefixDeletionTest {
     assertTrue(captured.err().contains("stopped after deleting 1 key: "), captured.err());
     assertTrue(captured.err().contains("No right."), captured.err());
   }
+
+  @Test
+  void heldLocksStayAndAreCounted() throws IOException {
+    String page =
+        """
+        {"keys":[{"key":"locks/held","expires":"2999-01-01T00:00:00Z"},{"key":"locks/data"}]}
+        """;
+    TestConsole captured = new TestConsole();
+    try (FakeStore store = new FakeStore()) {
+      store.next(new Reply(200, "application/json", page));
+      assertEquals(
+          0, captured.run("delete", "--all", "--dry-run", "--timeout=300", "-e", store.endpoint()));
+    }
+    assertEquals("locks/data\nwould delete 1 key\n", captured.out());
+    assertTrue(captured.err().contains("kept 1 key of held locks"), captured.err());
+  }
 }
