@@ -1284,17 +1284,16 @@ components:
             contended:
               value:
                 type: urn:trefoil:problem:contended
-                title: Several nodes competed for the key
+                title: The replicas did not agree in time
                 status: 503
-                detail: >-
-                  Nodes disagree on who changes the key, or a clock is far off. Nothing was done.
+                detail: Nodes disagree on who changes the key. Nothing was done.
                 outcome: none
             not-ready:
               value:
                 type: urn:trefoil:problem:not-ready
                 title: This node is not ready
                 status: 503
-                detail: This node has no cluster map yet, or is stopping. Nothing was done.
+                detail: This node has no cluster map yet. Nothing was done.
                 outcome: none
             outcome-unknown:
               value:

@@ -144,7 +144,7 @@ public class NodeFacade {
     NodeCall call = new NodeCall.ListKeys(scope, after, most, timeoutMillis, isPartial);
     return call(call, timeoutMillis + GRACE_MILLIS, KeysView.class)
         .onFailure(ReplyException.class)
-        .recoverWithItem(KeysView.failed(0, new Reason.NotReady()))
+        .recoverWithItem(failure -> KeysView.failed(0, whyUnanswered(failure)))
         .flatMap(view -> readDisputed(view, endNanos));
   }
 
@@ -316,10 +316,18 @@ public class NodeFacade {
                     .toCompletionStage());
   }
 
+  /// Why a call to the node has failed.
+  public static Reason whyUnanswered(Throwable failure) {
+    return failure instanceof ReplyException reply
+            && reply.failureType() == ReplyFailure.NO_HANDLERS
+        ? Reason.NotReady.NOT_RUNNING
+        : Reason.NotReady.SILENT;
+  }
+
   /// Without a handler the operation did not start. Without an answer its outcome is unknown.
   private static Outcome outcomeOf(ReplyException failure) {
     return failure.failureType() == ReplyFailure.NO_HANDLERS
-        ? new NotDone(new Reason.NotReady())
+        ? new NotDone(Reason.NotReady.NOT_RUNNING)
         : new Unknown(new Reason.Forgotten());
   }
 }

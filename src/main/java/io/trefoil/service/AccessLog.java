@@ -9,6 +9,7 @@ import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
@@ -69,12 +70,14 @@ public class AccessLog {
     return unidentified(origin, Problem.of(ProblemKind.UNAUTHENTICATED, detail));
   }
 
-  ProblemException forbidden(Caller caller, Need need) {
+  ProblemException forbidden(Caller caller, Need need, List<String> mistakes) {
     forbidden.increment();
     String detail = "The token '%s' does not have the role %s.".formatted(caller.name(), need);
     return refused(
         caller.origin(),
-        Problem.of(ProblemKind.FORBIDDEN, detail),
+        Problem.of(
+            ProblemKind.FORBIDDEN,
+            mistakes.isEmpty() ? detail : detail + " " + mistakes.getFirst()),
         need.role() == Role.OPERATOR ? OptionalLong.of(0) : refusalsOfTokens.next());
   }
 

@@ -94,7 +94,7 @@ public final class Caller {
       throw name().isEmpty()
           ? log.unauthenticated(
               origin, "Without a token, a client does not have the role %s here.".formatted(need))
-          : log.forbidden(this, need);
+          : log.forbidden(this, need, rights.mistakes());
     }
   }
 }

@@ -2,7 +2,7 @@ package io.trefoil.service;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.table.WatchedKeys;
-import io.trefoil.core.operation.Outcome;
+import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.WatchNews;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -103,7 +103,7 @@ public final class KeyWatch implements AutoCloseable {
                       if (failure instanceof ProblemException refusal) {
                         throw refusal;
                       }
-                      watcher.accept(new WatchNews.Failed(new Outcome.Reason.NotReady()));
+                      watcher.accept(new WatchNews.Failed(NodeFacade.whyUnanswered(failure)));
                     }));
   }
 

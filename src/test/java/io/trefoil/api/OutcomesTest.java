@@ -55,7 +55,7 @@ class OutcomesTest extends ApiTest {
   @ParameterizedTest
   @ValueSource(strings = {"PUT", "POST", "DELETE"})
   void aWriteThatMayHaveBeenDoneIsUnknown(String method) {
-    for (Reason reason : List.of(new Contended(), new Forgotten(), new NotReady())) {
+    for (Reason reason : List.of(new Contended(), new Forgotten(), NotReady.NO_MAP)) {
       assertProblem(ending(method, new Unknown(reason)), 503, "outcome-unknown", "unknown")
           .header("Retry-After", nullValue())
           .body("detail", containsString("may or may not"))
@@ -92,7 +92,7 @@ class OutcomesTest extends ApiTest {
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "POST", "DELETE"})
   void aNodeWithoutAMapIsNotReady(String method) {
-    assertProblem(ending(method, new NotDone(new NotReady())), 503, "not-ready", "none")
+    assertProblem(ending(method, new NotDone(NotReady.NO_MAP)), 503, "not-ready", "none")
         .header("Retry-After", "1");
   }
 

@@ -68,7 +68,7 @@ public class FakeFacade extends NodeFacade {
   private Optional<PreviewView> preview = Optional.empty();
   private boolean draining;
   private boolean hanging;
-  private KeysView keys = KeysView.failed(0, new Outcome.Reason.NotReady());
+  private KeysView keys = KeysView.failed(0, Outcome.Reason.NotReady.NO_MAP);
   private Optional<ClusterView> cluster = Optional.empty();
   private Optional<ReplyFailure> failure = Optional.empty();
   private Optional<KeyView> explained = Optional.empty();
@@ -89,7 +89,7 @@ public class FakeFacade extends NodeFacade {
     results.clear();
     commands.clear();
     ring = RingView.NONE;
-    keys = KeysView.failed(0, new Outcome.Reason.NotReady());
+    keys = KeysView.failed(0, Outcome.Reason.NotReady.NO_MAP);
     preview = Optional.empty();
     draining = false;
     hanging = false;

@@ -1,16 +1,23 @@
 package io.trefoil.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
 import io.trefoil.service.Caller.Realm;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CallerTest {
@@ -59,5 +66,28 @@ class CallerTest {
     assertNotEquals(
         new Caller(Caller.Realm.TOKEN_FILE, rights, null, () -> true, null).client(),
         new Caller(Caller.Realm.PROVIDER, rights, null, () -> true, null).client());
+  }
+
+  @Test
+  void aRefusalNamesMalformedRolesButNotThoseOfOtherPrograms() {
+    List<String> malformed =
+        List.of(
+            "writer:",
+            "writer:5%",
+            "operator:a/",
+            "reader:t",
+            "Writer",
+            "/writer",
+            "writer orders/");
+    var origin = new Caller.Origin(SocketAddress.inetSocketAddress(1, "10.0.0.1"), () -> "");
+    for (String role : malformed) {
+      var rights = ClientRights.ofRoles("ann", List.of(role, "offline_access", "reader-of-mail"));
+      var caller = new Caller(Realm.PROVIDER, rights, origin, () -> true, new AccessLog());
+      var need = new Need(Role.READER, Optional.empty());
+      String detail =
+          assertThrows(ProblemException.class, () -> caller.require(need)).problem().detail();
+      assertTrue(detail.contains("Its role '" + role + "' does not count: "), detail);
+      assertFalse(detail.contains("offline") || detail.contains("mail"), detail);
+    }
   }
 }

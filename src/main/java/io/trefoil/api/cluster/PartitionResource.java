@@ -5,12 +5,11 @@ import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.OutcomeProblems;
-import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
-import io.trefoil.service.problem.ProblemKind;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -66,8 +65,7 @@ public class PartitionResource {
 
   private static void check(int partition, KeysView view) {
     if (view.partitions() == 0) {
-      throw new ProblemException(
-          Problem.of(ProblemKind.NOT_READY, "This node has no cluster map yet."));
+      throw OutcomeProblems.notDone(view.failure().orElse(Reason.NotReady.NO_MAP));
     }
     if (partition >= view.partitions()) {
       throw ProblemException.badRequest(

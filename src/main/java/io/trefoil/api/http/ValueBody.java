@@ -186,7 +186,10 @@ public final class ValueBody {
   /// @param source where it comes from, for the error
   /// @throws ProblemException if no client could read it
   public static String requireMediaType(String source, String type) {
-    if (!type.chars().allMatch(c -> c == '\t' || c >= ' ' && c < 0x7f)) {
+    if (type.chars().anyMatch(c -> c < ' ' && c != '\t' || c == 0x7f)) {
+      throw ProblemException.badRequest(source + " has a control character.");
+    }
+    if (type.chars().anyMatch(c -> c > 0x7f)) {
       throw ProblemException.badRequest(
           source
               + " has characters outside ASCII, which clients read differently;"

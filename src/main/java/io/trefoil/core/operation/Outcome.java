@@ -72,11 +72,25 @@ public sealed interface Outcome {
     /// The client's time ended, although enough voters seem to be alive.
     record TimedOut() implements Reason {}
 
-    /// Voters answered, but another proposer interfered, or a clock was far off.
+    /// Voters answered, but another proposer interfered.
     record Contended() implements Reason {}
 
-    /// This node has no cluster map yet, or is stopping.
-    record NotReady() implements Reason {}
+    /// A voter refused the ballot as too far ahead of its clock.
+    record ClockOff() implements Reason {}
+
+    /// This node cannot serve clients now.
+    enum NotReady implements Reason {
+      /// It has no cluster map yet.
+      NO_MAP,
+      /// The council has not confirmed it since its start.
+      NO_LEASE,
+      /// It is stopping.
+      STOPPING,
+      /// Its event loop has not begun yet, or has ended.
+      NOT_RUNNING,
+      /// Its event loop gave no answer.
+      SILENT
+    }
 
     /// The client's time was over before this node could begin.
     record Late() implements Reason {}

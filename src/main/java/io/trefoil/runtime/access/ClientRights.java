@@ -3,11 +3,17 @@ package io.trefoil.runtime.access;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// What the client with one token may do.
 ///
 /// @param name the name of the token, for logs and explanations; empty without a token
-public record ClientRights(String name, List<Grant> grants) {
+/// @param mistakes a sentence for each role that seems meant for the store, but is malformed
+public record ClientRights(String name, List<Grant> grants, List<String> mistakes) {
+
+  /// Also with capitals, or with the slash that Keycloak puts before the name of a group.
+  private static final Pattern MEANT_FOR_THE_STORE =
+      Pattern.compile("(?is)[/ ]?(reader|writer|operator)([:/, ].*)?");
 
   /// Everything: those of a client on the machine of a node without tokens.
   public static final ClientRights ALL =
@@ -17,20 +23,28 @@ public record ClientRights(String name, List<Grant> grants) {
   public static final ClientRights WITHOUT_TOKEN =
       new ClientRights("", List.of(new Grant(Role.WRITER, "")));
 
+  /// Rights without malformed roles.
+  public ClientRights(String name, List<Grant> grants) {
+    this(name, grants, List.of());
+  }
+
   /// The rights of a client that an identity provider has authenticated. Its roles can also be
   /// those of other programs, which count for nothing here.
   ///
   /// @param roles as in a token file, such as `writer:orders/`
   public static ClientRights ofRoles(String name, Collection<String> roles) {
     List<Grant> grants = new ArrayList<>();
+    List<String> mistakes = new ArrayList<>();
     for (String role : roles) {
       try {
         grants.add(Grant.parse(role));
-      } catch (IllegalArgumentException _) {
-        // It is not one of the store's roles.
+      } catch (IllegalArgumentException wrong) {
+        if (MEANT_FOR_THE_STORE.matcher(role).matches()) {
+          mistakes.add("Its role '%s' does not count: %s.".formatted(role, wrong.getMessage()));
+        }
       }
     }
-    return new ClientRights(name, List.copyOf(grants));
+    return new ClientRights(name, List.copyOf(grants), List.copyOf(mistakes));
   }
 
   /// Whether one of the grants is enough.

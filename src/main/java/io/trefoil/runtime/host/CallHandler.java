@@ -195,7 +195,7 @@ final class CallHandler {
   private void list(NodeCall.ListKeys list, Consumer<Object> answer) {
     int partitions = node.map().map(map -> map.partitions().count()).orElse(0);
     if (list.scope() instanceof KeyScope.OfPartition(int partition) && partition >= partitions) {
-      answer.accept(KeysView.failed(partitions, new Outcome.Reason.NotReady()));
+      answer.accept(KeysView.failed(partitions, Outcome.Reason.NotReady.NO_MAP));
       return;
     }
     commands.listKeys(list, event -> answer.accept(keysOf(partitions, event)));

@@ -104,7 +104,7 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
   /// @param client takes the outcome, once; an unknown one if the node ends first
   void execute(Request request, Context parent, Consumer<Outcome> client) {
     if (stopped) {
-      client.accept(new Outcome.NotDone(new Outcome.Reason.NotReady()));
+      client.accept(new Outcome.NotDone(Outcome.Reason.NotReady.STOPPING));
       return;
     }
     long number = ++lastNumber;

@@ -57,7 +57,7 @@ final class WatchHub implements NodeListener {
   void close() {
     if (!watchers.isEmpty()) {
       announced(
-          new Event.WatchFailed(List.copyOf(watchers.keySet()), new Outcome.Reason.NotReady()));
+          new Event.WatchFailed(List.copyOf(watchers.keySet()), Outcome.Reason.NotReady.STOPPING));
     }
   }
 

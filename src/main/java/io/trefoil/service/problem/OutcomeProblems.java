@@ -17,7 +17,7 @@ public final class OutcomeProblems {
         switch (reason) {
           case Reason.NoQuorum _ -> ProblemKind.QUORUM_UNAVAILABLE;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.Contended _, Reason.Forgotten _ -> ProblemKind.CONTENDED;
+          case Reason.Contended _, Reason.ClockOff _, Reason.Forgotten _ -> ProblemKind.CONTENDED;
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.DiskFull _ -> ProblemKind.DISK_FULL;
@@ -67,7 +67,7 @@ public final class OutcomeProblems {
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.Contended _ -> ProblemKind.CONTENDED;
+          case Reason.Contended _, Reason.ClockOff _ -> ProblemKind.CONTENDED;
           case Reason.NoQuorum _, Reason.Forgotten _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
         };
@@ -86,11 +86,19 @@ public final class OutcomeProblems {
       case Reason.TimedOut _ ->
           "The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but"
               + " they may be slow, have no lease, or have just failed.";
-      case Reason.Contended _ -> "Nodes disagree on who changes the key, or a clock is far off.";
+      case Reason.Contended _ -> "Nodes disagree on who changes the key.";
+      case Reason.ClockOff _ ->
+          "A clock is far off, or was when the key was last used: a replica refuses the time of"
+              + " this change as too far ahead.";
       case Reason.TimeUnknown _ ->
           "This node cannot tell the time: the clocks that it hears disagree, or it hears none."
               + " Correct the clocks, or start the missing nodes. Writes without a TTL still work.";
-      case Reason.NotReady _ -> "This node has no cluster map or no lease yet, or is stopping.";
+      case Reason.NotReady.NO_MAP -> "This node has no cluster map yet.";
+      case Reason.NotReady.NO_LEASE ->
+          "This node has no lease yet: no majority of the council has confirmed it.";
+      case Reason.NotReady.STOPPING -> "This node is stopping.";
+      case Reason.NotReady.NOT_RUNNING -> "This node is starting or stopping.";
+      case Reason.NotReady.SILENT -> "This node did not answer in time.";
       case Reason.Late _ ->
           "This node stood still, and the time for the request may have ended meanwhile.";
       case Reason.Overloaded _ -> "This node is at its limit of simultaneous operations.";
@@ -105,6 +113,7 @@ public final class OutcomeProblems {
       case Reason.NoQuorum(List<NodeId> missing) -> missing;
       case Reason.DiskFull(List<NodeId> full) -> full;
       case Reason.Contended _,
+          Reason.ClockOff _,
           Reason.TimeUnknown _,
           Reason.TimedOut _,
           Reason.NotReady _,

@@ -20,7 +20,7 @@ public enum ProblemKind {
   VALUE_TOO_LARGE(413, OperationEffect.NONE, "The value is too large"),
   QUORUM_UNAVAILABLE(503, OperationEffect.NONE, "Too few replicas answered"),
   TIMEOUT(503, OperationEffect.NONE, "The time for the request ended"),
-  CONTENDED(503, OperationEffect.NONE, "Several nodes competed for the key"),
+  CONTENDED(503, OperationEffect.NONE, "The replicas did not agree in time"),
   OUTCOME_UNKNOWN(503, OperationEffect.UNKNOWN, "The outcome is unknown"),
   OVERLOADED(429, OperationEffect.NONE, "This node has too many operations under way"),
   DISK_FULL(507, OperationEffect.NONE, "Too few replicas have space for the value"),

@@ -128,8 +128,8 @@ class DescribedStatusesTest extends ApiTest {
       case 422 -> node.next(new Outcome.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED));
       case 429 -> node.next(new NotDone(new Reason.Overloaded()));
       case 503 -> {
-        node.next(new NotDone(new Reason.NotReady()));
-        node.show(KeysView.failed(16, new Reason.NotReady()));
+        node.next(new NotDone(Reason.NotReady.NO_MAP));
+        node.show(KeysView.failed(16, Reason.NotReady.NO_MAP));
         node.fail(ReplyFailure.TIMEOUT);
       }
       case 507 -> node.next(new NotDone(new Reason.DiskFull(List.of(new NodeId(1)))));

@@ -1,6 +1,7 @@
 package io.trefoil.api.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.service.Budget;
@@ -128,5 +129,12 @@ class ValueBodyTest {
   private static String status(Socket client) throws IOException {
     byte[] line = client.getInputStream().readNBytes("HTTP/1.1 200".length());
     return new String(line, StandardCharsets.US_ASCII).substring("HTTP/1.1 ".length());
+  }
+
+  @Test
+  void aLineBreakInAMediaTypeIsCalledAControlCharacter() {
+    var thrown =
+        assertThrows(ProblemException.class, () -> ValueBody.requireMediaType("It", "a/b\n"));
+    assertEquals("It has a control character.", thrown.problem().detail());
   }
 }

@@ -140,7 +140,7 @@ class NodeHostTest {
 
   @Test
   void replyReachesTheClientAndTheWatcher() {
-    Outcome outcome = new NotDone(new Reason.NotReady());
+    Outcome outcome = new NotDone(Reason.NotReady.STOPPING);
     onLoop(
         () -> {
           wanted.add(new Effect.Reply<>(1, outcome));
@@ -228,7 +228,7 @@ class NodeHostTest {
 
   @Test
   void requestAnsweredTwiceIsABrokenRule() {
-    Outcome outcome = new NotDone(new Reason.NotReady());
+    Outcome outcome = new NotDone(Reason.NotReady.STOPPING);
     onLoop(
         () -> {
           wanted.add(new Effect.Reply<>(1, outcome));
@@ -251,7 +251,7 @@ class NodeHostTest {
 
     await().until(() -> outcomes.size() == 2);
     assertEquals(
-        List.of(new Outcome.Unknown(new Reason.Forgotten()), new NotDone(new Reason.NotReady())),
+        List.of(new Outcome.Unknown(new Reason.Forgotten()), new NotDone(Reason.NotReady.STOPPING)),
         outcomes);
     assertEquals(List.of("asked 1"), inputs);
   }

@@ -173,7 +173,7 @@ class NodeVerticleTest {
       assertFalse(facade.readiness().ready());
       assertEquals(missing, facade.readiness().data().get("waitingFor"));
       assertEquals(0L, facade.readiness().data().get("epoch"));
-      assertEquals(new NotDone(new Reason.NotReady()), cluster.ask("a", put(RED)));
+      assertEquals(new NotDone(Reason.NotReady.NO_MAP), cluster.ask("a", put(RED)));
       assertEquals(List.of(), cluster.get(facade.explain(APPLE)).replicas());
       assertTrue(cluster.statuses.get("a").isLive());
     }
@@ -267,7 +267,7 @@ class NodeVerticleTest {
       cluster.stop("a");
 
       Outcome outcome = cluster.get(facade.execute(io.trefoil.core.operation.Request.of(put(RED))));
-      assertEquals(new NotDone(new Reason.NotReady()), outcome);
+      assertEquals(new NotDone(Reason.NotReady.NOT_RUNNING), outcome);
     }
   }
 

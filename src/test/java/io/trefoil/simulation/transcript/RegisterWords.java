@@ -76,7 +76,8 @@ record RegisterWords(Names names) {
       case Outcome.Reason.NoQuorum(var missing) -> "no quorum without " + names.nodes(missing);
       case Outcome.Reason.TimedOut() -> "timed out";
       case Outcome.Reason.Contended() -> "contended";
-      case Outcome.Reason.NotReady() -> "not ready";
+      case Outcome.Reason.ClockOff() -> "a clock is off";
+      case Outcome.Reason.NotReady _ -> "not ready";
       case Outcome.Reason.Late() -> "late";
       case Outcome.Reason.Overloaded() -> "overloaded";
       case Outcome.Reason.Forgotten() -> "forgotten";

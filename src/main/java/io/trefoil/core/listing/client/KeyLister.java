@@ -59,7 +59,7 @@ public final class KeyLister {
   /// Starts a listing.
   public void begin(Command.ListKeys command, ListingTurn turn) {
     if (directory.partitions() == 0) {
-      fail(command, new Outcome.Reason.NotReady(), turn);
+      fail(command, Outcome.Reason.NotReady.NO_MAP, turn);
     } else if (open.size() >= Command.ListKeys.MOST_AT_ONCE) {
       fail(command, new Outcome.Reason.Overloaded(), turn);
     } else {

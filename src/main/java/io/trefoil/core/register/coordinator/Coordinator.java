@@ -105,7 +105,7 @@ public final class Coordinator {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.Overloaded()));
     }
     if (!trips.mayAsk(partition)) {
-      return Optional.of(new Outcome.NotDone(new Outcome.Reason.NotReady()));
+      return Optional.of(new Outcome.NotDone(trips.whyNotAsk(partition)));
     }
     if (trips.lacksTimeFor(request, now)) {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.TimeUnknown()));

@@ -97,11 +97,11 @@ public abstract class RoundTrip {
 
   /// Why it has not ended so far.
   public final Outcome.Reason obstacle() {
-    return tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())
-        ? new Outcome.Reason.Contended()
-        : Silence.reason(
-            List.of(tally.voters()),
-            voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
+    if (tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())) {
+      return tally.isTooFarAhead() ? new Outcome.Reason.ClockOff() : new Outcome.Reason.Contended();
+    }
+    return Silence.reason(
+        List.of(tally.voters()), voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
   }
 
   /// Asks no more.

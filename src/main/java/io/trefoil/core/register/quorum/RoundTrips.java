@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
@@ -58,6 +59,11 @@ public final class RoundTrips {
   /// Whether this node has a map, and may ask the voters of a partition.
   public boolean mayAsk(int partition) {
     return directory.replicaSet(partition).isPresent() && directory.mayCoordinate();
+  }
+
+  /// What this node lacks, if it [may not ask][#mayAsk].
+  public NotReady whyNotAsk(int partition) {
+    return directory.replicaSet(partition).isEmpty() ? NotReady.NO_MAP : NotReady.NO_LEASE;
   }
 
   /// Whether nothing may be done for a client any more. So a node that was frozen does not continue

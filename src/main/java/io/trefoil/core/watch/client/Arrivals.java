@@ -209,7 +209,7 @@ final class Arrivals {
 
   private Outcome.Reason reason(WatchedKeys keys, WatchTurn turn) {
     if (feeds.isEmpty()) {
-      return new Outcome.Reason.NotReady();
+      return Outcome.Reason.NotReady.NO_LEASE;
     }
     return coverage.obstacle(keys, feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos()));
   }
