@@ -20,8 +20,6 @@ public final class Failures {
           case UNKNOWN -> ExitCode.UNKNOWN;
           case NONE -> problem.isWorthRepeating() ? ExitCode.NOT_DONE : ExitCode.USAGE;
         };
-    String advice =
-        problem.sentence().contains("no TLS connection") ? "; --ca or --cert can help" : "";
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
@@ -33,7 +31,14 @@ public final class Failures {
     Stream.of("version", "missing")
         .filter(problem.document()::has)
         .forEach(field -> json.set(field, problem.document().get(field)));
-    return new CommandFailedException(exitCode, problem.message() + advice, json);
+    return new CommandFailedException(exitCode, problem.message() + advice(problem), json);
+  }
+
+  private static String advice(RequestProblem problem) {
+    if (problem.name().equals("unauthenticated")) {
+      return " A command takes its token from --token-file or TREFOIL_TOKEN_FILE.";
+    }
+    return problem.sentence().contains("no TLS connection") ? "; --ca or --cert can help" : "";
   }
 
   /// What a command that watches says when no node serves it.

@@ -45,4 +45,14 @@ class PrefixDeletionTest {
     assertEquals("locks/data\nwould delete 1 key\n", captured.out());
     assertTrue(captured.err().contains("kept 1 key of held locks"), captured.err());
   }
+
+  @Test
+  void aMissingTokenNamesItsOption() throws IOException {
+    TestConsole captured = new TestConsole();
+    try (FakeStore store = new FakeStore()) {
+      store.next(Reply.problem(401, "unauthenticated", "none", "No token."));
+      assertEquals(2, captured.run("delete", "--all", "--timeout=300", "-e", store.endpoint()));
+    }
+    assertTrue(captured.err().contains("--token-file"), captured.err());
+  }
 }
