@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +25,7 @@ class BehindProxyTest {
 
   private final TestConsole captured = new TestConsole();
   private final CompletableFuture<String> seen = new CompletableFuture<>();
+  private final CompletableFuture<String> seenHost = new CompletableFuture<>();
   private HttpServer proxy;
 
   @TempDir private Path folder;
@@ -34,6 +37,7 @@ class BehindProxyTest {
         "/",
         exchange -> {
           var headers = exchange.getRequestHeaders();
+          seenHost.complete(headers.getFirst("Host"));
           seen.complete(
               exchange.getRequestURI()
                   + " "
@@ -60,6 +64,24 @@ class BehindProxyTest {
     assertEquals(0, put(file));
 
     assertEquals("/store/v1/kv/a " + SECRET + " blue", seen.join());
+  }
+
+  /// In a Java of its own, which reads its host names and its rules for headers only once.
+  @Test
+  void aNameWithAnUnderscoreReachesTheProxy() throws Exception {
+    String host = "my_store:" + proxy.getAddress().getPort();
+    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 my_store\n");
+    var java =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Djdk.net.hosts.file=" + hosts,
+            Main.class.getName());
+    java.command().addAll(List.of("put", "a", "1", "-e", host, WaitLimit.OPTION));
+    java.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    Path out = folder.resolve("out");
+    int code = java.redirectErrorStream(true).redirectOutput(out.toFile()).start().waitFor();
+    assertEquals(0, code, Files.readString(out));
+    assertEquals(host, seenHost.join());
   }
 
   @Test

@@ -183,8 +183,8 @@ public final class Trefoil implements AutoCloseable {
   /**
    * Replaces a value atomically by what a function makes of it, and gives what was written. The
    * function runs again if another client was faster; if it throws, nothing is written. Like {@code
-   * put} it replaces the expiry, which only {@code get} tells. Of the options it takes {@code ttl}
-   * and {@code timeout}.
+   * put} it removes the key's expiry, unless the options have a {@code ttl}; only {@code get} tells
+   * the new one. The other option that it takes is {@code timeout}.
    */
   public Entry update(String key, Function<Optional<Entry>, Value> function) {
     return update(key, function, WriteOptions.defaults());

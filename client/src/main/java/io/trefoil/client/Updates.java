@@ -1,11 +1,11 @@
 package io.trefoil.client;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -15,11 +15,16 @@ import java.util.function.Supplier;
  * Read, compute, compare and set, until it holds.
  *
  * <p>The threads of one client take turns at a key, in the order of their arrival, so they never
- * spoil each other's attempts. One that loses against another client pauses at random, for less
- * after each loss: pauses that grow would starve the one that has waited longest.
+ * spoil each other's attempts. Between clients, an {@link UpdatePace} shares the key.
  */
 final class Updates {
-  private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int MOST_PACES = 1024;
+
+  /** The rests of all waiting threads take about this part of the timeout at most. */
+  private static final int RESTS_PER_TIMEOUT = 10;
+
+  /** Of the keys that were updated last. Only the thread whose turn it is uses a pace. */
+  private final Map<String, UpdatePace> paces = new LinkedHashMap<>(16, 0.75f, true);
 
   private final Map<String, Turn> turns = new ConcurrentHashMap<>();
 
@@ -45,7 +50,10 @@ final class Updates {
             "timeout", "the time was over while earlier updates of the key were under way");
       }
       try {
-        return repeat(() -> store.until(deadline), key, function, options);
+        UpdatePace pace = pace(key);
+        long longest = deadline.left().toNanos() / RESTS_PER_TIMEOUT / turns.get(key).users();
+        TimeUnit.NANOSECONDS.sleep(Math.min(pace.restLeft(System.nanoTime()), longest));
+        return repeat(() -> store.until(deadline), key, function, options, pace);
       } finally {
         lock.unlock();
       }
@@ -57,31 +65,39 @@ final class Updates {
     }
   }
 
+  private synchronized UpdatePace pace(String key) {
+    if (paces.size() > MOST_PACES) {
+      paces.remove(paces.keySet().iterator().next());
+    }
+    return paces.computeIfAbsent(key, any -> new UpdatePace(System.nanoTime()));
+  }
+
   private static Entry repeat(
       Supplier<Trefoil> store,
       String key,
       Function<Optional<Entry>, Value> function,
-      WriteOptions options)
-      throws InterruptedException {
-    for (int losses = 1; ; losses++) {
-      long begun = System.nanoTime();
+      WriteOptions options,
+      UpdatePace pace) {
+    long begun = System.nanoTime();
+    for (int attempts = 1; ; attempts++) {
       Optional<Entry> found = store.get().get(key);
+      pace.found(found.map(Entry::version).orElse(""));
       Value value =
           Objects.requireNonNull(function.apply(found), "the function of an update returned null");
       WriteOptions condition =
           found.map(entry -> options.ifVersion(entry.version())).orElseGet(options::ifAbsent);
       try {
         Written written = store.get().put(key, value, condition.untimed());
+        pace.won(written.version(), begun, System.nanoTime());
         return new Entry(key, value, written.version(), Optional.empty());
       } catch (RefusedException e) {
-        long took = System.nanoTime() - begun;
-        long pause = Math.min(took, LONGEST_PAUSE);
-        if (store.get().transport().timeout().toNanos() < 3 * pause) {
+        // A write that the timeout cuts off would end as unknown.
+        long usual = (System.nanoTime() - begun) / attempts;
+        if (store.get().transport().timeout().toNanos() < 2 * usual) {
           throw store
               .get()
-              .notDone("contended", "other clients changed the key first, " + losses + " times");
+              .notDone("contended", "other clients changed the key first, " + attempts + " times");
         }
-        TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(pause / losses + 1));
       }
     }
   }

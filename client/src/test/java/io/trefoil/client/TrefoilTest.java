@@ -139,6 +139,18 @@ class TrefoilTest extends StandIns {
   }
 
   @Test
+  void httpsToAPortWithoutTlsIsNotDoneAndSaysWhy() throws IOException {
+    try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      var call = impatient("https://127.0.0.1:" + server.getLocalPort()).async().put("k", "v");
+      try (Socket socket = server.accept()) {
+        socket.getOutputStream().write(Value.of("HTTP/1.1 400 Bad Request\r\n\r\n").bytes());
+        String message = assertInstanceOf(NotDoneException.class, failure(call)).getMessage();
+        assertTrue(message.contains("cannot be reached"), message);
+      }
+    }
+  }
+
+  @Test
   void callbacksThatBlockHoldUpNoOtherCall() {
     var attached = new CountDownLatch(1);
     Trefoil store =
@@ -181,6 +193,22 @@ class TrefoilTest extends StandIns {
     assertEquals(new Entry("k", Value.of("ab"), "2", Optional.empty()), entry);
     assertEquals("*", node.headers("If-None-Match").get(1));
     assertEquals(Arrays.asList(null, null, null, "\"1\"", "\"1\""), node.headers("If-Match"));
+  }
+
+  @Test
+  void theWinnerOfAnUpdateLeavesTheKeyToOthersForAWhile() {
+    Reply slowRefusal =
+        exchange -> {
+          Thread.sleep(300);
+          Reply.problem(412, "precondition-failed", "refused").to(exchange);
+        };
+    Reply done = Reply.done("").with("ETag", "\"1\"");
+    Trefoil store = client(node(done, done, slowRefusal, Reply.done("").with("ETag", "\"2\"")));
+    store.get("k");
+    long begun = System.nanoTime();
+    store.update("k", old -> Value.of("a"));
+    store.update("k", old -> Value.of("b"));
+    assertTrue(Duration.ofNanos(System.nanoTime() - begun).toMillis() >= 900);
   }
 
   private static Throwable failure(CompletableFuture<?> call) {

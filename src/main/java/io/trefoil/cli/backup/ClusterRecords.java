@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -188,10 +187,8 @@ public final class ClusterRecords {
 
   private static ObjectNode operation(SavedRecord saved) {
     ObjectNode operation =
-        Operation.put(saved.key().text(), Value.of(saved.value()))
-            .json()
-            .put("contentType", saved.contentType())
-            .put("idempotencyKey", UUID.randomUUID().toString());
+        Transport.named(Operation.put(saved.key().text(), Value.of(saved.value())).json())
+            .put("contentType", saved.contentType());
     return saved.expiresAtMillis() == 0
         ? operation
         : operation.put("ttl", TimeLeft.until(saved.expiresAtMillis()));

@@ -108,14 +108,17 @@ public final class BatchCommand implements Callable<Integer> {
         continue;
       }
       isEmpty = false;
+      JsonNode operation = operation(line);
+      // A request with a key twice could not be repeated in its order.
       // A node refuses a request that is too large as a whole, so a long line is sent alone.
       if (operations.size() == Transport.MOST_OPERATIONS
-          || bytes + line.length() > Transport.MOST_BYTES) {
+          || bytes + line.length() > Transport.MOST_BYTES
+          || operations.stream().anyMatch(each -> each.path("key").equals(operation.get("key")))) {
         worst = worse(worst, send(operations, client));
         operations.clear();
         bytes = 0;
       }
-      operations.add(operation(line));
+      operations.add(operation);
       bytes += line.length();
     }
     if (isEmpty) {
@@ -140,7 +143,11 @@ public final class BatchCommand implements Callable<Integer> {
   /// Sends the lines that are operations, and prints an outcome for each line.
   private ExitCode send(List<JsonNode> lines, Transport client) {
     List<ObjectNode> operations =
-        lines.stream().filter(JsonNode::isObject).map(ObjectNode.class::cast).toList();
+        lines.stream()
+            .filter(JsonNode::isObject)
+            .map(ObjectNode.class::cast)
+            .map(Transport::named)
+            .toList();
     Iterator<KeyResult> results = client.batch(operations, false).iterator();
     ExitCode worst = ExitCode.OK;
     for (JsonNode line : lines) {

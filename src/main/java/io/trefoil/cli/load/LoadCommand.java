@@ -112,8 +112,8 @@ public final class LoadCommand implements Callable<Integer> {
   @Option(
       names = "--repeat-unknown",
       description =
-          "Also retry a record that may already have been written. This is safe only if no other"
-              + " client writes the same keys.")
+          "Send no Idempotency-Keys, which is faster. A record may then be written twice: this is"
+              + " safe only if no other client writes the same keys.")
   private boolean repeatUnknown;
 
   @Option(
@@ -267,7 +267,12 @@ public final class LoadCommand implements Callable<Integer> {
             batch,
             key -> isSelected(key, listed, unused));
     Function<List<ObjectNode>, List<KeyResult>> batches =
-        operations -> client.transport().batch(operations, repeatUnknown);
+        operations ->
+            client
+                .transport()
+                .batch(
+                    repeatUnknown ? operations : operations.stream().map(Transport::named).toList(),
+                    repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
       reports.put(

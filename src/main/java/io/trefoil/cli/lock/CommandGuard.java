@@ -4,6 +4,7 @@ import io.trefoil.cli.lock.GuardLine.GuardNote;
 import io.trefoil.cli.lock.GuardLine.Topic;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public final class CommandGuard {
   /// What the command leaves behind may end by itself in this time, as a `tee` of its output does.
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  private static final int STAT_ARG_START = 47;
   private static final int ENOEXEC = 8;
   private static final int F_SETFL = 4;
   private static final int F_SETOWN = 8;
@@ -67,6 +69,7 @@ public final class CommandGuard {
   }
 
   private GuardNote supervise() throws EOFException {
+    rename();
     Invocation command = line.command();
     SignalRelay.handle(_ -> {});
     obey(line.note());
@@ -88,6 +91,20 @@ public final class CommandGuard {
       }
     }
     return new GuardNote(isHeldAfter(0) ? Topic.ENDED : Topic.STOPPED, exitCode);
+  }
+
+  /// Takes "java" and "trefoil" out of this process's name and arguments, as `setproctitle` does.
+  /// Otherwise `pkill -9 -f trefoil` would leave nobody to end the command.
+  private void rename() {
+    try (Arena arena = Arena.ofConfined()) {
+      Files.writeString(Path.of("/proc/self/comm"), ARGUMENT);
+      String[] fields = Files.readString(Path.of("/proc/self/stat")).split(" ");
+      long start = Long.parseLong(fields[STAT_ARG_START]);
+      long size = Long.parseLong(fields[STAT_ARG_START + 1]) - start;
+      libc.call("strncpy", start, arena.allocateFrom(ARGUMENT).address(), size);
+    } catch (IOException _) {
+      // Without the /proc of Linux, it keeps its name.
+    }
   }
 
   private boolean isHeldAfter(int millis) throws EOFException {
@@ -139,8 +156,8 @@ public final class CommandGuard {
     }
   }
 
-  /// For `killall -9`, which leaves nobody to act: when one end of this pipe closes, the kernel
-  /// signals the owner of the other one.
+  /// For a kill that leaves nobody to act: when one end of this pipe closes, the kernel signals the
+  /// owner of the other one.
   private void tieCommandToThisProcess() {
     for (int end : libc.pair("pipe")) {
       libc.call("fcntl", end, F_SETOWN, pid);

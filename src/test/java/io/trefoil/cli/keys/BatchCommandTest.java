@@ -28,6 +28,19 @@ class BatchCommandTest {
   }
 
   @Test
+  void aRequestWithoutAnAnswerGoesOnAtTheNextNodeEvenIfAKeyComesTwice() throws IOException {
+    String read = "{\"method\": \"GET\", \"key\": \"a\"}\n";
+    String lines = WRITE.formatted("a", "1") + read + WRITE.formatted("a", "2");
+    TestConsole captured = new TestConsole(lines.getBytes(StandardCharsets.UTF_8));
+    try (FakeStore store = new FakeStore()) {
+      store.next(FakeStore.Reply.none());
+      String both = store.endpoint() + "," + store.endpoint();
+      assertEquals(0, captured.run("batch", "-", "-e", both), captured.out());
+      assertEquals("done a\ndone a: 1\ndone a\n", captured.out());
+    }
+  }
+
+  @Test
   void ofTwoValuesInALineNoneIsDropped() throws IOException {
     String line = "{\"method\":\"PUT\",\"key\":\"a\",\"value\":\"1\",\"value\":\"2\"}";
     TestConsole piped = new TestConsole(line.getBytes(StandardCharsets.UTF_8));

@@ -112,9 +112,16 @@ class LoadCommandTest {
   }
 
   @Test
-  void whatMayHaveBeenDoneIsLeftAloneUnlessTold() throws IOException {
+  void whatMayHaveBeenDoneIsRepeated() throws IOException {
+    store.next(Reply.none());
+    assertEquals(0, run(records(1)), captured.out());
+    assertEquals(2, store.requests().size());
+  }
+
+  @Test
+  void whatMayHaveBeenDoneIsToldWhenPatienceEnds() throws IOException {
     store.next(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows."));
-    assertEquals(4, run(records(1)));
+    assertEquals(4, run(records(1), "--patience", "0"));
     assertTrue(captured.out().contains("1 unknown:\n  line 1 (key 0): Nobody knows.\n"));
     assertEquals(1, store.requests().size());
     store.next(Reply.none());
@@ -165,7 +172,18 @@ class LoadCommandTest {
     store.next(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows."));
     Path file = records(10);
     Path keys = folder.resolve("acknowledged");
-    assertEquals(4, run(file, "--clients", "1", "--batch", "1", "--acknowledged", keys.toString()));
+    assertEquals(
+        4,
+        run(
+            file,
+            "--clients",
+            "1",
+            "--batch",
+            "1",
+            "--patience",
+            "0",
+            "--acknowledged",
+            keys.toString()));
     List<String> expected = new ArrayList<>();
     for (int i = 1; i < 10; i++) {
       expected.add("key " + i);

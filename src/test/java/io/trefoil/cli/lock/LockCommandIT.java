@@ -80,6 +80,19 @@ class LockCommandIT {
     assertTrue(isTaken());
   }
 
+  /// `pkill -9 -f trefoil` and `killall -9 java` find only the holder.
+  @Test
+  void aDaemonEndsWhenProcessesAreKilledByTheirName() throws Exception {
+    Process holder = lock("echo $PPID > guard; " + DAEMON + "sleep 900", LONG);
+    long daemon = number("daemon");
+    Path guard = Path.of("/proc/" + number("guard"));
+    for (String name : List.of("comm", "cmdline")) {
+      assertEquals("command-guard", Files.readString(guard.resolve(name)).trim());
+    }
+    holder.destroyForcibly();
+    await().until(() -> !runs(daemon));
+  }
+
   @Test
   void theHolderTakesThePlaceOfAKilledGuard() throws Exception {
     Process holder = lock(DEAF + DAEMON + "echo $PPID > guard; sleep 900", LONG);

@@ -45,7 +45,7 @@ final class Batch {
     return isSafe ? Repeat.WHILE_KNOWN : Repeat.NEVER;
   }
 
-  private static boolean isRead(JsonNode operation) {
+  static boolean isRead(JsonNode operation) {
     return operation.path("method").asText().equals("GET");
   }
 

@@ -11,6 +11,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -71,7 +72,11 @@ final class ProblemReader {
     if (thrown instanceof ConnectException) {
       return unreachable(endpoint, "the connection was refused");
     }
-    if (thrown instanceof SSLHandshakeException) {
+    // Java says this only of the first bytes from a server, so no request was sent.
+    boolean isPlain =
+        first instanceof SSLException
+            && String.valueOf(first.getMessage()).contains("plaintext connection");
+    if (thrown instanceof SSLHandshakeException || isPlain) {
       return unreachable(endpoint, "no TLS connection (" + first.getMessage() + ")");
     }
     return noAnswer(endpoint, call, "closed the connection before it answered");

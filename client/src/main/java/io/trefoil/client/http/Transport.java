@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -94,6 +95,15 @@ public final class Transport implements AutoCloseable {
    */
   public List<KeyResult> batch(List<ObjectNode> operations, boolean repeatsUnknown) {
     return new Batch(operations, repeatsUnknown, failover()).run();
+  }
+
+  /**
+   * Gives an operation of a batch a random {@code idempotencyKey}, if it is a write without one.
+   */
+  public static ObjectNode named(ObjectNode operation) {
+    return Batch.isRead(operation) || operation.hasNonNull("idempotencyKey")
+        ? operation
+        : operation.put("idempotencyKey", UUID.randomUUID().toString());
   }
 
   /**
