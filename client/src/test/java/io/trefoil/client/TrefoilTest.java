@@ -151,6 +151,19 @@ class TrefoilTest extends StandIns {
   }
 
   @Test
+  void aHandshakeOfTlsMayTakeSeconds() throws IOException {
+    try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      Trefoil store = client("https://127.0.0.1:" + server.getLocalPort());
+      long begun = System.nanoTime();
+      store.async().get("k");
+      try (Socket socket = server.accept()) {
+        socket.getInputStream().readAllBytes();
+        assertTrue(Duration.ofNanos(System.nanoTime() - begun).toSeconds() >= 5);
+      }
+    }
+  }
+
+  @Test
   void callbacksThatBlockHoldUpNoOtherCall() {
     var attached = new CountDownLatch(1);
     Trefoil store =

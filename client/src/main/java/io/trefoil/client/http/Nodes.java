@@ -30,6 +30,12 @@ import javax.net.ssl.TrustManager;
 /** The connections and threads of one client, and the order in which it asks the nodes. */
 final class Nodes {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * It includes the handshake. A busy machine that gave that up early would only begin it again.
+   */
+  private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(6);
+
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final long CLOSING_MILLIS = 500;
 
@@ -61,6 +67,7 @@ final class Nodes {
     if (endpoints.stream().allMatch(endpoint -> endpoint.getScheme().equals("http"))) {
       builder.sslContext(unusedTls()).sslParameters(new SSLParameters());
     } else {
+      builder.connectTimeout(TLS_CONNECT_TIMEOUT);
       tls.ifPresent(builder::sslContext);
     }
     this.http = builder.build();
