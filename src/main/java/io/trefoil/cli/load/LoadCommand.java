@@ -112,8 +112,8 @@ public final class LoadCommand implements Callable<Integer> {
   @Option(
       names = "--repeat-unknown",
       description =
-          "Send no Idempotency-Keys, to spare the nodes. A record may then be written twice: this is"
-              + " safe only if no other client writes the same keys.")
+          "Send no Idempotency-Keys, to spare the nodes. A record may then be written twice:"
+              + " this is safe only if no other client writes the same keys.")
   private boolean repeatUnknown;
 
   @Option(
