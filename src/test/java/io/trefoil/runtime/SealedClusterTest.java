@@ -45,6 +45,10 @@ class SealedClusterTest {
 
   private static final Key APPLE = new Key("apple");
   private static final Value LARGE = Value.of(new byte[1 << 20]);
+
+  /// Still too large for a datagram. The quick compiler's code needs long to seal a mebibyte.
+  private static final Value STREAMED = Value.of(new byte[1 << 17]);
+
   private static final String K = "11".repeat(32);
   private static final String L = "22".repeat(32);
 
@@ -52,31 +56,31 @@ class SealedClusterTest {
 
   @Test
   void aSealedClusterServes() throws Exception {
-    servesWith(K, K, K);
+    servesWith(LARGE, K, K, K);
   }
 
   @Test
   void aClusterServesWhileItsKeyIsRolledOut() throws Exception {
-    servesWith("none," + K, K + ",none", "none," + K);
+    servesWith(STREAMED, "none," + K, K + ",none", "none," + K);
   }
 
   @Test
   void aClusterServesWhileItsKeyIsChanged() throws Exception {
-    servesWith(K + "," + L, L + "," + K, K + "," + L);
+    servesWith(STREAMED, K + "," + L, L + "," + K, K + "," + L);
   }
 
-  private void servesWith(String a, String b, String c) throws Exception {
+  private void servesWith(Value value, String a, String b, String c) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.sealWith("a", a);
       cluster.sealWith("b", b);
       cluster.sealWith("c", c);
       cluster.startAll();
 
-      assertInstanceOf(Done.class, cluster.insist("a", put()));
+      assertInstanceOf(Done.class, cluster.insist("a", put(value)));
 
       for (String reader : List.of("a", "b", "c")) {
         Found found = assertInstanceOf(Found.class, cluster.insist(reader, get()));
-        assertEquals(Optional.of(LARGE), found.record().orElseThrow().value());
+        assertEquals(Optional.of(value), found.record().orElseThrow().value());
         assertEquals(0, rejected(cluster, reader, "unknown-key", "not-sealed", "sealed"));
       }
     }
@@ -97,7 +101,7 @@ class SealedClusterTest {
                       && rejected(cluster, "b", "unknown-key") > 10
                       && rejected(cluster, "c", "unknown-key") > 0);
       assertFalse(cluster.statuses.get("c").readiness().ready());
-      assertInstanceOf(Done.class, cluster.insist("a", put()));
+      assertInstanceOf(Done.class, cluster.insist("a", put(STREAMED)));
 
       cluster.stop("c");
       cluster.sealWith("c", K);
@@ -187,8 +191,8 @@ class SealedClusterTest {
     return sum;
   }
 
-  private static Operation put() {
-    return new Operation.Put(APPLE, LARGE, new Condition.Always());
+  private static Operation put(Value value) {
+    return new Operation.Put(APPLE, value, new Condition.Always());
   }
 
   private static Operation get() {
