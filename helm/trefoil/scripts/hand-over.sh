@@ -4,7 +4,7 @@
 set -eu
 set_name=$1 count=$2 seconds=$3 copies=${4:-3}
 
-if ! members=$(trefoil cluster) || [ "${members#* active }" = "$members" ]; then
+if ! members=$(trefoil cluster --json) || [ "${members#*\"active\"}" = "$members" ]; then
   echo "No node answers that knows the members."
   # Where names are answered and the first pod to go has none, no pod is to go.
   getent hosts kubernetes.default.svc >/dev/null || exit 3
@@ -13,13 +13,18 @@ if ! members=$(trefoil cluster) || [ "${members#* active }" = "$members" ]; then
   exit 0
 fi
 
-leaving=
-while read -r name value standing _; do
+# Each field is a line: "name" : "oak-0", and a member's name comes before its standing.
+leaving= name=
+while read -r field _ value; do
+  value=${value%,} && value=${value#\"} && value=${value%\"}
   # The disruption budget for five copies would let two of three go at once.
-  if [ "$name/$value/$copies" = replication/3/5 ]; then
+  if [ "$field/$value/$copies" = '"replication"/3/5' ]; then
     echo "cluster.replication is 5, but the cluster keeps 3 copies. First run 'trefoil replication 5' with five pods."
     exit 1
   fi
+  [ "$field" != '"name"' ] || name=$value
+  [ "$field" = '"standing"' ] || continue
+  standing=$value
   ordinal=${name#"$set_name-"}
   case $name/$standing in
     "$set_name-$ordinal"/active | "$set_name-$ordinal"/draining) ;;

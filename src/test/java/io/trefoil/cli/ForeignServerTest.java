@@ -70,7 +70,7 @@ class ForeignServerTest {
     "4, decommission a",
     "4, prepare-stop a",
     "1, backup FOLDER",
-    "2, lock l -- true",
+    "77, lock l -- true",
   })
   void aForeignServerIsToldFromANode(int exitCode, String command) throws IOException {
     String file = Files.writeString(folder.resolve("records"), "a\tb\n").toString();

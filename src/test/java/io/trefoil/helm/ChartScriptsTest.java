@@ -54,19 +54,19 @@ class ChartScriptsTest {
 
   @Test
   void laterPodsHandOverAndAnEarlierOneIsTakenBackIn() throws Exception {
-    Files.writeString(folder.resolve("members"), table(CLUSTER));
+    Files.writeString(folder.resolve("members"), printed(CLUSTER));
     standIn("trefoil", "[ $1 != cluster ] || cat '" + folder.resolve("members") + "'");
     assertExit(0, script("hand-over", "oak", "3", "90"));
     assertEquals(
         """
-        trefoil cluster
+        trefoil cluster --json
         trefoil recommission oak-1
-        trefoil decommission oak-10
         trefoil decommission oak-3
         trefoil decommission oak-4
-        trefoil decommission oak-10 --watch
+        trefoil decommission oak-10
         trefoil decommission oak-3 --watch
         trefoil decommission oak-4 --watch
+        trefoil decommission oak-10 --watch
         trefoil await-stable --wait 90
         """,
         calls());
@@ -74,24 +74,24 @@ class ChartScriptsTest {
 
   @Test
   void aClusterWithTheRightPodsIsLeftAlone() throws Exception {
-    standIn("trefoil", "echo 'oak-0 a0 active alive'");
+    standIn("trefoil", printing("oak-0"));
     assertExit(0, script("hand-over", "oak", "3", "90"));
-    assertEquals("trefoil cluster\n", calls());
+    assertEquals("trefoil cluster --json\n", calls());
   }
 
   @Test
   void aClusterWithThreeCopiesDoesNotGetTheBudgetForFive() throws Exception {
-    Files.writeString(folder.resolve("members"), table(CLUSTER));
+    Files.writeString(folder.resolve("members"), printed(CLUSTER));
     standIn("trefoil", "cat '" + folder.resolve("members") + "'");
     assertExit(1, script("hand-over", "oak", "5", "90", "5"));
-    assertEquals("trefoil cluster\n", calls());
+    assertEquals("trefoil cluster --json\n", calls());
   }
 
   @Test
   void aMemberThatMustStayEndsTheHandOver() throws Exception {
-    standIn("trefoil", "[ $1 = cluster ] && echo 'oak-3 a3 active alive'");
+    standIn("trefoil", "[ $1 = cluster ] && " + printing("oak-3"));
     assertExit(1, script("hand-over", "oak", "3", "90"));
-    assertEquals("trefoil cluster\ntrefoil decommission oak-3\n", calls());
+    assertEquals("trefoil cluster --json\ntrefoil decommission oak-3\n", calls());
   }
 
   @Test
@@ -107,7 +107,7 @@ class ChartScriptsTest {
   /// Such as one that has just started on an empty volume.
   @Test
   void aNodeThatDoesNotKnowTheMembersIsNoAnswer() throws Exception {
-    Files.writeString(folder.resolve("members"), table(UNKNOWN));
+    Files.writeString(folder.resolve("members"), printed(UNKNOWN));
     standIn("trefoil", "cat '" + folder.resolve("members") + "'");
     assertExit(3, script("hand-over", "oak", "3", "90"));
   }
@@ -147,12 +147,18 @@ class ChartScriptsTest {
     assertEquals("trefoil check-disk /data\n".repeat(2), calls());
   }
 
-  /// What `trefoil cluster` prints of a cluster.
-  private static String table(String cluster) throws IOException {
+  /// A command that prints a cluster of one active member.
+  private static String printing(String member) throws IOException {
+    String cluster = "{\"members\":[{\"name\":\"%s\",\"standing\":\"active\"}]}";
+    return "echo '" + printed(cluster.formatted(member)) + "'";
+  }
+
+  /// What `trefoil cluster --json` prints of a cluster.
+  private static String printed(String cluster) throws IOException {
     try (FakeStore store = new FakeStore()) {
       store.next(new FakeStore.Reply(200, "application/json", cluster));
       TestConsole captured = new TestConsole();
-      assertEquals(0, captured.run("cluster", "-e", store.endpoint()));
+      assertEquals(0, captured.run("cluster", "--json", "-e", store.endpoint()));
       return captured.out();
     }
   }
