@@ -133,11 +133,11 @@ class ManyKeysTest {
 
   @Test
   void oneLevelIsListedWithSizesAndMediaTypes() throws IOException {
-    load(List.of("tree/a/1\t", "tree/a/2\t", "tree/c/d/e\t"));
-    done("put", "tree/b", "four", "--content-type", "text/x");
-    done("list", "tree/", "--delimiter", "/", "--long");
+    load(List.of("wood/a/1\t", "wood/a/2\t", "wood/c/d/e\t"));
+    done("put", "wood/b", "four", "--content-type", "text/x");
+    done("list", "wood/", "--delimiter", "/", "--long");
     assertEquals(
-        " - folder - tree/a/\n 4 text/x - tree/b\n - folder - tree/c/\n",
+        " - folder - wood/a/\n 4 text/x - wood/b\n - folder - wood/c/\n",
         captured.out().replaceAll(" +", " "));
   }
 
