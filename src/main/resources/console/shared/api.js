@@ -3,22 +3,24 @@ const TOKEN = `trefoil-token ${ROOT}`;
 
 /** The token that requests carry. It stays in this tab, and ends with it. */
 export const token = {
-get: () => sessionStorage.getItem(TOKEN),
-set: (text) => sessionStorage.setItem(TOKEN, text),
-forget: () => sessionStorage.removeItem(TOKEN),
+  get: () => sessionStorage.getItem(TOKEN),
+  set: (text) => sessionStorage.setItem(TOKEN, text),
+  forget: () => sessionStorage.removeItem(TOKEN),
 };
 
 /** A failed request: its `status` (0 without an answer), the `problem` and that one's `kind`. */
 export class ApiError extends Error {
-constructor(status, problem) {
-super(problem.detail ?? problem.title ?? `The answer had status ${status}.`);
-this.status = status;
-this.problem = problem;
-this.kind = problem.type?.split(":").pop();
-}
+  constructor(status, problem) {
+    super(problem.detail ?? problem.title ?? `The answer had status ${status}.`);
+    this.status = status;
+    this.problem = problem;
+    this.kind = problem.type?.split(":").pop();
+  }
 
-/** Whether no working node answered, though a proxy may have. */
-get unreachable() { return this.status === 0 || this.kind === "not-ready" || (this.status > 500 && !this.kind); }
+  /** Whether no working node answered, though a proxy may have. */
+  get unreachable() {
+    return this.status === 0 || this.kind === "not-ready" || (this.status > 500 && !this.kind);
+  }
 }
 
 /**
@@ -30,26 +32,37 @@ get unreachable() { return this.status === 0 || this.kind === "not-ready" || (th
  * @returns {Promise<Response>} an answer with status 2xx or 304
  * @throws {ApiError} for any other answer, or none
  */
-export async function request(path, { query = {}, json, timeoutMs = 30_000, signal, ...init } = {}) {
-const parameters = Object.entries(query).filter(([, value]) => value != null).map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join("&");
-const headers = new Headers(init.headers);
-if (token.get() && !headers.has("Authorization")) headers.set("Authorization", `Bearer ${token.get()}`);
-if (json !== undefined) {
-headers.set("Content-Type", "application/json");
-init.body = JSON.stringify(json);
-}
-const response = await fetch(ROOT + path.replace(/^\//, "") + (parameters && `?${parameters}`), {
-cache: "no-store", ...init, headers,
-signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), signal].filter(Boolean)),
-}).catch(noAnswer);
-if (response.ok || response.status === 304) return response;
-throw new ApiError(response.status, await response.json().catch(() => ({})));
+export async function request(
+  path,
+  { query = {}, json, timeoutMs = 30_000, signal, ...init } = {},
+) {
+  const parameters = Object.entries(query)
+    .filter(([, value]) => value != null)
+    .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
+    .join("&");
+  const headers = new Headers(init.headers);
+  if (token.get() && !headers.has("Authorization"))
+    headers.set("Authorization", `Bearer ${token.get()}`);
+  if (json !== undefined) {
+    headers.set("Content-Type", "application/json");
+    init.body = JSON.stringify(json);
+  }
+  const response = await fetch(ROOT + path.replace(/^\//, "") + (parameters && `?${parameters}`), {
+    cache: "no-store",
+    ...init,
+    headers,
+    signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), signal].filter(Boolean)),
+  }).catch(noAnswer);
+  if (response.ok || response.status === 304) return response;
+  throw new ApiError(response.status, await response.json().catch(() => ({})));
 }
 
 /** Like {@link request}, but gives the answer's JSON, or null if it has no body. */
 export async function requestJson(path, options) {
-const text = await (await request(path, options)).text().catch(noAnswer);
-return text ? JSON.parse(text) : null;
+  const text = await (await request(path, options)).text().catch(noAnswer);
+  return text ? JSON.parse(text) : null;
 }
 
-function noAnswer() { throw new ApiError(0, { detail: "The node does not answer." }); }
+function noAnswer() {
+  throw new ApiError(0, { detail: "The node does not answer." });
+}

@@ -8,28 +8,33 @@ const clock = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 export const count = known(new Intl.NumberFormat("en", { maximumFractionDigits: 0 }).format);
 
 /** 12.3K */
-export const compact = known(new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 }).format);
+export const compact = known(
+  new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 }).format,
+);
 
 /** "1 key", "2 keys" */
-export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;
+export const plural = (number, one, many = `${one}s`) =>
+  `${count(number)} ${number === 1 ? one : many}`;
 
 /** "12.5%" for 0.125 */
 export const percent = known((share) => `${digits(share * 100)}%`);
 
 /** "1.5 MiB" */
 export const bytes = known((size) => {
-const power = Math.min(4, Math.floor(Math.log2(Math.max(1, size)) / 10));
-return power ? `${digits(size / 1024 ** power)} ${"KMGT"[power - 1]}iB` : `${count(size)} B`;
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, size)) / 10));
+  return power ? `${digits(size / 1024 ** power)} ${"KMGT"[power - 1]}iB` : `${count(size)} B`;
 });
 
 /** "1.25 ms" or "2.5 s", from milliseconds */
-export const millis = known((ms) => Math.abs(ms) < 1000 ? `${digits(ms)} ms` : `${digits(ms / 1000)} s`);
+export const millis = known((ms) =>
+  Math.abs(ms) < 1000 ? `${digits(ms)} ms` : `${digits(ms / 1000)} s`,
+);
 
 /** "45 s", "3 min", "5 h" or "12 days", from seconds */
 export const duration = known((seconds) => {
-if (seconds < 100) return `${count(seconds)} s`;
-if (seconds < 6000) return `${count(seconds / 60)} min`;
-return seconds < 172_800 ? `${count(seconds / 3600)} h` : `${count(seconds / 86_400)} days`;
+  if (seconds < 100) return `${count(seconds)} s`;
+  if (seconds < 6000) return `${count(seconds / 60)} min`;
+  return seconds < 172_800 ? `${count(seconds / 3600)} h` : `${count(seconds / 86_400)} days`;
 });
 
 /** "14:05:09" in the browser's zone, from whatever `Date` takes */

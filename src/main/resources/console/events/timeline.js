@@ -1,0 +1,49 @@
+import { html } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import { duration, time } from "../shared/format.js";
+import { icon } from "../shared/icons.js";
+import { badge, prose } from "../shared/parts.js";
+
+const DAY = new Intl.DateTimeFormat("en-GB", { dateStyle: "full" });
+
+/** Events of `/v1/cluster/timeline` in the given order, by day. Each opens to show its fields. */
+export function timeline(events) {
+  const days = Map.groupBy(events, (event) => DAY.format(new Date(event.time)));
+  return [...days].map(
+    ([day, ofDay]) =>
+      html`<h2>${day}</h2>
+        <ol class="timeline">
+          ${repeat(ofDay, ({ id }) => id, entry)}
+        </ol>`,
+  );
+}
+
+function entry(event) {
+  const { id, sentence, ...fields } = event;
+  const level = levelOf(event);
+  const age = Math.max(0, Date.now() - Date.parse(event.time)) / 1000;
+  return html`<li class=${level}>
+    <details>
+      <summary>
+        <time datetime=${event.time}>${time(event.time)}</time>
+        <span class="mark" role="img" aria-label=${event.level}
+          >${icon(event.kind === "order" ? "order" : level)}</span
+        >
+        <span>${prose(sentence)} ${event.outcome && badge(level, event.outcome)}</span>
+        <small>${duration(age)} ago ${icon("down")}</small>
+      </summary>
+      <dl>${Object.entries(fields).map(field)}</dl>
+    </details>
+  </li>`;
+}
+
+function field([name, value]) {
+  return html`<dt class="muted">${name}</dt>
+    <dd class="mono">${typeof value === "string" ? value : JSON.stringify(value)}</dd>`;
+}
+
+/** The event's level in the console, which tells good news from other news. */
+function levelOf({ level, state, stable }) {
+  if (level === "error") return "critical";
+  return level === "info" && (state === "alive" || stable) ? "ok" : level;
+}
