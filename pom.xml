@@ -33,7 +33,9 @@
     <commons-codec.version>1.21.0</commons-codec.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
+    <uplot.version>1.6.30</uplot.version>
     <playwright.version>1.64.0</playwright.version>
+    <axe.version>4.11.3</axe.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <archunit.version>1.5.0</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
@@ -42,6 +44,7 @@
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
+    <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
     <invoker-plugin.version>3.9.1</invoker-plugin.version>
     <cyclonedx-plugin.version>2.9.2</cyclonedx-plugin.version>
@@ -209,6 +212,18 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-grpc-client</artifactId>
     </dependency>
+    <!-- The console's elements and charts. Only the files that unpack-console-libraries names are packaged. -->
+    <dependency>
+      <groupId>org.mvnpm</groupId>
+      <artifactId>lit</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>${uplot.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- What a node keeps on disk. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
@@ -274,6 +289,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Checks that the console is accessible. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${axe.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The chart: Helm itself as a library, and Kubernetes' objects to read what it renders as. -->
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
@@ -326,6 +354,34 @@
               <sources>
                 <source>client/src/main/java</source>
               </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- What browsers need of the console's libraries, as console/lib/NAME/FILE. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>${dependency-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>unpack-console-libraries</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>lit,lit-html,lit-element,reactive-element,uplot</includeArtifactIds>
+              <includes>**/_static/*/*/*.js,**/_static/*/*/directives/*.js,**/uPlot*.min.*,**/LICENSE</includes>
+              <excludes>**/polyfill-*,**/private-ssr-*,**/decorators.js,**/unsafe-*</excludes>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>^META-INF/resources/[^/]+/([^/]+)/[^/]+/(dist/)?</pattern>
+                  <replacement>$1/</replacement>
+                </fileMapper>
+              </fileMappers>
+              <outputDirectory>${project.build.outputDirectory}/console/lib</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>

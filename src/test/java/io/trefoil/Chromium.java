@@ -50,9 +50,10 @@ public final class Chromium implements AutoCloseable {
 
   /// Opens a page with a cache and a storage of its own. Its waits have the [WaitLimit].
   public Page open(String url) {
-    Page page = browser.newPage();
-    page.setDefaultTimeout(WAIT_MILLIS);
-    page.onPageError(errors::add);
+    var context = browser.newContext();
+    context.setDefaultTimeout(WAIT_MILLIS);
+    context.onWebError(thrown -> errors.add(thrown.error()));
+    Page page = context.newPage();
     page.navigate(url);
     return page;
   }
