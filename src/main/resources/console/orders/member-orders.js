@@ -1,0 +1,39 @@
+import { html } from "lit";
+import { may, session } from "../shared/session.js";
+import { View } from "../shared/view.js";
+import { propose } from "./order-dialog.js";
+import { DECOMMISSION, PREPARE_STOP, RECOMMISSION } from "./orders.js";
+
+const BY_STANDING = { active: DECOMMISSION, draining: RECOMMISSION };
+
+/** Buttons for the orders that suit a `member` of `/v1/cluster`. Only an operator gets them. */
+class MemberOrders extends View {
+  static properties = { member: { attribute: false } };
+
+  constructor() {
+    super();
+    session.watch(this);
+  }
+
+  render() {
+    const change = BY_STANDING[this.member.standing];
+    if (!change || !may("operator")) return null;
+    return [
+      this.member.state === "alive" ? this.#button(PREPARE_STOP) : null,
+      this.#button(change),
+    ];
+  }
+
+  #button(order) {
+    return html`<button
+      class="quiet small"
+      aria-haspopup="dialog"
+      aria-label="${order.title} ${this.member.name}"
+      @click=${() => propose(order, this.member)}
+    >
+      ${order.title}
+    </button>`;
+  }
+}
+
+customElements.define("member-orders", MemberOrders);

@@ -1,0 +1,131 @@
+/** The picture of a layout. From the outside in: names, health, the copies, and new copies. */
+
+import { svg } from "lit";
+import { memberColour } from "../shared/theme.js";
+import { curve, length, middle, point, sector, spaced } from "./geometry.js";
+import { arcs, NOTHING } from "./layout.js";
+import { CONDITIONS } from "./ring.js";
+
+const NAMES = 306;
+const HEALTH = 283;
+const PRIMARY = { inner: 222, outer: 270 };
+const OTHER_COPIES = { inner: 157, outer: 219 };
+const NEW_COPIES = { inner: 133, outer: 151 };
+const LETTER_WIDTH = 11;
+const LONGEST_NAME = 18;
+
+/**
+ * Draws the ring.
+ *
+ * @param layout as `arrange` gives it
+ * @param {Map<string, string>} away the states of absent members, by id; their arcs are hatched
+ * @param {string} [picked] the name of a member that stands out
+ */
+export function drawRing({ members, health, copies, receivers }, away, picked) {
+  const only = (owners, test) => {
+    const passes = members.map(test);
+    return passes.includes(true) ? arcs(owners.map((one) => (passes[one] ? one : NOTHING))) : [];
+  };
+  const drawCopy = (owners, copy) => {
+    const band = bandOf(copy, copies.length);
+    const all = arcs(owners);
+    const absent = only(owners, ({ id }) => away.has(id));
+    return svg`
+      <g class="ring-copy ${copy ? "further" : ""}">${fill(all, band, members)}</g>
+      ${fill(
+        only(owners, ({ name }) => name === picked),
+        band,
+        members,
+      )}
+      <path class="ring-away" d=${outline(absent, band)} />
+      ${initials(all, band, members)}`;
+  };
+  const moves = arcs(receivers);
+  return svg`
+    <pattern id="ring-hatch" width="7" height="7" patternUnits="userSpaceOnUse"
+      patternTransform="rotate(45)"><rect width="7" height="7" /><path d="M3 0v7" /></pattern>
+    ${drawHealth(health)}
+    ${copies.map(drawCopy)}
+    <g class="ring-moves">${fill(moves, NEW_COPIES, members)}</g>
+    ${initials(moves, NEW_COPIES, members)}`;
+}
+
+function bandOf(copy, copies) {
+  if (copy === 0) return PRIMARY;
+  const width = (OTHER_COPIES.outer - OTHER_COPIES.inner) / Math.max(2, copies - 1);
+  const outer = OTHER_COPIES.outer - (copy - 1) * width;
+  return { inner: outer - width + 3, outer };
+}
+
+const outline = (pieces, band) => pieces.map((arc) => sector(arc, band)).join("");
+
+/** One path for each colour, however many members there are. */
+function fill(pieces, band, members) {
+  const colours = Map.groupBy(pieces, (arc) => memberColour(members[arc.value].name));
+  return [...colours].map(
+    ([colour, own]) => svg`<path class="ring-arcs ${colour}" d=${outline(own, band)} />`,
+  );
+}
+
+/** The end of the owner's name on each arc that has room, for those who cannot go by colour. */
+function initials(pieces, band, members) {
+  const radius = (band.inner + band.outer) / 2;
+  return pieces
+    .filter((arc) => length(arc, radius) > 22)
+    .map((arc) => {
+      const [x, y] = point(middle(arc), radius);
+      const [initial] = members[arc.value].name.match(/\d{1,3}$|[^-._]{0,2}$/u);
+      return svg`<text class="ring-initial" x=${x} y=${y}>${initial}</text>`;
+    });
+}
+
+function drawHealth(health) {
+  const pieces = arcs(health, (covered) => Math.max(...covered));
+  return CONDITIONS.map(({ level }, rank) => {
+    const own = pieces.filter((arc) => arc.value === rank);
+    const path = own.map((arc) => curve(spaced(arc, HEALTH), HEALTH)).join("");
+    return svg`<path class="ring-health ${level}" d=${path} />`;
+  });
+}
+
+/** Writes the primaries' names around the ring, as many as have room. */
+export function drawNames({ members, copies }, away) {
+  let free = 0;
+  return arcs(copies[0]).flatMap((arc) => {
+    const { id, name } = members[arc.value];
+    const short = name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
+    const text = away.has(id) ? `${short} · ${away.get(id)}` : short;
+    const half = ((text.length + 2) * LETTER_WIDTH) / length({ from: 0, to: 2 }, NAMES);
+    if (middle(arc) - half < free || middle(arc) + half > 1) return [];
+    free = middle(arc) + half;
+    return label(middle(arc), text);
+  });
+}
+
+/** Writes the first digits of the tokens around the ring. */
+export const drawTokens = () =>
+  [..."02468ace"].map((digit, index) => label(index / 8, `${digit}000…`));
+
+function label(turn, text) {
+  const reach = turn > 0.25 && turn < 0.75 ? -0.2 : 0.2; // Never upside down.
+  const path = curve({ from: turn - reach, to: turn + reach }, NAMES);
+  return svg`
+    <path id="ring-label-${turn}" fill="none" d=${path} />
+    <text class="ring-name">
+      <textPath href="#ring-label-${turn}" startOffset="50%">${text}</textPath>
+    </text>`;
+}
+
+/** A needle through a partition, with a bead on each of its copies. */
+export function drawNeedle({ members, order, copies }, partition) {
+  const place = order.indexOf(partition);
+  const beads = copies.map((owners, copy) => {
+    const { inner, outer } = bandOf(copy, copies.length);
+    const colour = members[owners[place]] && memberColour(members[owners[place]].name);
+    return colour && svg`<circle class=${colour} cy=${-(inner + outer) / 2} r="7" />`;
+  });
+  return svg`
+    <g class="ring-needle" transform="rotate(${((place + 0.5) / order.length) * 360})">
+      <path d="M0 ${-NEW_COPIES.inner}V${-HEALTH}l-6 -11h12l-6 11" />${beads}
+    </g>`;
+}

@@ -1,0 +1,103 @@
+/**
+ * Turns thousands of partitions into arcs that the eye can follow.
+ *
+ * Neighbours on the ring have different owners, so in the order of tokens every member is spread
+ * like dust. Sorted by their voters, the same partitions form a few wide arcs: one for each
+ * primary, divided by the owner of the second copy, and so on. Places are in turns, from 0 to 1.
+ */
+
+import { byName } from "../shared/format.js";
+
+/** The value of a place at which nothing is drawn. */
+export const NOTHING = -1;
+
+const MOST_ARCS = 512;
+const SPOKES = 256;
+
+/**
+ * Puts the partitions in order around the circle.
+ *
+ * @param ring as `loadRing` gives it
+ * @param preview its moves are shown instead of the real ones; may be null
+ * @param {boolean} byToken whether to keep the order of tokens
+ * @returns `members`, with the one that would join; and for each place its partition (`order`),
+ *   its `health`, and indexes into `members`: the `receivers` of new copies, and the owners in
+ *   `copies[0]` for the primary, `copies[1]` for the second copy, and so on
+ */
+export function arrange(ring, preview, byToken) {
+  const { members, receivers } = preview ? plannedMoves(ring, preview) : realMoves(ring);
+  const depth = ring.voters.reduce((most, voters) => Math.max(most, voters.length), 1);
+  const order = ring.voters.map((_, partition) => partition);
+  if (!byToken) {
+    const groups = groupNumbers(ring, depth);
+    order.sort(
+      (a, b) =>
+        groups[a] - groups[b] || receivers[a] - receivers[b] || ring.health[a] - ring.health[b],
+    );
+  }
+  return {
+    members,
+    order,
+    health: order.map((partition) => ring.health[partition]),
+    receivers: order.map((partition) => receivers[partition]),
+    copies: Array.from({ length: depth }, (_, copy) =>
+      order.map((partition) => ring.voters[partition][copy] ?? NOTHING),
+    ),
+  };
+}
+
+function realMoves({ members, voters, moving }) {
+  const receiver = (now, partition) => moving[partition]?.find((next) => !now.includes(next));
+  return {
+    members,
+    receivers: voters.map((now, partition) => receiver(now, partition) ?? NOTHING),
+  };
+}
+
+function plannedMoves(ring, preview) {
+  const names = new Set(ring.members.map(({ name }) => name));
+  const members = [...ring.members, ...preview.members.filter(({ name }) => !names.has(name))];
+  const indexes = new Map(members.map(({ name }, index) => [name, index]));
+  const receivers = ring.voters.map(() => NOTHING);
+  for (const { partition, from, to } of preview.moves) {
+    receivers[partition] = indexes.get(to.find((name) => !from.includes(name))) ?? NOTHING;
+  }
+  return { members, receivers };
+}
+
+/** Voters are the digits. They count on from the primary, so that all sectors look alike. */
+function groupNumbers({ members, voters }, depth) {
+  const sorted = members.toSorted((a, b) => byName(a.name, b.name));
+  const ranks = members.map((member) => sorted.indexOf(member));
+  const base = members.length;
+  return voters.map((set) => {
+    const primary = ranks[set[0]];
+    let number = primary;
+    for (let copy = 1; copy < depth; copy++) {
+      number = number * base + (((ranks[set[copy]] ?? primary) - primary + base) % base);
+    }
+    return number;
+  });
+}
+
+/**
+ * Joins neighbouring places of equal value. If the arcs would be too thin to see, the circle is
+ * cut into spokes instead, and `choose` picks the value of each from those that it covers.
+ *
+ * @param {number[]} values one for each place; their number is a power of two
+ * @returns {{value: number, from: number, to: number}[]}
+ */
+export function arcs(values, choose = (covered) => covered.find((value) => value !== NOTHING)) {
+  const found = [];
+  for (let start = 0, end = 1; start < values.length && found.length <= MOST_ARCS; end++) {
+    if (values[end] === values[start]) continue;
+    if (values[start] !== NOTHING) {
+      found.push({ value: values[start], from: start / values.length, to: end / values.length });
+    }
+    start = end;
+  }
+  if (found.length <= MOST_ARCS) return found;
+  const width = values.length / SPOKES;
+  const spoke = (_, index) => choose(values.slice(index * width, (index + 1) * width)) ?? NOTHING;
+  return arcs(Array.from({ length: SPOKES }, spoke));
+}
