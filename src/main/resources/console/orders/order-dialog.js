@@ -84,7 +84,7 @@ class OrderDialog extends View {
   async #confirm() {
     this.step = { ...this.step, sending: true };
     try {
-      await send(this.order, this.member);
+      await send(this.order, this.member, { timeout: "25s" });
       const takenAt = Date.now();
       await cluster.refresh();
       this.step = { takenAt };
