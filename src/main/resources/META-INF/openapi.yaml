@@ -513,14 +513,38 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/whoami:
+    get:
+      operationId: getCaller
+      tags: [Cluster]
+      summary: Show who the client is, and what it may do
+      description: Any token with a role may ask. A client without a token gets 401 if it may do nothing.
+      responses:
+        '200':
+          description: The client.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Caller'}
+              example:
+                name: shop
+                tokensRequired: true
+                grants: [{role: writer, prefix: orders/}]
+                expires: '2027-01-01T00:00:00Z'
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
   /v1/cluster/ring:
     get:
       operationId: getRing
       tags: [Cluster]
-      summary: List the voters of each partition
+      summary: List the voters and the health of each partition
       description: |
         According to the cluster map of the answering node. Each node is listed once in `members`; the
         other fields name a node by its position in that list, from 0.
+        The answer has an ETag, and is compressed for clients that accept gzip.
       responses:
         '200':
           description: The ring.
@@ -545,6 +569,13 @@ paths:
                     share: 1.0
                 voters: [[0], [0]]
                 moving: {}
+                conditions: [fullyReplicated, unverified, underReplicated, unavailable]
+                health: [0, 0]
+        '304':
+          description: The ring still has the ETag that If-None-Match names.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
@@ -636,6 +667,9 @@ paths:
                 copies: 3071
                 total: 12288
                 bytes: 19200000
+                keys: 47000
+                moves:
+                  - {partition: 0, from: [node-1], to: [node-4]}
                 peakToMean: {before: 1.0, after: 1.0146}
                 members:
                   - {name: node-1, before: 4096, after: 3051}
@@ -715,6 +749,12 @@ paths:
         has a majority. The member must not be needed for writes because another disk is full. The stop is
         then reserved for 30 s, or until the member is back: during this time no second needed member may
         stop. This request does not stop the member; send SIGTERM for that.
+      parameters:
+        - name: dry-run
+          in: query
+          description: Answers at once whether a stop would be safe now, and reserves nothing.
+          schema: {type: boolean}
+          x-sample: true
       responses:
         '204':
           description: The member can be stopped now.
@@ -1612,10 +1652,27 @@ components:
             null if not known.
           type: [boolean, 'null']
         deleted: {type: boolean, description: Whether it holds a tombstone.}
+    Caller:
+      description: A client, and what it may do.
+      type: object
+      required: [name, tokensRequired, grants, expires]
+      properties:
+        name: {type: [string, 'null'], description: The name of its token; null without one.}
+        tokensRequired: {type: boolean, description: Whether the node has tokens or an identity provider.}
+        grants:
+          description: Its roles.
+          type: array
+          items:
+            type: object
+            required: [role, prefix]
+            properties:
+              role: {type: string, enum: [reader, writer, operator], description: Each includes those before it.}
+              prefix: {type: string, description: The keys that the role is for; empty for all.}
+        expires: {type: [string, 'null'], description: When the token ends (RFC 3339); null if it names no end.}
     Ring:
       description: The voters of each partition.
       type: object
-      required: [epoch, partitions, replication, members, voters, moving]
+      required: [epoch, partitions, replication, members, voters, moving, conditions, health]
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         partitions: {type: integer, description: How many there are.}
@@ -1633,6 +1690,14 @@ components:
           description: For each partition that is moving, by its number, the positions of its new voters.
           type: object
           additionalProperties: {type: array, items: {type: integer}}
+        conditions:
+          description: The states that a partition can be in, from best to worst.
+          type: array
+          items: {type: string}
+        health:
+          description: For each partition, by its number, the position of its state in `conditions`.
+          type: array
+          items: {type: integer}
     PartitionKeys:
       description: One page of a partition's keys.
       type: object
@@ -1685,7 +1750,7 @@ components:
     Preview:
       description: What a change would move.
       type: object
-      required: [epoch, partitions, copies, total, bytes, peakToMean, members]
+      required: [epoch, partitions, copies, total, bytes, keys, moves, peakToMean, members]
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map that this is computed from.}
         partitions: {type: integer, description: How many partitions would get a new voter.}
@@ -1695,6 +1760,20 @@ components:
           description: About how many bytes would be copied; null if not known.
           type: [integer, 'null']
           format: int64
+        keys:
+          description: About how many keys would be copied; null if not known.
+          type: [integer, 'null']
+          format: int64
+        moves:
+          description: The partitions that would get a new voter, in their order.
+          type: array
+          items:
+            type: object
+            required: [partition, from, to]
+            properties:
+              partition: {type: integer, description: Its number.}
+              from: {type: array, items: {type: string}, description: The members that would lose their copy.}
+              to: {type: array, items: {type: string}, description: The members that would get one.}
         peakToMean:
           description: The largest number of partitions on a member, divided by the mean.
           type: object

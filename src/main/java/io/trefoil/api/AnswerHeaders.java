@@ -1,6 +1,8 @@
 package io.trefoil.api;
 
 import io.trefoil.api.access.AllowedSites;
+import io.trefoil.api.access.Callers;
+import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.runtime.NodeFacade;
@@ -48,6 +50,7 @@ final class AnswerHeaders {
     HttpServerResponse response = http.response();
     response.putHeader(HttpHeaders.DATE, HttpDate.now());
     addLength(http.request());
+    BrowserPolicy.protect(response.headers(), Callers.find(http).isPresent());
     sites.addHeaders(http.request(), response.headers());
     boolean hasNoEnd = response.isChunked() && http.request().version() == HttpVersion.HTTP_1_0;
     if (isBodyMissing(http) || hasNoEnd) {

@@ -1,8 +1,10 @@
 package io.trefoil.api;
 
+import io.trefoil.api.access.CallerResource;
 import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.api.cluster.OperatorResource;
 import io.trefoil.api.cluster.PreviewResource;
+import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
@@ -27,6 +29,7 @@ enum ApiEndpoint {
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
   REPLICATION(ClusterResource.ROOT + "/replication", "POST", Need.of(Role.OPERATOR)),
   COUNCIL(ClusterResource.ROOT + "/council:force", "POST", Need.of(Role.OPERATOR)),
+  WHOAMI(CallerResource.PATH, "GET, HEAD", Need.of(Role.READER)),
   /// The keys of partitions, and every unknown path: the router may read it differently.
   OTHER("/*", "GET, HEAD", Need.of(Role.OPERATOR));
 
@@ -60,7 +63,7 @@ enum ApiEndpoint {
 
   /// Whether a normalised path needs no token: health, metrics and static files.
   static boolean isOpen(String path) {
-    return path.startsWith("/q/");
+    return path.startsWith("/q/") || ConsolePage.has(path);
   }
 
   /// Whether a normalised path is that of a static file, whoever serves it.

@@ -5,6 +5,7 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.cluster.ClusterResource;
+import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.ProblemAnswers;
@@ -182,6 +183,8 @@ public class RequestFilter {
     try {
       if (ApiEndpoint.isFile(http.normalizedPath())) {
         unreadAnswers.admitFile(http);
+      } else {
+        BrowserPolicy.checkDestination(http.request());
       }
     } catch (ProblemException refusal) {
       ProblemAnswers.refuse(http.response(), refusal.problem());
@@ -201,6 +204,7 @@ public class RequestFilter {
   private void answerAndClose(RoutingContext http, Problem problem) {
     HttpConnection connection = http.request().connection();
     closing.add(connection);
+    BrowserPolicy.protect(http.response().headers(), false);
     http.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     http.response().putHeader(HttpHeaders.DATE, HttpDate.now());
     http.addEndHandler(_ -> connection.close());

@@ -1,6 +1,8 @@
 package io.trefoil.api;
 
+import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.ProblemAnswers;
+import io.trefoil.api.http.RequestCheck;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemKind;
@@ -11,8 +13,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 
-/// Answers requests for `/`. People see which node this is and where to go on. Load balancers that
-/// check a server with `OPTIONS /`, such as HAProxy, learn whether the node is ready.
+/// Answers requests for `/`. Browsers are sent to the console. Programs see which node this is and
+/// where to go on. Load balancers that check a server with `OPTIONS /`, such as HAProxy, learn
+/// whether the node is ready.
 final class RootPage {
 
   private static final String ALLOWED = "GET, HEAD, OPTIONS";
@@ -32,6 +35,11 @@ final class RootPage {
       return;
     }
     if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
+      response.putHeader(HttpHeaders.VARY, "Accept, User-Agent");
+      if (wantsPage(request)) {
+        ConsolePage.redirect(response);
+        return;
+      }
       Buffer body = Buffer.buffer(links().encodePrettily() + "\n");
       response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
@@ -39,6 +47,13 @@ final class RootPage {
       return;
     }
     ProblemAnswers.refuseMethod(request, ALLOWED);
+  }
+
+  /// Accept alone does not tell: older Javas ask for HTML, too.
+  private static boolean wantsPage(HttpServerRequest request) {
+    return RequestCheck.isBrowser(request.headers())
+        && request.headers().getAll(HttpHeaders.ACCEPT).stream()
+            .anyMatch(types -> types.contains("text/html"));
   }
 
   private void answerCheck(HttpServerResponse response) {
@@ -58,6 +73,7 @@ final class RootPage {
         .put("cluster", "/v1/cluster")
         .put("health", "/q/health/ready")
         .put("metrics", "/q/metrics")
+        .put("console", ConsolePage.ROOT + "/")
         .put("documentation", "/q/swagger-ui");
   }
 }

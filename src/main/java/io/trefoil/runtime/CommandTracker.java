@@ -61,11 +61,16 @@ public final class CommandTracker implements NodeListener {
   ///
   /// @param partition also asks which nodes have a complete copy of this partition; below 0 for
   ///   none
+  /// @param withConditions also asks for the condition of each partition
   /// @param millis how long to wait for an answer
   /// @param onEnd takes the answer, once; empty if none came in time
-  public void survey(int partition, long millis, Consumer<Optional<Event.Surveyed>> onEnd) {
+  public void survey(
+      int partition,
+      boolean withConditions,
+      long millis,
+      Consumer<Optional<Event.Surveyed>> onEnd) {
     submit(
-        number -> new Command.Survey(number, partition),
+        number -> new Command.Survey(number, partition, withConditions),
         millis,
         event ->
             onEnd.accept(

@@ -237,6 +237,13 @@ public class NodeFacade {
     return command(number -> new Command.SetReplication(number, copies), millis);
   }
 
+  /// Asks once whether the cluster could do without a member now. Nothing is reserved.
+  ///
+  /// @param millis how long to wait for the steward
+  public Uni<CommandResult> checkStop(String name, long millis) {
+    return command(number -> new Command.PrepareStop(number, name, true), millis);
+  }
+
   /// Waits until the cluster can do without a member for a while.
   ///
   /// @param millis how long to wait; then the result says what is missing

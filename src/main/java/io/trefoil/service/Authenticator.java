@@ -14,6 +14,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -79,7 +80,12 @@ public final class Authenticator {
     long now = System.currentTimeMillis();
     long end = expiry != null && expiry * 1_000 > now ? expiry * 1_000 : now + TRUSTED_MILLIS;
     return new Caller(
-        Caller.Realm.PROVIDER, rights, origin, () -> System.currentTimeMillis() < end, log);
+        Caller.Realm.PROVIDER,
+        rights,
+        origin,
+        () -> System.currentTimeMillis() < end,
+        log,
+        Optional.ofNullable(expiry).map(Instant::ofEpochSecond));
   }
 
   /// The token is looked up again only after the file has changed.

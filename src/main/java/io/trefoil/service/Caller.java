@@ -2,8 +2,12 @@ package io.trefoil.service;
 
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.Need;
 import io.vertx.core.net.SocketAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +20,7 @@ public final class Caller {
   private final AccessLog log;
   private final String client;
   private final Realm realm;
+  private final Optional<Instant> expires;
 
   /// Who gave a caller its name. The same name in two realms is two callers.
   enum Realm {
@@ -31,6 +36,17 @@ public final class Caller {
 
   Caller(
       Realm realm, ClientRights rights, Origin origin, BooleanSupplier isCurrent, AccessLog log) {
+    this(realm, rights, origin, isCurrent, log, Optional.empty());
+  }
+
+  Caller(
+      Realm realm,
+      ClientRights rights,
+      Origin origin,
+      BooleanSupplier isCurrent,
+      AccessLog log,
+      Optional<Instant> expires) {
+    this.expires = expires;
     this.realm = realm;
     this.rights = rights;
     this.origin = origin;
@@ -43,6 +59,21 @@ public final class Caller {
   /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.
   public String name() {
     return rights.name();
+  }
+
+  /// Whether its rights come from a token.
+  public boolean hasToken() {
+    return realm != Realm.ANONYMOUS;
+  }
+
+  /// What it may do.
+  public List<Grant> grants() {
+    return rights.grants();
+  }
+
+  /// When its token ends; empty if it names no end.
+  public Optional<Instant> expires() {
+    return expires;
   }
 
   /// What limits count as one client: callers with the same name and realm, and those without a

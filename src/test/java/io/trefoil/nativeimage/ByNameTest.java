@@ -36,7 +36,10 @@ class ByNameTest {
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).
           "api.cluster.OperatorResource.member -> Response.accepted",
+          // Annotated (JsonAnswersTest).
+          "api.cluster.ClusterResource.bodyOf -> ObjectMapper.writeValueAsBytes",
           // Bytes.
+          "api.http.SharedBody.response -> Response.ok",
           "api.http.ProblemAnswers.response -> ResponseBuilder.entity",
           "api.kv.BatchResource.response -> Response.ok",
           // Maps and lists.
@@ -48,8 +51,8 @@ class ByNameTest {
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
           "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
-          // Quarkus registers these files (PackagedIT).
-          "api.description.SwaggerPage.read -> Class.getResourceAsStream",
+          // Registered by Quarkus (PackagedIT) and in reachability-metadata.json (ConsoleIT).
+          "api.http.PackagedFiles.read -> Class.getResourceAsStream",
           // The builder runs the feature, which registers the library (RocksMetadataTest).
           "storage.rocks.RocksLibraryFeature.beforeAnalysis -> ClassLoader.getResourceAsStream",
           "storage.rocks.RocksLibrary.packaged -> ClassLoader.getResource");

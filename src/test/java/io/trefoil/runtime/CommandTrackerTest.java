@@ -43,11 +43,11 @@ class CommandTrackerTest {
       List<Notice> given = new ArrayList<>();
       CommandTracker commands = new CommandTracker(vertx, given::add, 0);
       for (int i = 0; i < CommandTracker.MAX_PENDING; i++) {
-        commands.survey(-1, LONG_MILLIS, _ -> {});
+        commands.survey(-1, false, LONG_MILLIS, _ -> {});
       }
       CompletableFuture<Optional<Event.Surveyed>> answer = new CompletableFuture<>();
 
-      commands.survey(-1, LONG_MILLIS, answer::complete);
+      commands.survey(-1, false, LONG_MILLIS, answer::complete);
 
       assertEquals(Optional.empty(), answer.join());
       assertEquals(CommandTracker.MAX_PENDING, given.size());

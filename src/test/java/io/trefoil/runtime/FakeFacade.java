@@ -271,6 +271,11 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
+  public Uni<CommandResult> checkStop(String name, long millis) {
+    return command("check-stop " + name + " " + millis);
+  }
+
+  @Override
   public Uni<CommandResult> prepareStop(String name, long millis) {
     return command("prepare-stop " + name + " " + millis);
   }

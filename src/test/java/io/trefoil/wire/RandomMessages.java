@@ -15,6 +15,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -401,13 +402,18 @@ public final class RandomMessages {
       case MapMessage.Order _ ->
           new MapMessage.Answered(values.count(1), values.maybe(() -> "no: " + values.text(99)));
       case MapMessage.Answered _ ->
-          new MapMessage.MayStop(values.count(1), values.text(99), values.bits());
+          new MapMessage.MayStop(
+              values.count(1), values.text(99), values.bits(), values.bits() < 0);
       case MapMessage.MayStop _ -> new MapMessage.Replicate(values.count(1), 5, values.bits());
       case MapMessage.Replicate _ ->
-          new MapMessage.Survey(values.count(1), values.partitionOrNone());
+          new MapMessage.Survey(values.count(1), values.partitionOrNone(), values.bits() < 0);
       case MapMessage.Survey _ ->
           new MapMessage.Surveyed(
-              values.count(1), values.nodeUsages(), values.nodes(), values.nodes());
+              values.count(1),
+              values.nodeUsages(),
+              values.nodes(),
+              values.nodes(),
+              List.of(PartitionCondition.values()));
       case MapMessage.Surveyed _ -> new MapMessage.Pull(values.count(0), values.bits());
     };
   }

@@ -1,20 +1,29 @@
 package io.trefoil.api.cluster;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.http.SharedBody;
 import io.trefoil.core.model.Key;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.view.RingView;
 import io.trefoil.service.KeyService;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 
 /// The cluster as the answering node sees it: members, ring, and the replicas of a key.
 @Singleton
@@ -32,10 +41,15 @@ public class ClusterResource {
 
   private final NodeFacade node;
   private final KeyService service;
+  private final ObjectMapper json;
+
+  /// The last ring that was sent. It is large, seldom changes, and consoles keep asking for it.
+  private volatile Map.Entry<RingView, SharedBody> lastRing;
 
   /// The cluster, as this node sees it.
   @Inject
-  ClusterResource(NodeFacade node, KeyService service) {
+  ClusterResource(NodeFacade node, KeyService service, ObjectMapper json) {
+    this.json = json;
     this.service = service;
     this.node = node;
   }
@@ -46,11 +60,27 @@ public class ClusterResource {
     return node.cluster().map(ClusterAnswer::of);
   }
 
-  /// Returns the voters of each partition.
+  /// Returns the voters and the health of each partition, as a [RingAnswer].
   @GET
   @Path("ring")
-  public Uni<RingAnswer> ring() {
-    return node.ring().map(RingAnswer::of);
+  @Produces(MediaType.APPLICATION_JSON)
+  public Uni<Response> ring(@Context RoutingContext http) {
+    return node.ring().map(view -> bodyOf(view).response(http.request()));
+  }
+
+  private SharedBody bodyOf(RingView view) {
+    var last = lastRing;
+    if (last != null && last.getKey().equals(view)) {
+      return last.getValue();
+    }
+    try {
+      var body =
+          new SharedBody(MediaType.APPLICATION_JSON, json.writeValueAsBytes(RingAnswer.of(view)));
+      lastRing = Map.entry(view, body);
+      return body;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// Returns the partition of a key, and what each of its replicas stores.

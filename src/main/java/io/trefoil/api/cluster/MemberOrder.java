@@ -17,9 +17,11 @@ import java.util.stream.Collectors;
 /// @param name the member's name, decoded
 /// @param verb what to do with the member
 /// @param timeoutMillis how long to wait until it is done
-record MemberOrder(String name, Verb verb, long timeoutMillis) {
+/// @param isDryRun whether it only asks if a stop would be safe
+record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun) {
 
   private static final String TIMEOUT = "timeout";
+  private static final String DRY_RUN = "dry-run";
   static final long DEFAULT_MILLIS = 8_000;
 
   /// The possible orders.
@@ -49,7 +51,10 @@ record MemberOrder(String name, Verb verb, long timeoutMillis) {
             .filter(one -> JsonFormat.label(one).equals(word))
             .findFirst()
             .orElseThrow(() -> noSuchPath(target));
-    return new MemberOrder(decode(rest.substring(1, colon)), verb, timeout(target));
+    List<String> known = verb == Verb.PREPARE_STOP ? List.of(TIMEOUT, DRY_RUN) : List.of(TIMEOUT);
+    var query = QueryParameters.parse(target.query(), known);
+    return new MemberOrder(
+        decode(rest.substring(1, colon)), verb, timeout(query), query.flag(DRY_RUN));
   }
 
   private static String decode(String text) {
@@ -61,8 +66,8 @@ record MemberOrder(String name, Verb verb, long timeoutMillis) {
     }
   }
 
-  private static long timeout(RequestTarget target) {
-    String text = QueryParameters.parse(target.query(), List.of(TIMEOUT)).values().get(TIMEOUT);
+  private static long timeout(QueryParameters query) {
+    String text = query.values().get(TIMEOUT);
     return text == null ? DEFAULT_MILLIS : Timeout.parseMillis("The query parameter timeout", text);
   }
 

@@ -69,7 +69,9 @@ public class OperatorResource {
           requireDone(node.giveUp(name, millis), ProblemKind.MEMBER_NEEDED)
               .map(_ -> Response.noContent().build());
       case PREPARE_STOP ->
-          requireDone(node.prepareStop(name, millis), ProblemKind.NOT_SAFE_TO_STOP)
+          requireDone(
+                  order.isDryRun() ? node.checkStop(name, millis) : node.prepareStop(name, millis),
+                  ProblemKind.NOT_SAFE_TO_STOP)
               .map(_ -> Response.noContent().build());
     };
   }

@@ -13,6 +13,8 @@ import java.util.List;
 /// @param bytes about how many bytes the new copies have; null if unknown
 /// @param peakToMean the largest number of partitions on a member, divided by the mean
 /// @param members how many partitions each member would store, in order of name
+/// @param keys about how many keys would be copied; null if unknown
+/// @param moves the partitions that would get a new voter, in their order
 public record PreviewAnswer(
     long epoch,
     int partitions,
@@ -20,7 +22,9 @@ public record PreviewAnswer(
     int total,
     Long bytes,
     PeakToMean peakToMean,
-    List<PreviewView.Share> members) {
+    List<PreviewView.Share> members,
+    Long keys,
+    List<PreviewView.Move> moves) {
 
   /// How evenly partitions are distributed; 1 is perfect.
   ///
@@ -39,6 +43,8 @@ public record PreviewAnswer(
         new PeakToMean(
             JsonFormat.rounded(view.peakToMeanBefore()),
             JsonFormat.rounded(view.peakToMeanAfter())),
-        view.shares());
+        view.shares(),
+        view.keys().orElse(null),
+        view.moves());
   }
 }

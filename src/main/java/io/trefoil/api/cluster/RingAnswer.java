@@ -1,5 +1,6 @@
 package io.trefoil.api.cluster;
 
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.service.problem.JsonFormat;
 import java.util.List;
@@ -14,13 +15,18 @@ import java.util.Map;
 /// @param members in order of id
 /// @param voters for each partition, the indexes of its voters in ring order
 /// @param moving for each moving partition, the indexes of its next voters
+/// @param conditions the states that a partition can be in, from best to worst
+/// @param health for each partition, an index into `conditions`
+@RegisterForReflection
 public record RingAnswer(
     long epoch,
     int partitions,
     int replication,
     List<Member> members,
     List<List<Integer>> voters,
-    Map<Integer, List<Integer>> moving) {
+    Map<Integer, List<Integer>> moving,
+    List<String> conditions,
+    List<Integer> health) {
 
   /// The part of the ring that one member stores.
   ///
@@ -32,6 +38,7 @@ public record RingAnswer(
   /// @param primaries for how many partitions it is the first voter, once all moves are complete
   /// @param replicas for how many partitions it votes, once all moves are complete
   /// @param share its fraction of all copies, 0 to 1, rounded to four decimal places
+  @RegisterForReflection
   public record Member(
       String name,
       String id,
@@ -63,6 +70,8 @@ public record RingAnswer(
         view.replication(),
         view.members().stream().map(Member::of).toList(),
         view.voters(),
-        view.moving());
+        view.moving(),
+        List.of("fullyReplicated", "unverified", "underReplicated", "unavailable"),
+        view.health().stream().map(Enum::ordinal).toList());
   }
 }

@@ -132,7 +132,8 @@ public final class RequestCheck {
     return host == null && request.authority() != null ? request.authority().toString() : host;
   }
 
-  private static boolean isBrowser(MultiMap headers) {
+  /// Whether the headers of a request are those of a browser.
+  public static boolean isBrowser(MultiMap headers) {
     String agent = headers.get(HttpHeaders.USER_AGENT);
     return headers.contains(HttpHeaders.ORIGIN) || agent != null && agent.startsWith("Mozilla/");
   }

@@ -62,7 +62,6 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
       return Buffer.buffer(0);
     }
     Value value = record.value().orElseThrow();
-    sandbox();
     http.response()
         .putHeader(HttpHeaders.CONTENT_TYPE, value.contentType())
         .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(value.bytes().length));
@@ -77,14 +76,6 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
     if (record.expiresAtMillis() != 0) {
       response.putHeader(EXPIRES, Instant.ofEpochMilli(record.expiresAtMillis()).toString());
     }
-  }
-
-  /// Forbids browsers to guess the type of a value and to run scripts in it. A script would have
-  /// the rights of the web console, which has the same origin.
-  private void sandbox() {
-    http.response()
-        .putHeader("X-Content-Type-Options", "nosniff")
-        .putHeader("Content-Security-Policy", "sandbox");
   }
 
   private static ProblemException notFound() {

@@ -166,7 +166,8 @@ final class LocalRun {
     return List.of(
         "",
         "data     " + plan.folder() + "  (kept; --fresh deletes it)",
-        "browse   " + first + "/q/swagger-ui",
+        "console  " + first + "/console/",
+        "API      " + first + "/q/swagger-ui",
         "try      curl -X PUT -H 'Content-Type: text/plain' -d hello " + first + "/v1/kv/greeting",
         "         curl " + last + "/v1/kv/greeting",
         "         trefoil get greeting" + (isDefault(plan) ? "" : " -e " + plan.endpoints()),

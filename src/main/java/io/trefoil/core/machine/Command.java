@@ -36,12 +36,21 @@ public sealed interface Command {
 
   /// Asks whether a member may be stopped for a while. A yes is valid for some time. Two members
   /// that are needed together do not both get one.
-  record PrepareStop(long number, String name) implements OfSteward {}
+  ///
+  /// @param isDryRun whether a yes only informs, and reserves nothing
+  record PrepareStop(long number, String name, boolean isDryRun) implements OfSteward {
+
+    /// Asks for the permission.
+    public PrepareStop(long number, String name) {
+      this(number, name, false);
+    }
+  }
 
   /// Asks how much every node stores, and which nodes have a complete copy of a partition.
   ///
   /// @param partition the partition; below 0 for none
-  record Survey(long number, int partition) implements OfSteward {}
+  /// @param withConditions also asks for the condition of each partition
+  record Survey(long number, int partition, boolean withConditions) implements OfSteward {}
 
   /// Asks which keys have a value.
   ///

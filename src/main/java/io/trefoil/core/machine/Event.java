@@ -6,6 +6,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.OperationKind;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
@@ -65,8 +66,13 @@ public sealed interface Event {
   /// @param nodeUsages how much every node stores that has reported recently
   /// @param complete the nodes with a complete copy of the partition; empty without one
   /// @param outdated the nodes that came back with an earlier copy of their disk
+  /// @param conditions of each partition; empty unless they were asked for and are known
   record Surveyed(
-      long number, List<NodeUsage> nodeUsages, List<NodeId> complete, List<NodeId> outdated)
+      long number,
+      List<NodeUsage> nodeUsages,
+      List<NodeId> complete,
+      List<NodeId> outdated,
+      List<PartitionCondition> conditions)
       implements Event {}
 
   /// One page of a listing. Each key is shown as it was at some moment of the listing. It can have

@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.NodeSettings;
@@ -29,6 +30,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -55,6 +57,9 @@ final class CallHandler {
   /// The calls that wait for a description of the cluster. All get the same one, which is made
   /// after the last call arrived.
   private final List<Consumer<Object>> viewers = new ArrayList<>();
+
+  /// The same for the ring.
+  private final List<Consumer<Object>> ringViewers = new ArrayList<>();
 
   private RingView ring = RingView.NONE;
   private boolean departed;
@@ -83,6 +88,32 @@ final class CallHandler {
     waiting.forEach(viewer -> viewer.accept(view));
   }
 
+  /// Only the council knows the copies. It need not be asked while it reports that all is well.
+  private void describeRing(Consumer<Object> answer) {
+    ringViewers.add(answer);
+    var summary = node.maps().summary();
+    if (node.map().filter(map -> !summary.isStableIn(map.epoch())).isEmpty()) {
+      tellRingViewers(Collections.nCopies(summary.total(), PartitionCondition.FULLY_REPLICATED));
+    } else if (ringViewers.size() == 1) {
+      commands.survey(
+          -1,
+          true,
+          SURVEY_MILLIS,
+          told -> tellRingViewers(told.map(Event.Surveyed::conditions).orElse(List.of())));
+    }
+  }
+
+  private void tellRingViewers(List<PartitionCondition> reported) {
+    List<Consumer<Object>> waiting = List.copyOf(ringViewers);
+    ringViewers.clear();
+    RingView view =
+        node.map()
+            .map(this::ringOf)
+            .orElse(RingView.NONE)
+            .withHealth(reported, node.membership()::isReachable);
+    waiting.forEach(viewer -> viewer.accept(view));
+  }
+
   /// The ring changes only with the map, and takes long to describe.
   private RingView ringOf(ClusterMap map) {
     if (ring.epoch() != map.epoch()) {
@@ -101,8 +132,7 @@ final class CallHandler {
           survey(-1, this::tellViewers);
         }
       }
-      case NodeCall.DescribeRing() ->
-          answer.accept(node.map().map(this::ringOf).orElse(RingView.NONE));
+      case NodeCall.DescribeRing() -> describeRing(answer);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.ListKeys list -> list(list, answer);
       case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->
@@ -141,7 +171,7 @@ final class CallHandler {
   /// Without a map there is no steward to ask.
   private void survey(int partition, Consumer<Optional<Event.Surveyed>> onEnd) {
     if (node.map().isPresent()) {
-      commands.survey(partition, SURVEY_MILLIS, onEnd);
+      commands.survey(partition, false, SURVEY_MILLIS, onEnd);
     } else {
       onEnd.accept(Optional.empty());
     }

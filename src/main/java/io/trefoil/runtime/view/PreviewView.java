@@ -9,8 +9,11 @@ import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /// What a change of members would move, for `POST /v1/cluster:preview`.
 ///
@@ -23,6 +26,8 @@ import java.util.Optional;
 /// @param peakToMeanAfter the same afterwards
 /// @param shares how many partitions each member would have, in order of name
 /// @param refusal why the order would be refused, as part of a sentence; empty if it would not
+/// @param keys about how many keys would be copied; empty like `bytes`
+/// @param moves the partitions that would get a new voter, in their order
 public record PreviewView(
     long epoch,
     int partitions,
@@ -32,11 +37,24 @@ public record PreviewView(
     double peakToMeanBefore,
     double peakToMeanAfter,
     List<Share> shares,
-    Optional<String> refusal) {
+    Optional<String> refusal,
+    Optional<Long> keys,
+    List<Move> moves) {
 
   /// There is no preview: no map, no member of the leaver's name, or one of the joiner's name.
   public static final PreviewView NONE =
-      new PreviewView(0, 0, 0, 0, Optional.empty(), 0, 0, List.of(), Optional.empty());
+      new PreviewView(
+          0,
+          0,
+          0,
+          0,
+          Optional.empty(),
+          0,
+          0,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of());
 
   private static final Address NO_ADDRESS = new Address("0.0.0.0", 0);
 
@@ -89,27 +107,43 @@ public record PreviewView(
         preview.partitions(),
         preview.copies(),
         preview.total(),
-        bytes(map, preview.copies(), nodeUsages),
+        estimate(map, preview.copies(), nodeUsages, NodeUsage::bytes),
         peakToMean(preview.shares()),
         preview.peakToMean(),
         preview.shares().stream()
             .map(s -> new Share(s.member().name(), s.before(), s.after()))
             .sorted(Comparator.comparing(Share::name))
             .toList(),
-        refusal);
+        refusal,
+        estimate(map, preview.copies(), nodeUsages, NodeUsage::keys),
+        moves(preview));
+  }
+
+  private static List<Move> moves(Preview preview) {
+    Map<NodeId, String> names = new HashMap<>();
+    preview.shares().forEach(share -> names.put(share.member().id(), share.member().name()));
+    return preview.moves().stream()
+        .map(
+            move ->
+                new Move(
+                    move.partition(),
+                    move.from().stream().map(names::get).toList(),
+                    move.to().stream().map(names::get).toList()))
+        .toList();
   }
 
   /// Estimates from the mean size of a copy.
-  private static Optional<Long> bytes(ClusterMap map, int copies, List<NodeUsage> nodeUsages) {
+  private static Optional<Long> estimate(
+      ClusterMap map, int copies, List<NodeUsage> nodeUsages, ToLongFunction<NodeUsage> size) {
     List<NodeId> reported = nodeUsages.stream().map(NodeUsage::node).toList();
     long copiesNow =
         map.replicaSets().stream()
             .mapToLong(set -> set.all().stream().filter(reported::contains).count())
             .sum();
-    long bytes = nodeUsages.stream().mapToLong(NodeUsage::bytes).sum();
+    long all = nodeUsages.stream().mapToLong(size).sum();
     return copiesNow == 0
         ? Optional.empty()
-        : Optional.of(Math.round((double) bytes / copiesNow * copies));
+        : Optional.of(Math.round((double) all / copiesNow * copies));
   }
 
   private static double peakToMean(List<Preview.Share> shares) {
@@ -126,6 +160,12 @@ public record PreviewView(
   /// @param before how many partitions the ring gives it now
   /// @param after how many partitions the ring would give it afterwards
   public record Share(String name, int before, int after) {}
+
+  /// The change of one partition.
+  ///
+  /// @param from the names of the members that would lose their copy
+  /// @param to the names of those that would get one
+  public record Move(int partition, List<String> from, List<String> to) {}
 
   /// A change of members.
   public sealed interface Change {

@@ -3,12 +3,15 @@ package io.trefoil.runtime.view;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.ClusterView.Standing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The voters of each partition in one cluster map, for `GET /v1/cluster/ring`.
@@ -18,17 +21,19 @@ import java.util.stream.IntStream;
 /// @param members in order of node id
 /// @param voters for each partition its voters in ring order, as indexes into `members`
 /// @param moving for each moving partition its future voters, as indexes into `members`
+/// @param health the condition of each partition
 public record RingView(
     long epoch,
     int replication,
     List<Share> members,
     List<List<Integer>> voters,
-    Map<Integer, List<Integer>> moving) {
+    Map<Integer, List<Integer>> moving,
+    List<PartitionCondition> health) {
 
   /// Without a map there is no ring.
-  public static final RingView NONE = new RingView(0, 0, List.of(), List.of(), Map.of());
+  public static final RingView NONE = new RingView(0, 0, List.of(), List.of(), Map.of(), List.of());
 
-  /// The ring of a map.
+  /// The ring of a map, still without its health.
   public static RingView of(ClusterMap map) {
     Map<NodeId, Integer> indexes = new HashMap<>();
     map.members().forEach(member -> indexes.put(member.id(), indexes.size()));
@@ -44,7 +49,36 @@ public record RingView(
         map.replication(),
         shares(map, indexes),
         map.replicaSets().stream().map(set -> indexes(set.old(), indexes)).toList(),
-        moving);
+        moving,
+        List.of());
+  }
+
+  /// The same ring with the condition of each partition.
+  ///
+  /// @param reported what the council says. If it is empty, only the voters that are alive count
+  public RingView withHealth(List<PartitionCondition> reported, Predicate<NodeId> isAlive) {
+    List<PartitionCondition> conditions =
+        reported.size() == voters.size()
+            ? reported
+            : IntStream.range(0, voters.size())
+                .mapToObj(partition -> estimate(partition, isAlive))
+                .toList();
+    return new RingView(epoch, replication, members, voters, moving, conditions);
+  }
+
+  private PartitionCondition estimate(int partition, Predicate<NodeId> isAlive) {
+    List<NodeId> now = ids(voters.get(partition));
+    List<NodeId> next = ids(moving.getOrDefault(partition, voters.get(partition)));
+    if (!PartitionCounts.hasQuorum(now, isAlive) || !PartitionCounts.hasQuorum(next, isAlive)) {
+      return PartitionCondition.UNAVAILABLE;
+    }
+    return now.stream().allMatch(isAlive)
+        ? PartitionCondition.UNVERIFIED
+        : PartitionCondition.UNDER_REPLICATED;
+  }
+
+  private List<NodeId> ids(List<Integer> indexes) {
+    return indexes.stream().map(index -> members.get(index).id()).toList();
   }
 
   private static List<Integer> indexes(List<NodeId> nodes, Map<NodeId, Integer> indexes) {

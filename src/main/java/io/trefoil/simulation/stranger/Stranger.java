@@ -93,7 +93,7 @@ public record Stranger(String cluster, Peer member, String name, long run) {
     return Stream.of(
             new MapMessage.Order(LATER, name, Standing.LEAVING, 1),
             new MapMessage.Order(LATER + 1, name, Standing.LOST, 0),
-            new MapMessage.MayStop(LATER + 2, name, 1),
+            new MapMessage.MayStop(LATER + 2, name, 1, false),
             new MapMessage.Replicate(LATER + 3, ClusterMap.HIGH_REPLICATION, 1))
         .map(Message.OfMap::new)
         .map(this::envelope)

@@ -3,6 +3,7 @@ package io.trefoil.api.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
@@ -25,7 +26,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /// Quarkus registers for reflection what the methods of resources return, and what that is made of;
-/// a native executable can write nothing else as JSON. So whatever is written must be among it.
+/// a native executable can write nothing else as JSON. So whatever is written must be among it, or
+/// be annotated.
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class JsonAnswersTest extends ApiTest {
@@ -39,12 +41,24 @@ class JsonAnswersTest extends ApiTest {
     node.show(ExampleViews.CLUSTER);
     request().get("/v1/cluster").then().statusCode(200);
     request().post("/v1/cluster/members/node-b:decommission").then().statusCode(202);
+    request().get("/v1/whoami").then().statusCode(200);
     node.show(ExampleViews.RING);
     request().get("/v1/cluster/ring").then().statusCode(200);
     node.show(ExampleViews.KEY);
     request().get("/v1/cluster/keys/a").then().statusCode(200);
     node.show(
-        new PreviewView(7, 9, 10, 48, Optional.empty(), 1, 1, List.of(SHARE), Optional.empty()));
+        new PreviewView(
+            7,
+            9,
+            10,
+            48,
+            Optional.empty(),
+            1,
+            1,
+            List.of(SHARE),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(new PreviewView.Move(3, List.of("node-a"), List.of("node-d")))));
     request().body("{\"leave\": \"node-b\"}").post("/v1/cluster:preview").then().statusCode(200);
     node.show(new KeysView(16, Optional.empty(), List.of(), Optional.empty()));
     request().get("/v1/cluster/partitions/3/keys").then().statusCode(200);
@@ -54,6 +68,9 @@ class JsonAnswersTest extends ApiTest {
   private static Set<String> returned() throws ClassNotFoundException {
     Set<String> names = new TreeSet<>();
     for (var resource : new ClassFileImporter().importPackages("io.trefoil.api")) {
+      if (resource.isRecord() && resource.isAnnotatedWith(RegisterForReflection.class)) {
+        names.add(resource.getName());
+      }
       if (resource.isAnnotatedWith(Path.class)) {
         for (Method method : Class.forName(resource.getName()).getDeclaredMethods()) {
           if (Modifier.isPublic(method.getModifiers())) {

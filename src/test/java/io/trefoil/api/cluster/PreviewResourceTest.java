@@ -37,6 +37,10 @@ class PreviewResourceTest extends ApiTest {
         .body("copies", equalTo(10))
         .body("total", equalTo(48))
         .body("bytes", equalTo(4096))
+        .body("keys", equalTo(512))
+        .body("moves.partition", contains(3))
+        .body("moves[0].from", contains("node-a"))
+        .body("moves[0].to", contains("node-d"))
         .body("peakToMean.before", equalTo(1.0f))
         .body("peakToMean.after", equalTo(1.2346f))
         .body("members.name", contains("node-a", "node-d"))
@@ -114,6 +118,8 @@ class PreviewResourceTest extends ApiTest {
         1,
         1.23456,
         List.of(new Share("node-a", 16, 11), new Share("node-d", 0, 5)),
-        refusal);
+        refusal,
+        bytes.map(all -> all / 8),
+        List.of(new PreviewView.Move(3, List.of("node-a"), List.of("node-d"))));
   }
 }

@@ -47,7 +47,8 @@ class DescribedStatusesTest extends ApiTest {
   private static final PreviewView PREVIEW = preview(Optional.empty());
 
   private static PreviewView preview(Optional<String> refusal) {
-    return new PreviewView(7, 9, 10, 48, Optional.empty(), 1, 1.2, List.of(), refusal);
+    return new PreviewView(
+        7, 9, 10, 48, Optional.empty(), 1, 1.2, List.of(), refusal, Optional.empty(), List.of());
   }
 
   @Test
@@ -113,7 +114,9 @@ class DescribedStatusesTest extends ApiTest {
           request.header("If-None-Match", "*");
         }
       }
-      case 304 -> request.header("If-None-Match", tag);
+      case 304 ->
+          request.header(
+              "If-None-Match", path.endsWith("/ring") ? request().get(path).header("ETag") : tag);
       case 400 -> query = "?unknown=1";
       case 403 -> request.header("Origin", "http://elsewhere.example");
       case 404 -> node.show((PreviewView) null);

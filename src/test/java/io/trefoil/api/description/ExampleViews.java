@@ -5,6 +5,7 @@ import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Version;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.view.ClusterView;
@@ -112,7 +113,8 @@ public final class ExampleViews {
               new RingView.Share(
                   FakeFacade.PEER, "node-b", "", 1, Standing.DRAINING, 0, 1, 1.0 / 3)),
           List.of(List.of(0, 1), List.of(1)),
-          Map.of(1, List.of(0)));
+          Map.of(1, List.of(0)),
+          List.of(PartitionCondition.FULLY_REPLICATED, PartitionCondition.UNDER_REPLICATED));
 
   /// A key on three replicas: one holds it, one never heard of it, one does not answer.
   public static final KeyView KEY =

@@ -9,6 +9,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.path.json.JsonPath;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.api.access.CallerResource;
 import io.trefoil.api.cluster.ClusterAnswer;
 import io.trefoil.api.cluster.KeyAnswer;
 import io.trefoil.api.cluster.KeysAnswer;
@@ -98,6 +99,8 @@ class OpenApiTest extends ApiTest {
     assertProperties("Member", ClusterAnswer.Member.class);
     assertProperties("KeyPlace", KeyAnswer.class);
     assertProperties("Replica", KeyAnswer.Replica.class);
+    assertProperties("Caller", CallerResource.CallerAnswer.class);
+    assertProperties("Preview.properties.moves.items", PreviewView.Move.class);
     assertProperties("Ring", RingAnswer.class);
     assertProperties("RingMember", RingAnswer.Member.class);
     assertProperties("PartitionKeys", KeysAnswer.class);

@@ -21,7 +21,7 @@ class BrowserCacheTest extends ApiTest {
   @Test
   void aBrowserReadsTheNewValue() {
     try (var browser = new Chromium()) {
-      Page page = browser.open("http://127.0.0.1:" + RestAssured.port);
+      Page page = browser.open("http://127.0.0.1:" + RestAssured.port + "/q/health/live");
       String url = "http://localhost:" + RestAssured.port + "/v1/kv/k";
       put("k", "old");
       assertEquals("old", page.evaluate(READ, url));

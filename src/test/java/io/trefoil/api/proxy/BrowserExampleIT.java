@@ -51,7 +51,7 @@ class BrowserExampleIT {
                 "-Dquarkus.http.cors.origins=/http://localhost:[0-9]+/");
         var proxy = new RunningProxy(RunningProxy.Kind.NGINX, node.port(), folder)) {
       put(node, "first");
-      Page page = browser.open("http://" + node.endpoint());
+      Page page = browser.open("http://" + node.endpoint() + "/q/health/live");
       page.addScriptTag(
           new Page.AddScriptTagOptions()
               .setContent(example().replace("https://store.example", proxy.url())));

@@ -57,6 +57,7 @@ class LocalRunTest {
     }
     assertTrue(captured.out().contains("data     " + folder), captured.out());
     assertTrue(captured.out().contains(plan.nodes().getFirst().http() + "/q/swagger-ui"));
+    assertTrue(captured.out().contains(plan.nodes().getFirst().http() + "/console/"));
     pids(captured.out()).forEach(pid -> ProcessHandle.of(pid).orElseThrow().destroyForcibly());
     Awaitility.await()
         .atMost(LONG)

@@ -35,6 +35,7 @@ import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Peer;
 import java.time.Duration;
 import java.util.Collections;
@@ -80,7 +81,7 @@ public final class Council {
   private final Set<Rule> rules;
   private Optional<ClusterMap> map = Optional.empty();
   private LivenessSnapshot snapshot = LivenessSnapshot.EMPTY;
-  private ReplicationHealth health = ReplicationHealth.NONE;
+  private ReplicationAudit.Findings health = ReplicationAudit.Findings.NONE;
   private Optional<AuditInput> lastAudit = Optional.empty();
 
   /// The absences with which no change was due; empty if the audit's input has changed since.
@@ -264,7 +265,7 @@ public final class Council {
         new ReportAnswer(
             report.number(),
             granted,
-            health,
+            health.summary(),
             droppable,
             steward(map.get()),
             ticket.current(turn.nanos())),
@@ -304,7 +305,7 @@ public final class Council {
         .filter(rival -> !rival.equals(question.name()))
         .findFirst()
         .map(rival -> rival + " is cut off from the steward, and may let another member stop")
-        .or(() -> reservations.ask(question.name(), map.get(), snapshot, reports, turn.nanos()));
+        .or(() -> reservations.ask(question, map.get(), snapshot, reports, turn.nanos()));
   }
 
   /// The members that others may still take for the steward: they are alive, but cut off from this
@@ -346,12 +347,13 @@ public final class Council {
     int partition = question.partition();
     boolean isOne = partition >= 0 && partition < inForce.partitions().count();
     var complete = isOne ? reports.complete(partition, inForce) : List.<NodeId>of();
-    return new Surveyed(question.number(), reports.nodeUsages(), complete, stores.outdated());
+    var each = question.withConditions() ? health.conditions() : List.<PartitionCondition>of();
+    return new Surveyed(question.number(), reports.nodeUsages(), complete, stores.outdated(), each);
   }
 
   /// State of all copies, computed from the reports to this member.
   public ReplicationHealth summary() {
-    return health;
+    return health.summary();
   }
 
   /// The steward: the first council member that is alive.
@@ -414,7 +416,7 @@ public final class Council {
     if (!now.equals(lastAudit)) {
       lastAudit = now;
       var wanted = targets.of(inForce, inForce.members());
-      health = new ReplicationAudit(inForce, snapshot, reports, silent, wanted).summary();
+      health = new ReplicationAudit(inForce, snapshot, reports, silent, wanted).findings();
       nothingDueWith = Optional.empty();
     }
   }

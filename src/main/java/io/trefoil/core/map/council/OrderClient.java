@@ -57,8 +57,10 @@ public final class OrderClient {
           new Order(number, name, Standing.ACTIVE, ticket);
       case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, ticket);
       case Command.SetReplication(long number, int copies) -> new Replicate(number, copies, ticket);
-      case Command.PrepareStop(long number, var name) -> new MayStop(number, name, ticket);
-      case Command.Survey(long number, int partition) -> new Survey(number, partition);
+      case Command.PrepareStop(long number, var name, boolean isDryRun) ->
+          new MayStop(number, name, ticket, isDryRun);
+      case Command.Survey(long number, int partition, boolean withConditions) ->
+          new Survey(number, partition, withConditions);
     };
   }
 
@@ -84,7 +86,11 @@ public final class OrderClient {
     if (open.remove(answer.number()) != null) {
       turn.announce(
           new Event.Surveyed(
-              answer.number(), answer.nodeUsages(), answer.complete(), answer.outdated()));
+              answer.number(),
+              answer.nodeUsages(),
+              answer.complete(),
+              answer.outdated(),
+              answer.conditions()));
     }
   }
 

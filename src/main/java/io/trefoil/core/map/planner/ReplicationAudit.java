@@ -3,6 +3,7 @@ package io.trefoil.core.map.planner;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Set;
@@ -32,39 +33,54 @@ public final class ReplicationAudit {
     this.targets = targets;
   }
 
-  /// The state of all partitions, counted. The surplus copies of a node that is gone do not matter:
-  /// if it returns, it deletes them.
-  public ReplicationHealth summary() {
+  /// The result of an audit.
+  ///
+  /// @param conditions of each partition
+  /// @param summary the same, counted
+  public record Findings(List<PartitionCondition> conditions, ReplicationHealth summary) {
+
+    /// Before the first audit.
+    public static final Findings NONE = new Findings(List.of(), ReplicationHealth.NONE);
+  }
+
+  /// The state of all partitions. The surplus copies of a node that is gone do not matter: if it
+  /// returns, it deletes them.
+  public Findings findings() {
     var surplus = reports.surplus(snapshot::isAlive);
-    int fullyReplicated = 0;
-    int unverified = 0;
+    var conditions = new PartitionCondition[map.replicaSets().size()];
+    int[] counts = new int[PartitionCondition.values().length];
     int moving = 0;
-    int underReplicated = 0;
-    int unavailable = 0;
     int forced = 0;
-    for (int partition = 0; partition < map.replicaSets().size(); partition++) {
+    for (int partition = 0; partition < conditions.length; partition++) {
       var set = map.replicaSet(partition);
-      if (!hasQuorum(partition, set)) {
-        unavailable++;
-      } else if (isFullyReplicated(partition, set) && !surplus.get(partition)) {
-        fullyReplicated++;
-      } else if (hasEnoughCopies(partition, set)) {
-        unverified++;
-      } else {
-        underReplicated++;
-      }
+      conditions[partition] = conditionOf(partition, set, surplus.get(partition));
+      counts[conditions[partition].ordinal()]++;
       moving += set.isMoving() ? 1 : 0;
       forced += set.forced() > 0 ? 1 : 0;
     }
-    return new ReplicationHealth(
-        map.epoch(),
-        map.replicaSets().size(),
-        fullyReplicated,
-        unverified,
-        moving,
-        underReplicated,
-        unavailable,
-        forced);
+    return new Findings(
+        List.of(conditions),
+        new ReplicationHealth(
+            map.epoch(),
+            conditions.length,
+            counts[PartitionCondition.FULLY_REPLICATED.ordinal()],
+            counts[PartitionCondition.UNVERIFIED.ordinal()],
+            moving,
+            counts[PartitionCondition.UNDER_REPLICATED.ordinal()],
+            counts[PartitionCondition.UNAVAILABLE.ordinal()],
+            forced));
+  }
+
+  private PartitionCondition conditionOf(int partition, ReplicaSet set, boolean hasSurplus) {
+    if (!hasQuorum(partition, set)) {
+      return PartitionCondition.UNAVAILABLE;
+    }
+    if (isFullyReplicated(partition, set) && !hasSurplus) {
+      return PartitionCondition.FULLY_REPLICATED;
+    }
+    return hasEnoughCopies(partition, set)
+        ? PartitionCondition.UNVERIFIED
+        : PartitionCondition.UNDER_REPLICATED;
   }
 
   private boolean isFullyReplicated(int partition, ReplicaSet set) {

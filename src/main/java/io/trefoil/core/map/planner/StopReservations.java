@@ -2,6 +2,7 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
@@ -25,11 +26,16 @@ public final class StopReservations {
   /// @param report the member's last report before the permission
   private record Leave(long untilNanos, Optional<Report> report) {}
 
-  /// Asks whether a member may be stopped now. If yes, the steward remembers it.
+  /// Asks whether a member may be stopped now. The steward remembers a yes, except in a dry run.
   ///
   /// @return the reason why not, as a sentence; empty if the member may be stopped
   public Optional<String> ask(
-      String name, ClusterMap map, LivenessSnapshot snapshot, CopyReports reports, long nanos) {
+      MayStop question,
+      ClusterMap map,
+      LivenessSnapshot snapshot,
+      CopyReports reports,
+      long nanos) {
+    String name = question.name();
     var member =
         map.members().stream()
             .filter(m -> m.name().equals(name) && !m.standing().isGone())
@@ -54,7 +60,7 @@ public final class StopReservations {
     staying.remove(leaver);
     var check = new StopCheck(map, reports, staying);
     var missing = check.missing(leaver).or(() -> check.missingSpace(leaver, snapshot));
-    if (missing.isEmpty()) {
+    if (missing.isEmpty() && !question.isDryRun()) {
       leaves.put(leaver, new Leave(nanos + RESERVED.toNanos(), reports.lastOf(leaver)));
     }
     return missing;

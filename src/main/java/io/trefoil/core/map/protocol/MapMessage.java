@@ -4,6 +4,7 @@ import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.PartitionCondition;
 import java.util.List;
 import java.util.Optional;
 
@@ -177,22 +178,29 @@ public sealed interface MapMessage {
   /// @param number counts the sender's commands
   /// @param name the member's name
   /// @param ticket as in [Order]
-  record MayStop(long number, String name, long ticket) implements MapMessage {}
+  /// @param isDryRun whether a yes reserves nothing
+  record MayStop(long number, String name, long ticket, boolean isDryRun) implements MapMessage {}
 
   /// To the steward, for an operator: how much does every node store, and which nodes have a
   /// complete copy of this partition?
   ///
   /// @param number counts the sender's commands
   /// @param partition below 0 for none
-  record Survey(long number, int partition) implements MapMessage {}
+  /// @param withConditions also asks for the condition of each partition
+  record Survey(long number, int partition, boolean withConditions) implements MapMessage {}
 
   /// Answers [Survey].
   ///
   /// @param nodeUsages the nodes that have reported, in order of node id
   /// @param complete in ring order
   /// @param outdated the nodes that came back with an earlier copy of their disk
+  /// @param conditions of each partition; empty unless they were asked for and are known
   record Surveyed(
-      long number, List<NodeUsage> nodeUsages, List<NodeId> complete, List<NodeId> outdated)
+      long number,
+      List<NodeUsage> nodeUsages,
+      List<NodeId> complete,
+      List<NodeId> outdated,
+      List<PartitionCondition> conditions)
       implements MapMessage {}
 
   /// Answers [Order], [Replicate] and [MayStop].

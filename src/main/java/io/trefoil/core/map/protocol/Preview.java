@@ -10,13 +10,27 @@ import java.util.TreeMap;
 
 /// What would move if the members changed, computed from the map alone.
 ///
-/// @param partitions how many partitions would get another voter
-/// @param copies how many copies would be made
+/// @param moves the partitions that would get another voter, in their order
 /// @param total number of all copies: partitions times replication
 /// @param peakToMean the largest number of partitions on a member, divided by the mean
 /// @param shares how many partitions each member would store, in order of node id
-public record Preview(
-    int partitions, int copies, int total, double peakToMean, List<Share> shares) {
+public record Preview(List<Handover> moves, int total, double peakToMean, List<Share> shares) {
+
+  /// The change of one partition.
+  ///
+  /// @param from the members that would lose their copy
+  /// @param to the members that would get one
+  public record Handover(int partition, List<NodeId> from, List<NodeId> to) {}
+
+  /// How many partitions would get another voter.
+  public int partitions() {
+    return moves.size();
+  }
+
+  /// How many copies would be made.
+  public int copies() {
+    return moves.stream().mapToInt(move -> move.to().size()).sum();
+  }
 
   /// The share of one member.
   ///
@@ -40,19 +54,23 @@ public record Preview(
     var now = active(map.members());
     var before = sets(map, now);
     var after = sets(map, then);
-    int partitions = 0;
-    int copies = 0;
+    var moves = new ArrayList<Handover>();
     for (int partition = 0; partition < after.size(); partition++) {
-      var kept = before.get(partition);
-      long made = after.get(partition).stream().filter(node -> !kept.contains(node)).count();
-      partitions += made > 0 ? 1 : 0;
-      copies += (int) made;
+      var to = without(after.get(partition), before.get(partition));
+      if (!to.isEmpty()) {
+        moves.add(
+            new Handover(partition, without(before.get(partition), after.get(partition)), to));
+      }
     }
     var shares = shares(now, then, before, after);
     int total = after.stream().mapToInt(List::size).sum();
     int peak = shares.stream().mapToInt(Share::after).max().orElse(0);
     double mean = total / (double) Math.max(1, then.size());
-    return new Preview(partitions, copies, total, total == 0 ? 0 : peak / mean, shares);
+    return new Preview(moves, total, total == 0 ? 0 : peak / mean, shares);
+  }
+
+  private static List<NodeId> without(List<NodeId> nodes, List<NodeId> others) {
+    return nodes.stream().filter(node -> !others.contains(node)).toList();
   }
 
   private static List<Share> shares(

@@ -7,12 +7,14 @@ import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.MapProto;
 import java.util.ArrayList;
+import java.util.List;
 
 /// Encodes and decodes questions to the steward about members, and the answers.
 final class SurveyCodec {
@@ -36,24 +38,27 @@ final class SurveyCodec {
         .setNumber(question.number())
         .setName(question.name())
         .setTicket(question.ticket())
+        .setDryRun(question.isDryRun())
         .build();
   }
 
   static MayStop decode(MapProto.MayStop wire) throws UndecodableException {
-    return new MayStop(wire.getNumber(), ModelCodec.name(wire.getName()), wire.getTicket());
+    return new MayStop(
+        wire.getNumber(), ModelCodec.name(wire.getName()), wire.getTicket(), wire.getDryRun());
   }
 
   static MapProto.Survey encode(Survey question) {
     return MapProto.Survey.newBuilder()
         .setNumber(question.number())
         .setPartitionAndOne(Math.max(0, question.partition() + 1))
+        .setWithConditions(question.withConditions())
         .build();
   }
 
   static Survey decode(MapProto.Survey wire) throws UndecodableException {
     int partition = wire.getPartitionAndOne() - 1;
     unless(partition >= -1 && partition < Partitions.MAX_COUNT, "partition");
-    return new Survey(wire.getNumber(), partition);
+    return new Survey(wire.getNumber(), partition, wire.getWithConditions());
   }
 
   static MapProto.Surveyed encode(Surveyed surveyed) {
@@ -67,6 +72,7 @@ final class SurveyCodec {
     }
     surveyed.complete().forEach(node -> wire.addComplete(node.bits()));
     surveyed.outdated().forEach(node -> wire.addOutdated(node.bits()));
+    surveyed.conditions().forEach(condition -> wire.addConditions(condition.ordinal()));
     return wire.build();
   }
 
@@ -83,6 +89,15 @@ final class SurveyCodec {
         wire.getNumber(),
         nodeUsages,
         ModelCodec.nodes(wire.getCompleteList()),
-        ModelCodec.nodes(wire.getOutdatedList()));
+        ModelCodec.nodes(wire.getOutdatedList()),
+        conditions(wire.getConditionsList()));
+  }
+
+  private static List<PartitionCondition> conditions(List<Integer> wire)
+      throws UndecodableException {
+    var all = PartitionCondition.values();
+    unless(wire.size() <= Partitions.MAX_COUNT, "conditions");
+    unless(wire.stream().allMatch(index -> index >= 0 && index < all.length), "condition");
+    return wire.stream().map(index -> all[index]).toList();
   }
 }

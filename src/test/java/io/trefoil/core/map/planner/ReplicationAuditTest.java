@@ -96,7 +96,7 @@ final class ReplicationAuditTest {
     var now = new Now(0, 0);
     var snapshot = new LivenessTracker().observe(map, seen.liveness(now), now);
     var targets = new TargetSets().of(map, map.members());
-    return new ReplicationAudit(map, snapshot, reports, silent, targets).summary();
+    return new ReplicationAudit(map, snapshot, reports, silent, targets).findings().summary();
   }
 
   private void report(int node, List<Integer> damaged) {

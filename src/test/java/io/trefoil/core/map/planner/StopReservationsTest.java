@@ -14,11 +14,13 @@ import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -42,6 +44,27 @@ final class StopReservationsTest {
   void oneOfThreeMayBeStopped() {
     begin();
     assertEquals(Optional.empty(), ask(2, "node-1"));
+  }
+
+  @Test
+  void aDryRunSeesReservationsButMakesNone() {
+    begin();
+    assertEquals(Optional.empty(), ask(2, "node-1", true));
+    assertEquals(Optional.empty(), ask(3, "node-2"));
+    assertTrue(ask(2, "node-1", true).orElseThrow().endsWith("node-2 is away"));
+  }
+
+  @Test
+  void theStewardTellsTheConditionOfEachPartition() {
+    begin();
+    network.site(2).command(new Command.Survey(7, -1, true));
+    network.run(1_000);
+    assertEquals(
+        List.of(Collections.nCopies(PARTITIONS, PartitionCondition.FULLY_REPLICATED)),
+        network.site(2).events.stream()
+            .filter(Event.Surveyed.class::isInstance)
+            .map(event -> ((Event.Surveyed) event).conditions())
+            .toList());
   }
 
   @Test
@@ -92,12 +115,17 @@ final class StopReservationsTest {
     reports.take(members[1].id(), report(1), 0);
     assertEquals(
         Optional.of("node-3 has not reported to the steward yet"),
-        reservations.ask("node-3", map, snapshot, reports, 0));
+        reservations.ask(new MayStop(1, "node-3", 0, false), map, snapshot, reports, 0));
 
     reports.take(members[2].id(), report(1), 0);
-    assertEquals(Optional.empty(), reservations.ask("node-3", map, snapshot, reports, 0));
+    assertEquals(
+        Optional.empty(),
+        reservations.ask(new MayStop(1, "node-3", 0, false), map, snapshot, reports, 0));
     reports.take(members[2].id(), report(2), 0);
-    assertTrue(reservations.ask("node-2", map, snapshot, reports, 0).isPresent());
+    assertTrue(
+        reservations
+            .ask(new MayStop(1, "node-2", 0, false), map, snapshot, reports, 0)
+            .isPresent());
   }
 
   /// The partition moves from nodes 1, 2, 3 to nodes 1, 2, 4. Only the target has the full disk.
@@ -206,20 +234,23 @@ final class StopReservationsTest {
             .sorted(Comparator.comparing(NodeUsage::node))
             .toList();
     network.site(2).events.clear();
-    network.site(2).command(new Command.Survey(7, 2));
-    network.site(2).command(new Command.Survey(8, -1));
-    network.site(2).command(new Command.Survey(9, PARTITIONS));
+    network.site(2).command(new Command.Survey(7, 2, false));
+    network.site(2).command(new Command.Survey(8, -1, false));
+    network.site(2).command(new Command.Survey(9, PARTITIONS, false));
     network.run(1_000);
     var voters = network.site(2).map.orElseThrow().replicaSet(2).all();
     var complete = voters.stream().filter(id -> !id.equals(network.site(3).id)).toList();
     assertTrue(
-        network.site(2).events.contains(new Event.Surveyed(7, nodeUsages, complete, List.of())));
+        network
+            .site(2)
+            .events
+            .contains(new Event.Surveyed(7, nodeUsages, complete, List.of(), List.of())));
     assertTrue(network.site(2).events.contains(surveyed(8, nodeUsages)));
     assertTrue(network.site(2).events.contains(surveyed(9, nodeUsages)));
   }
 
   private static Event surveyed(long number, List<NodeUsage> nodeUsages) {
-    return new Event.Surveyed(number, nodeUsages, List.<NodeId>of(), List.of());
+    return new Event.Surveyed(number, nodeUsages, List.<NodeId>of(), List.of(), List.of());
   }
 
   private void begin() {
@@ -229,9 +260,13 @@ final class StopReservationsTest {
 
   /// Asks by way of a node whether a member may be stopped.
   private Optional<String> ask(int site, String name) {
+    return ask(site, name, false);
+  }
+
+  private Optional<String> ask(int site, String name, boolean isDryRun) {
     var asked = network.site(site);
     asked.events.clear();
-    asked.command(new Command.PrepareStop(++commands, name));
+    asked.command(new Command.PrepareStop(++commands, name, isDryRun));
     network.run(1_000);
     return asked.events.stream()
         .filter(Event.OrderAnswered.class::isInstance)

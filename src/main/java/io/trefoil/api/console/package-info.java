@@ -1,0 +1,2 @@
+/// Serves the console, whose sources are in `src/main/resources/console`.
+package io.trefoil.api.console;
