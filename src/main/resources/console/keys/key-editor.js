@@ -1,0 +1,213 @@
+import { html } from "lit";
+import { live } from "lit/directives/live.js";
+import { bytes } from "../shared/format.js";
+import { notice } from "../shared/parts.js";
+import { View } from "../shared/view.js";
+import { isJson } from "./bytes.js";
+import { conflictView } from "./conflict.js";
+import { expiryField } from "./expiry-field.js";
+import { keyName, splitForInput } from "./names.js";
+import { read, save } from "./store.js";
+
+const COMMON_TYPES = ["text/plain", "application/json", "application/octet-stream"];
+/** Protects the tab's memory. The node has its own limit, and names it when it refuses. */
+const MOST_FILE_BYTES = 16 * 1024 * 1024;
+
+/**
+ * The form for a `draft`; with `naming` it also asks for the key. `outdated` says that the key has
+ * changed since the draft began. It ends with the event "written" or "discarded".
+ */
+class KeyEditor extends View {
+  static properties = {
+    draft: {},
+    naming: { type: Boolean },
+    outdated: { type: Boolean },
+    conflict: { state: true },
+    error: { state: true },
+    busy: { state: true },
+  };
+
+  firstUpdated() {
+    this.querySelector("textarea")?.setSelectionRange(0, 0);
+    this.querySelector("input:not([hidden]), textarea").focus();
+  }
+
+  updated(changed) {
+    if (changed.has("conflict")) this.querySelector(".key-conflict")?.focus();
+  }
+
+  render() {
+    const { conflict } = this;
+    const draft = this.#toSave();
+    const verb = !conflict ? "Save" : conflict.theirs ? "Overwrite theirs" : "Create again";
+    return html`<form @submit=${this.#save}>
+      <fieldset class="stack" ?disabled=${this.busy}>
+        ${conflict && html`<div class="stack key-conflict" tabindex="-1">${conflictView(conflict)}</div>`}
+        ${this.naming ? this.#keyField() : null} ${this.#valueField()}
+        <div class="key-options">
+          <label class="field"
+            >Media type
+            <input
+              list="media-types"
+              required
+              pattern="[ -~]+"
+              title="ASCII, such as text/plain"
+              .value=${draft.type}
+              @input=${({ target }) => this.#set({ chosenType: target.value })}
+            />
+          </label>
+          <datalist id="media-types">
+            ${COMMON_TYPES.map((type) => html`<option value=${type}></option>`)}
+          </datalist>
+          ${expiryField(draft.expiry, draft.base, (expiry) => this.#set({ expiry }))}
+        </div>
+        ${this.outdated && !conflict && !this.busy ? notice("warning", "This key has changed since you began. Save will show you the difference first.") : null}
+        ${this.error && notice("critical", this.error.message)}
+        <div class="actions">
+          <button type="button" @click=${() => this.#end("discarded")}>
+            ${draft.touched ? "Discard my edit" : "Cancel"}
+          </button>
+          <button class=${conflict?.theirs ? "danger" : "primary"}>
+            ${this.busy ? "Saving…" : verb}
+          </button>
+        </div>
+      </fieldset>
+    </form>`;
+  }
+
+  #keyField() {
+    const [fixed, rest] = splitForInput(this.draft.key);
+    const rename = ({ target }) => {
+      this.conflict = null;
+      this.#set({ key: fixed + target.value });
+    };
+    return html`<label class="field"
+      >Key ${fixed && keyName(fixed)}
+      <input
+        class="mono"
+        placeholder="folder/name"
+        autocapitalize="off"
+        spellcheck="false"
+        ?required=${!fixed}
+        .value=${rest}
+        @input=${rename}
+      />
+    </label>`;
+  }
+
+  #valueField() {
+    const { draft } = this;
+    const choice = (form, name) =>
+      html`<button
+        type="button"
+        aria-pressed=${draft.form === form}
+        @click=${() => this.#attempt(() => draft.switchTo(form))}
+      >
+        ${name}
+      </button>`;
+    return html`<div class="field">
+      <div class="list-head">
+        <div class="segmented" role="group" aria-label="Edit as">
+          ${choice("text", "Text")}${choice("hex", "Hex")}
+        </div>
+        <button
+          type="button"
+          class="small"
+          @click=${() => this.querySelector("[type=file]").click()}
+        >
+          Upload a file…
+        </button>
+        <input
+          type="file"
+          hidden
+          @change=${({ target }) => this.#attempt(() => this.#upload(target))}
+        />
+      </div>
+      ${
+        draft.form === "file"
+          ? html`<value-view .bytes=${draft.bytes()}></value-view>`
+          : html`<textarea
+              aria-label="Value"
+              rows=${this.conflict ? 6 : 12}
+              autocapitalize="off"
+              spellcheck="false"
+              .value=${live(draft.text)}
+              @input=${({ target }) => this.#set({ text: target.value })}
+            ></textarea>`
+      }
+      <small class="muted">${remarks(draft)}</small>
+    </div>`;
+  }
+
+  #set(fields) {
+    Object.assign(this.draft, fields, { touched: true });
+    this.requestUpdate();
+  }
+
+  /** A file gives its name and media type only where there is none yet. */
+  async #upload(input) {
+    const { draft } = this;
+    const [file] = input.files;
+    input.value = "";
+    if (file.size > MOST_FILE_BYTES)
+      throw new Error(`${file.name} has ${bytes(file.size)}, which is too large for a value.`);
+    draft.load(new Uint8Array(await file.arrayBuffer()));
+    if (!draft.base) draft.chosenType ??= file.type || "application/octet-stream";
+    const unnamed = this.naming && !this.conflict && /(^|\/)$/.test(draft.key);
+    this.#set({ key: unnamed ? draft.key + file.name : draft.key });
+  }
+
+  /** Only the version that a conflict shows may be replaced in place of the draft's base. */
+  #toSave() {
+    return this.conflict ? this.draft.over(this.conflict.theirs) : this.draft;
+  }
+
+  async #save(event) {
+    event.preventDefault();
+    this.busy = true;
+    await this.#attempt(() => this.#write(this.#toSave()));
+    this.busy = false;
+  }
+
+  async #write(draft) {
+    try {
+      await save(draft);
+      this.#end("written");
+    } catch (error) {
+      if (error.status !== 412) throw error;
+      const theirs = await read(draft.key);
+      this.busy = false;
+      this.conflict = { theirs, mine: draft.bytes(), base: draft.base };
+    }
+  }
+
+  async #attempt(action) {
+    this.error = null;
+    try {
+      await action();
+    } catch (error) {
+      this.error = error;
+    }
+    this.requestUpdate();
+  }
+
+  #end(how) {
+    this.dispatchEvent(new Event(how, { bubbles: true }));
+  }
+}
+
+function remarks(draft) {
+  if (draft.form === "hex") return "Two hex digits for each byte.";
+  const size = bytes(draft.bytes().length);
+  if (draft.form === "file") return `${size} that cannot be edited as text. A file can replace it.`;
+  return [
+    `${size} of UTF-8`,
+    draft.crlf && "lines end with CRLF",
+    draft.bom && "begins with a byte order mark",
+    /[/+]json\b/.test(draft.type) && !isJson(draft.text) && "not valid JSON",
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+customElements.define("key-editor", KeyEditor);

@@ -1,0 +1,112 @@
+/**
+ * Requests for keys. A key travels in the query, since browsers remove `..` from a path.
+ * Failures are thrown as ApiError.
+ *
+ * @typedef {object} Value
+ * @property {Uint8Array} bytes
+ * @property {string} type its media type
+ * @property {string} etag
+ * @property {number|null} modified milliseconds since 1970
+ * @property {number|null} expires milliseconds since 1970; null for never
+ */
+
+import { request, requestJson } from "../shared/api.js";
+import { compare, toHex, utf8 } from "./bytes.js";
+
+const PAGE_SIZE = 50;
+const WRITE_ATTEMPTS = 3;
+const LEAST_TTL_MS = 100;
+const PATIENT = { "Trefoil-Timeout": "10s" };
+
+let nodeAheadMs = 0;
+
+/** The milliseconds until a time of the cluster, even if the browser's clock is wrong. */
+export const millisUntil = (when) => when - Date.now() - nodeAheadMs;
+
+/** Corrects the browser's clock as far as the header Date, which has whole seconds, demands. */
+function setClock(askedAt, headers) {
+  const second = Date.parse(headers.get("Date"));
+  if (second) nodeAheadMs = Math.min(Math.max(0, second - Date.now()), second + 1000 - askedAt);
+}
+
+/**
+ * One page of the keys and folders that begin with a prefix.
+ * @returns {Promise<{entries: object[], next: string|null, unavailable?: object}>} the entries
+ *   are in the store's order; a folder is `{key, isFolder: true}`
+ */
+export async function list(prefix, after, signal) {
+  const query = { prefix, after: after || null, delimiter: "/", limit: PAGE_SIZE, partial: true };
+  const {
+    keys,
+    prefixes = [],
+    ...page
+  } = await requestJson("v1/kv", { query, headers: PATIENT, signal });
+  const entries = [...prefixes.map((key) => ({ key, isFolder: true })), ...keys];
+  return { ...page, entries: entries.sort((a, b) => compare(utf8(a.key), utf8(b.key))) };
+}
+
+/** @returns {Promise<Value|null>} null if the key has no value; `known` itself if it is current */
+export async function read(key, known, signal) {
+  const askedAt = Date.now();
+  try {
+    const headers = { ...PATIENT, ...(known && { "If-None-Match": known.etag }) };
+    const response = await request("v1/kv", { query: { key }, headers, signal });
+    setClock(askedAt, response.headers);
+    if (response.status === 304) return known;
+    return {
+      bytes: new Uint8Array(await response.arrayBuffer()),
+      type: response.headers.get("Content-Type"),
+      etag: response.headers.get("ETag"),
+      modified: Date.parse(response.headers.get("Last-Modified")) || null,
+      expires: Date.parse(response.headers.get("Trefoil-Expires")) || null,
+    };
+  } catch (error) {
+    if (error.kind === "not-found") return null;
+    throw error;
+  }
+}
+
+/** Writes a draft, if the key still has the draft's base. Otherwise the status is 412. */
+export function save(draft) {
+  const ttl = timeToLive(draft);
+  const headers = { "Content-Type": draft.type, ...(ttl && { "Trefoil-TTL": ttl }) };
+  return change("PUT", { key: draft.key }, draft.base, { headers, body: draft.bytes() });
+}
+
+/** A PUT removes the expiry, so to keep it is to send the time that is left. */
+function timeToLive({ expiry, base }) {
+  if (expiry !== "keep") return expiry === "never" ? null : expiry;
+  return base?.expires && `${Math.max(LEAST_TTL_MS, millisUntil(base.expires))}ms`;
+}
+
+/** Deletes a key, if it still has the value `seen`. */
+export const remove = (key, seen) => change("DELETE", { key }, seen);
+
+/** Lets a key end after a time such as "90s", or "never", if it still has the value `seen`. */
+export const setExpiry = (key, seen, expire) => change("POST", { key, expire }, seen);
+
+/** A conditional write. While its outcome is unknown, it is repeated as the same operation. */
+async function change(method, query, seen, content = {}) {
+  const headers = {
+    ...PATIENT,
+    ...content.headers,
+    ...(seen ? { "If-Match": seen.etag } : { "If-None-Match": "*" }),
+    // Pages without TLS have no crypto.randomUUID.
+    "Idempotency-Key": toHex(crypto.getRandomValues(new Uint8Array(16))).replaceAll(" ", ""),
+  };
+  let inDoubt = false;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await request("v1/kv", { ...content, method, query, headers, timeoutMs: 20_000 });
+    } catch (error) {
+      const outcome = error.problem?.outcome ?? (error.unreachable ? "unknown" : "none");
+      inDoubt ||= outcome === "unknown";
+      if (!inDoubt || outcome === "refused") throw error;
+      if (attempt === WRITE_ATTEMPTS) {
+        error.message += " The change may or may not have been made. It is safe to try again.";
+        throw error;
+      }
+      await new Promise((resume) => setTimeout(resume, 1000));
+    }
+  }
+}
