@@ -509,6 +509,8 @@ paths:
                     diskUsePercent: 41
                     epoch: 1
                     clockOffsetMs: 0
+                    release: 0.1.0
+                activities: []
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
@@ -611,6 +613,70 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PartitionKeys'}
               example: {partition: 17, partitions: 4096, keys: [a, greetings/en], next: greetings/en}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/cluster/stats:
+    get:
+      operationId: getStats
+      tags: [Cluster]
+      summary: Show the operations of the whole cluster
+      description: Rates and latencies of the last five minutes, from the reports of all members.
+      responses:
+        '200':
+          description: The statistics.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Stats'}
+              example:
+                intervalSeconds: 2
+                samples:
+                  - {time: 1795399200000, reads: 812.5, writes: 96.0, failures: 0.0, p50Ms: 0.724, p99Ms: 4.096}
+                missing: []
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/cluster/timeline:
+    get:
+      operationId: getTimeline
+      tags: [Cluster]
+      summary: List recent events and orders
+      description: The latest 500 that the answering node knows of, those of other members included.
+      parameters:
+        - name: after
+          in: query
+          description: The number `last` of an earlier answer of this node, to get only what is new.
+          example: 0
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        '200':
+          description: The timeline.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Timeline'}
+              example:
+                events:
+                  - id: 1795399100000007
+                    time: '2026-11-23T02:00:00.250Z'
+                    kind: order
+                    level: info
+                    sentence: The order to decommission node-4 was accepted.
+                    node: node-2
+                    member: node-4
+                    order: decommission
+                    by: ann
+                    outcome: done
+                last: 1795399100000007
+                missing: []
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1097,6 +1163,7 @@ components:
             diskUsePercent: 41
             epoch: 7
             clockOffsetMs: null
+            release: 0.1.0
     NoSuchMember:
       description: No member has this name.
       content:
@@ -1498,7 +1565,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, partitions, members]
+        damaged, outdated, awaited, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1574,11 +1641,81 @@ components:
           description: All known members, ordered by id.
           type: array
           items: {$ref: '#/components/schemas/Member'}
+        activities:
+          description: What is under way.
+          type: array
+          items: {$ref: '#/components/schemas/Activity'}
+    Activity:
+      description: Something that is under way, as the answering node has followed it.
+      type: object
+      required: [kind, sentence, member, done, total, unit, secondsLeft]
+      properties:
+        kind: {type: string, description: 'copying, decommission, eviction or recovery.'}
+        sentence: {type: string, description: The same for people.}
+        member: {type: [string, 'null'], description: The name of the member that it is about.}
+        done: {type: integer, format: int64, description: How much is done.}
+        total: {type: integer, format: int64, description: How much there is in all. It may grow.}
+        unit: {type: string, description: partitions or seconds.}
+        secondsLeft: {type: [integer, 'null'], format: int64, description: An estimate; null while there is none.}
+    Stats:
+      description: The operations of the whole cluster.
+      type: object
+      required: [intervalSeconds, samples, missing]
+      properties:
+        intervalSeconds: {type: integer, description: The time between two samples.}
+        samples:
+          description: The oldest first.
+          type: array
+          items: {$ref: '#/components/schemas/Sample'}
+        missing:
+          description: Names of the members whose latest operations are not counted.
+          type: array
+          items: {type: string}
+    Sample:
+      description: The operations that ended in one interval.
+      type: object
+      required: [time, reads, writes, failures, p50Ms, p99Ms]
+      properties:
+        time: {type: integer, format: int64, description: 'Its end, in milliseconds since 1970.'}
+        reads: {type: number, description: Reads per second.}
+        writes: {type: number, description: Writes per second.}
+        failures: {type: number, description: 'Those of them that were not done, or have an unknown outcome.'}
+        p50Ms: {type: [number, 'null'], description: The median time of an operation; null without any.}
+        p99Ms: {type: [number, 'null'], description: The 99th percentile; null without operations.}
+    Timeline:
+      description: What has happened lately.
+      type: object
+      required: [events, last, missing]
+      properties:
+        events:
+          description: The oldest first.
+          type: array
+          items: {$ref: '#/components/schemas/TimelineEvent'}
+        last: {type: integer, format: int64, description: The value of `after` for the next request.}
+        missing:
+          description: Names of the members whose latest events are not known.
+          type: array
+          items: {type: string}
+    TimelineEvent:
+      description: One event, or one order.
+      type: object
+      required: [id, time, kind, level, sentence, node, member, order, by, outcome]
+      properties:
+        id: {type: integer, format: int64, description: Rises in the order in which this node learned of them.}
+        time: {type: string, format: date-time, description: When it happened.}
+        kind: {type: string, description: 'What happened, such as member, stability, copied or order.'}
+        level: {type: string, enum: [info, warning, error], description: How much it matters.}
+        sentence: {type: string, description: The same for people. The texts may change.}
+        node: {type: string, description: The name of the node that noted it.}
+        member: {type: [string, 'null'], description: The name of the member that it is about.}
+        order: {type: [string, 'null'], description: 'The name of an order, such as decommission.'}
+        by: {type: [string, 'null'], description: Who gave the order. Only operators are told.}
+        outcome: {type: [string, 'null'], description: 'How the order ended: done, refused or unknown.'}
     Member:
       description: One node.
       type: object
       required: [name, id, standing, state, http, peer, zone, version, primaries, replicas, keys, bytes,
-        diskUsePercent, epoch, clockOffsetMs]
+        diskUsePercent, epoch, clockOffsetMs, release]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: 'Its identity, which dies with its data directory.'}
@@ -1611,10 +1748,11 @@ components:
             How full its disk is, without the reserve. At 100 it takes no new values. Null if not known.
           type: [integer, 'null']
         epoch: {type: integer, format: int64, description: The last known epoch of its cluster map.}
+        release: {type: [string, 'null'], description: The release of its program; null if not known.}
         clockOffsetMs:
           description: |
-            Its clock minus the time of most of its peers, in milliseconds; null for all but the answering
-            node.
+            Its clock minus the time of most of its peers, in milliseconds; null if it has not
+            reported it in the last minute. Each request asks for new reports, but does not wait for them.
           type: [integer, 'null']
           format: int64
     KeyPlace:

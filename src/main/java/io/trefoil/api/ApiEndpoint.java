@@ -25,6 +25,8 @@ enum ApiEndpoint {
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),
   REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD", Need.of(Role.READER)),
   EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
+  STATS(ClusterResource.ROOT + "/stats", "GET, HEAD", Need.of(Role.READER)),
+  TIMELINE(ClusterResource.ROOT + "/timeline", "GET, HEAD", Need.of(Role.READER)),
   PREVIEW(PreviewResource.ROOT, "POST", Need.of(Role.READER)),
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
   REPLICATION(ClusterResource.ROOT + "/replication", "POST", Need.of(Role.OPERATOR)),

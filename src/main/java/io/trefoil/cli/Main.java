@@ -13,9 +13,6 @@ import io.trefoil.cli.lock.CommandGuard;
 @QuarkusMain
 public final class Main {
 
-  /// The release, as in pom.xml.
-  public static final String VERSION = "0.1.0-SNAPSHOT";
-
   Main() {}
 
   /// Runs the command line and exits with its code.

@@ -1,5 +1,6 @@
 package io.trefoil.cli;
 
+import io.trefoil.runtime.view.Release;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ScopeType;
@@ -39,7 +40,7 @@ final class TrefoilCommand {
     @Override
     public String[] getVersion() {
       return new String[] {
-        "trefoil " + Main.VERSION,
+        "trefoil " + Release.VERSION,
         "on Java " + Runtime.version() + ", " + System.getProperty("java.vm.name"),
       };
     }

@@ -14,6 +14,10 @@ public record CommandResult(Kind kind, String reason) {
       new CommandResult(
           Kind.UNANSWERED, "the steward did not answer in time, so the change may still happen");
 
+  /// Nobody waited for the answer.
+  static final CommandResult BROKEN_OFF =
+      new CommandResult(Kind.UNANSWERED, "the request ended before the answer came");
+
   /// The ways in which a command can end.
   public enum Kind {
     /// The command was carried out.

@@ -17,12 +17,15 @@ import io.trefoil.core.operation.Outcome.Unknown;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.runtime.view.ClusterView;
+import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -131,6 +134,30 @@ public class NodeFacade {
   /// The voters of each partition.
   public Uni<RingView> ring() {
     return call(new NodeCall.DescribeRing(), GRACE_MILLIS, RingView.class);
+  }
+
+  /// The operations of the whole cluster in the last five minutes.
+  public Uni<StatsView> stats() {
+    return call(new NodeCall.DescribeStats(), GRACE_MILLIS, StatsView.class);
+  }
+
+  /// What has happened lately.
+  ///
+  /// @param after the highest id that the caller has; 0 for none
+  public Uni<TimelineView> timeline(long after) {
+    return call(new NodeCall.DescribeTimeline(after), GRACE_MILLIS, TimelineView.class);
+  }
+
+  /// The same command, which is put on the timeline when it ends, also if its client has left.
+  public Uni<CommandResult> noted(GivenOrder order, Uni<CommandResult> command) {
+    return command
+        .onTermination()
+        .invoke(
+            (result, _, _) -> {
+              var note =
+                  new NodeCall.NoteOrder(order, result == null ? CommandResult.BROKEN_OFF : result);
+              vertx.eventBus().send(address, note, ReferenceCodec.options());
+            });
   }
 
   /// One page of keys, each as a read shows it.

@@ -116,6 +116,11 @@ public final class Caller {
     }
   }
 
+  /// Whether its rights allow something.
+  public boolean may(Need need) {
+    return rights.allow(need);
+  }
+
   /// Refuses what the caller may not do now.
   ///
   /// @throws ProblemException if it lacks the right; a caller without a token is asked for one

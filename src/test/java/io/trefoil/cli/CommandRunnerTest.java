@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.runtime.view.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +37,11 @@ class CommandRunnerTest {
   @Test
   void theVersionIsThatOfTheBuild() throws IOException {
     assertEquals(0, captured.run("--version"));
-    assertTrue(captured.out().startsWith("trefoil " + Main.VERSION + "\non Java 2"));
+    assertTrue(captured.out().startsWith("trefoil " + Release.VERSION + "\non Java 2"));
     assertTrue(
         Files.readString(Path.of("pom.xml"))
             .contains(
-                "<artifactId>trefoil</artifactId>\n  <version>" + Main.VERSION + "</version>"));
+                "<artifactId>trefoil</artifactId>\n  <version>" + Release.VERSION + "</version>"));
   }
 
   @Test

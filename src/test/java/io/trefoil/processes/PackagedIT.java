@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
-import io.trefoil.cli.Main;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.RunningCluster;
 import io.trefoil.processes.cluster.SingleNode;
+import io.trefoil.runtime.view.Release;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class PackagedIT {
   @Test
   void aCommandEndsWithItsExitCodeAndSpeaksOnTheRightStreams() throws Exception {
     assertEquals(0, run("--version"));
-    assertTrue(out().startsWith("trefoil " + Main.VERSION + "\n"), out());
+    assertTrue(out().startsWith("trefoil " + Release.VERSION + "\n"), out());
     assertEquals(2, run("get"));
     assertEquals("", out());
     assertEquals(3, run("get", "a", "-e", "localhost:1", "--json"));

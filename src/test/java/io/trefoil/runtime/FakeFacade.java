@@ -1,6 +1,7 @@
 package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.api.description.ExampleViews;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -25,6 +26,8 @@ import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
@@ -175,6 +178,16 @@ public class FakeFacade extends NodeFacade {
   @Override
   public Uni<ClusterView> cluster() {
     return unlessItFails(cluster);
+  }
+
+  @Override
+  public Uni<StatsView> stats() {
+    return unlessItFails(Optional.of(ExampleViews.STATS));
+  }
+
+  @Override
+  public Uni<TimelineView> timeline(long after) {
+    return unlessItFails(Optional.of(ExampleViews.TIMELINE));
   }
 
   @Override

@@ -21,6 +21,9 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
@@ -42,6 +45,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -83,9 +87,33 @@ public final class RandomMessages {
           case Message.OfListing(var listing) -> new Message.OfListing(after(listing));
           case Message.OfWatch(WatchMessage.Follow _) -> new Message.OfWatch(changes());
           case Message.OfWatch(WatchMessage.Changes _) ->
+              new Message.OfReport(
+                  new ReportMessage.ReportWanted(
+                      values.bits(), values.count(0), values.count(0), values.count(0)));
+          case Message.OfReport(ReportMessage.ReportWanted _) -> new Message.OfReport(nodeReport());
+          case Message.OfReport(ReportMessage.NodeReport _) ->
               new Message.OfRegister(new RegisterMessage.Accepted(roundId()));
         };
     return last;
+  }
+
+  private ReportMessage nodeReport() {
+    var counts = new IntervalCounts(values.count(0), 3, 2, 1, List.of(0, 4, 1));
+    var entry =
+        new TimelineEntry(
+            values.time().millis(),
+            "disk",
+            TimelineEntry.Severity.ERROR,
+            "It is full.",
+            Map.of("member", "a"));
+    return new ReportMessage.NodeReport(
+        values.bits(),
+        "1.2",
+        values.bits(),
+        values.count(0),
+        List.of(counts),
+        List.of(entry),
+        values.count(0));
   }
 
   /// The next message with a header of its own.

@@ -1,6 +1,7 @@
 package io.trefoil.api.cluster;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.Outage;
@@ -27,6 +28,7 @@ import java.util.List;
 /// @param awaited names of the members that forced partitions went on without; what only they hold
 ///   is brought in when they return
 /// @param members all known members, in order of id
+/// @param activities what is under way
 public record ClusterAnswer(
     ClusterSummary summary,
     String name,
@@ -43,7 +45,30 @@ public record ClusterAnswer(
     List<Integer> damaged,
     List<String> outdated,
     List<String> awaited,
-    List<Member> members) {
+    List<Member> members,
+    List<UnderWay> activities) {
+
+  /// An [Activity] as JSON.
+  public record UnderWay(
+      String kind,
+      String sentence,
+      String member,
+      long done,
+      long total,
+      String unit,
+      Long secondsLeft) {
+
+    static UnderWay of(Activity activity) {
+      return new UnderWay(
+          activity.kind(),
+          activity.sentence(),
+          activity.member().orElse(null),
+          activity.done(),
+          activity.total(),
+          activity.unit(),
+          activity.secondsLeft().orElse(null));
+    }
+  }
 
   /// An [Outage] as JSON.
   public record Wait(double share, Long secondsLeft, List<String> commands, String sentence) {
@@ -74,8 +99,8 @@ public record ClusterAnswer(
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new
   ///   values; null if unknown
   /// @param epoch the epoch of its map, as last known
-  /// @param clockOffsetMs its clock minus the median of its peers' clocks; only the answering node
-  ///   knows its own, null for others
+  /// @param clockOffsetMs its clock minus the median of its peers' clocks; null if unknown
+  /// @param release the release of its program; null if unknown
   public record Member(
       String name,
       String id,
@@ -91,7 +116,8 @@ public record ClusterAnswer(
       Long bytes,
       Integer diskUsePercent,
       long epoch,
-      Long clockOffsetMs) {
+      Long clockOffsetMs,
+      String release) {
 
     static Member of(ClusterView.Member member) {
       return new Member(
@@ -109,7 +135,8 @@ public record ClusterAnswer(
           member.bytes().orElse(null),
           member.diskUsePercent().orElse(null),
           member.epoch(),
-          member.clockOffsetMs().orElse(null));
+          member.clockOffsetMs().orElse(null),
+          member.release().orElse(null));
     }
   }
 
@@ -131,6 +158,7 @@ public record ClusterAnswer(
         view.damaged(),
         view.outdated(),
         view.awaited(),
-        view.members().stream().map(Member::of).toList());
+        view.members().stream().map(Member::of).toList(),
+        view.activities().stream().map(UnderWay::of).toList());
   }
 }

@@ -4,12 +4,14 @@ import io.trefoil.api.http.PercentCoding;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.Timeout;
+import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.service.problem.JsonFormat;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An operator's order about a member: `/v1/cluster/members/{name}:{verb}?timeout=`.
@@ -55,6 +57,18 @@ record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun)
     var query = QueryParameters.parse(target.query(), known);
     return new MemberOrder(
         decode(rest.substring(1, colon)), verb, timeout(query), query.flag(DRY_RUN));
+  }
+
+  /// This order as the timeline shows it.
+  GivenOrder givenBy(String client) {
+    String wish =
+        switch (verb) {
+          case DECOMMISSION -> "decommission ";
+          case RECOMMISSION -> "recommission ";
+          case GIVE_UP -> "give up ";
+          case PREPARE_STOP -> "prepare a stop of ";
+        };
+    return new GivenOrder(JsonFormat.label(verb), Optional.of(name), wish + name, client);
   }
 
   private static String decode(String text) {

@@ -1,6 +1,7 @@
 package io.trefoil.api.cluster;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.NodeId;
@@ -8,11 +9,12 @@ import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.view.ClusterView;
+import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -21,6 +23,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
@@ -50,30 +53,44 @@ public class OperatorResource {
   /// Carries out an order about a member.
   @POST
   @Path("members{rest: (/.*)?}")
-  public Uni<Response> order(@Context HttpServerRequest http) {
-    MemberOrder order = MemberOrder.parse(RequestTarget.of(http.uri()));
-    return node.cluster().invoke(view -> requireMember(view, order)).chain(() -> carryOut(order));
+  public Uni<Response> order(@Context RoutingContext http) {
+    MemberOrder order = MemberOrder.parse(RequestTarget.of(http.request().uri()));
+    return node.cluster()
+        .invoke(view -> requireMember(view, order))
+        .chain(() -> carryOut(order, http));
   }
 
-  private Uni<Response> carryOut(MemberOrder order) {
+  private Uni<Response> carryOut(MemberOrder order, RoutingContext http) {
+    Uni<CommandResult> command =
+        order.isDryRun()
+            ? node.checkStop(order.name(), order.timeoutMillis())
+            : node.noted(order.givenBy(clientOf(http)), commandOf(order));
+    return switch (order.verb()) {
+      case DECOMMISSION, RECOMMISSION ->
+          requireDone(command, ProblemKind.MEMBER_NEEDED).chain(() -> member(order.name()));
+      case GIVE_UP ->
+          requireDone(command, ProblemKind.MEMBER_NEEDED).map(_ -> Response.noContent().build());
+      case PREPARE_STOP ->
+          requireDone(command, ProblemKind.NOT_SAFE_TO_STOP).map(_ -> Response.noContent().build());
+    };
+  }
+
+  private Uni<CommandResult> commandOf(MemberOrder order) {
     String name = order.name();
     long millis = order.timeoutMillis();
     return switch (order.verb()) {
-      case DECOMMISSION ->
-          requireDone(node.decommission(name, millis), ProblemKind.MEMBER_NEEDED)
-              .chain(() -> member(name));
-      case RECOMMISSION ->
-          requireDone(node.recommission(name, millis), ProblemKind.MEMBER_NEEDED)
-              .chain(() -> member(name));
-      case GIVE_UP ->
-          requireDone(node.giveUp(name, millis), ProblemKind.MEMBER_NEEDED)
-              .map(_ -> Response.noContent().build());
-      case PREPARE_STOP ->
-          requireDone(
-                  order.isDryRun() ? node.checkStop(name, millis) : node.prepareStop(name, millis),
-                  ProblemKind.NOT_SAFE_TO_STOP)
-              .map(_ -> Response.noContent().build());
+      case DECOMMISSION -> node.decommission(name, millis);
+      case RECOMMISSION -> node.recommission(name, millis);
+      case GIVE_UP -> node.giveUp(name, millis);
+      case PREPARE_STOP -> node.prepareStop(name, millis);
     };
+  }
+
+  private static String clientOf(RoutingContext http) {
+    Caller caller = Callers.of(http);
+    return caller.hasToken()
+        ? caller.client()
+        : Objects.toString(http.request().remoteAddress().hostAddress(), "this machine");
   }
 
   /// Changes the number of copies of each key.
@@ -82,12 +99,14 @@ public class OperatorResource {
   public Uni<Response> replicate(@Context RoutingContext http) {
     return JsonBody.read(http, service, List.of(COPIES))
         .map(OperatorResource::copies)
-        .chain(
-            copies ->
-                requireDone(
-                    node.setReplication(copies, MemberOrder.DEFAULT_MILLIS),
-                    ProblemKind.REPLICATION_REFUSED))
+        .chain(copies -> requireDone(setReplication(copies, http), ProblemKind.REPLICATION_REFUSED))
         .map(_ -> Response.noContent().build());
+  }
+
+  private Uni<CommandResult> setReplication(int copies, RoutingContext http) {
+    String wish = "keep " + copies + " copies of each key";
+    var order = new GivenOrder("replication", Optional.empty(), wish, clientOf(http));
+    return node.noted(order, node.setReplication(copies, MemberOrder.DEFAULT_MILLIS));
   }
 
   private static int copies(JsonBody body) {
@@ -103,12 +122,17 @@ public class OperatorResource {
   @POST
   @Path("council:force")
   public Uni<ClusterAnswer> force(@Context RoutingContext http) {
+    var order =
+        new GivenOrder("council-force", Optional.empty(), "force the council", clientOf(http));
     String asker = String.valueOf(http.request().remoteAddress());
     return JsonBody.read(http, service, List.of(GIVE_UP))
         .map(body -> body.texts(GIVE_UP))
         .chain(names -> node.cluster().map(view -> councilMembers(view, names)))
         .invoke(lost -> LOG.warnf("%s asks to force the council, giving up %s", asker, lost))
-        .chain(lost -> requireDone(node.forceCouncil(lost), ProblemKind.COUNCIL_NOT_LOST))
+        .chain(
+            lost ->
+                requireDone(
+                    node.noted(order, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST))
         .chain(node::cluster)
         .map(ClusterAnswer::of);
   }

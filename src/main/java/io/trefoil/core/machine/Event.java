@@ -9,6 +9,7 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
@@ -183,6 +184,9 @@ public sealed interface Event {
   /// A value of this node lost against a later one that was written without knowing it, and is kept
   /// as an [io.trefoil.core.model.OtherVersion].
   record OtherVersionKept(Key key, Version version) implements Event {}
+
+  /// A message for the host has arrived.
+  record ReportHeard(NodeId from, ReportMessage message) implements Event {}
 
   /// A packet was rejected.
   ///

@@ -3,6 +3,7 @@ package io.trefoil.core.node;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.membership.protocol.MembershipMessage;
+import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.watch.protocol.WatchMessage;
@@ -27,4 +28,7 @@ public sealed interface Message {
 
   /// Following changes.
   record OfWatch(WatchMessage message) implements Message {}
+
+  /// Reports for people. Hosts send and take these; no machine does.
+  record OfReport(ReportMessage message) implements Message {}
 }

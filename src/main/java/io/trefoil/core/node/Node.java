@@ -208,6 +208,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return stabilizer.progress(maps.epoch());
   }
 
+  /// A message with the header that this node gives it now.
+  public Envelope envelope(NodeId to, Message message, Now now) {
+    long run = recoveredState.run();
+    return new Envelope(
+        cluster, id(), run, to, maps.epoch(), clock.read(now), clock.reading(to, now), message);
+  }
+
   /// How far the store has come, as [WriteCounter] counts. If a loss of power can lose the last
   /// writes, only the writes that the store held at the start count.
   private StoreProgress store() {
@@ -298,6 +305,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Message.OfStabilization(var inner) -> toStabilizer(new Input.Heard<>(from, inner), turn);
       case Message.OfListing(var inner) -> toListings(new Input.Heard<>(from, inner), turn);
       case Message.OfWatch(var inner) -> toWatches(new Input.Heard<>(from, inner), turn);
+      case Message.OfReport(var inner) -> turn.announce(new Event.ReportHeard(from.id(), inner));
     }
   }
 
@@ -412,16 +420,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
     @Override
     public void send(Peer to, Message message) {
-      Envelope envelope =
-          new Envelope(
-              cluster,
-              self.id(),
-              recoveredState.run(),
-              to.id(),
-              maps.epoch(),
-              clock.read(now),
-              clock.reading(to.id(), now),
-              message);
+      Envelope envelope = envelope(to.id(), message, now);
       if (to.id().equals(self.id())) {
         toSelf.add(envelope);
       } else {

@@ -19,6 +19,7 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.CommandTracker;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.ReferenceCodec;
+import io.trefoil.runtime.report.ClusterReports;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterViewBuilder;
 import io.trefoil.runtime.view.KeyView;
@@ -53,6 +54,7 @@ final class CallHandler {
   private final NodeHost host;
   private final CommandTracker commands;
   private final WatchHub watches;
+  private final ClusterReports reports;
 
   /// The calls that wait for a description of the cluster. All get the same one, which is made
   /// after the last call arrived.
@@ -72,7 +74,9 @@ final class CallHandler {
       Node node,
       NodeHost host,
       CommandTracker commands,
-      WatchHub watches) {
+      WatchHub watches,
+      ClusterReports reports) {
+    this.reports = reports;
     this.watches = watches;
     this.vertx = vertx;
     this.settings = settings;
@@ -127,12 +131,16 @@ final class CallHandler {
     Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
     switch (call.body()) {
       case NodeCall.DescribeCluster() -> {
+        reports.look();
         viewers.add(answer);
         if (viewers.size() == 1) {
           survey(-1, this::tellViewers);
         }
       }
       case NodeCall.DescribeRing() -> describeRing(answer);
+      case NodeCall.DescribeStats() -> reports.stats(answer);
+      case NodeCall.DescribeTimeline(long after) -> reports.timeline(after, answer);
+      case NodeCall.NoteOrder(var order, var result) -> reports.ordered(order, result);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.ListKeys list -> list(list, answer);
       case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->
@@ -178,7 +186,8 @@ final class CallHandler {
   }
 
   private ClusterView cluster(Optional<Event.Surveyed> surveyed) {
-    return new ClusterViewBuilder(node.map(), node.membership().members())
+    return reports
+        .addTo(new ClusterViewBuilder(node.map(), node.membership().members()))
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
         .absences(settings.policy(), this::awayFor)

@@ -141,6 +141,13 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     hostContext.afterReading().execute(task);
   }
 
+  /// Sends a message that is not of the node's machines, unless the node has ended.
+  void send(Peer to, Envelope envelope) {
+    if (!stopped) {
+      hostContext.network().accept(to, envelope);
+    }
+  }
+
   /// How many requests have no outcome yet.
   int openOperations() {
     return openRequests.size();

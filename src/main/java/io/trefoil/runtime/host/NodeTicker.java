@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.node.Node;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.observe.NodeMetrics;
+import io.trefoil.runtime.report.ClusterReports;
 import io.trefoil.runtime.settings.SeedResolver;
 import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -42,6 +43,7 @@ final class NodeTicker {
   private final EventPublisher publisher;
   private final BlockingTask<SeedResolver.Resolved> resolution;
   private final DiskWatch disk;
+  private final ClusterReports reports;
   private long timer = -1;
   private long ticks;
   private Optional<SeedResolver.Resolved> seeds = Optional.empty();
@@ -58,7 +60,8 @@ final class NodeTicker {
       NodeStatus status,
       NodeMetrics metrics,
       SeedResolver resolver,
-      DiskWatch disk) {
+      DiskWatch disk,
+      ClusterReports reports) {
     this.vertx = vertx;
     this.node = node;
     this.host = host;
@@ -69,6 +72,7 @@ final class NodeTicker {
         new BlockingTask<>(
             vertx, resolver::resolve, this::resolved, "The seeds cannot be resolved");
     this.disk = disk;
+    this.reports = reports;
   }
 
   /// Starts with a first tick at once.
@@ -92,6 +96,7 @@ final class NodeTicker {
     report();
     Stability now = stability();
     metrics.observe(node, now);
+    reports.tick(now);
     publish(now);
   }
 

@@ -8,6 +8,9 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.runtime.CommandTracker;
@@ -21,6 +24,7 @@ import io.trefoil.runtime.observe.NodeListeners;
 import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.observe.OperationLog;
 import io.trefoil.runtime.observe.OperationTracing;
+import io.trefoil.runtime.report.ClusterReports;
 import io.trefoil.runtime.settings.NodeConfiguration;
 import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.settings.SeedResolver;
@@ -79,6 +83,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
   private CommandTracker commands;
   private WatchHub watches;
+  private ClusterReports reports;
   private CallHandler callHandler;
   private MessageConsumer<NodeCall> calls;
   private MessageConsumer<OperationCall> operations;
@@ -175,6 +180,7 @@ public final class NodeVerticle extends AbstractVerticle {
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport::stats);
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
     watches = new WatchHub(notice -> host.deliver(notice));
+    reports = new ClusterReports(vertx, node, this::sendReport);
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = this::fail;
     host =
@@ -189,7 +195,8 @@ public final class NodeVerticle extends AbstractVerticle {
                 listener,
                 onFailure));
     warnOfDamage(recoveredState.damaged());
-    callHandler = new CallHandler(vertx, configuration.node(), node, host, commands, watches);
+    callHandler =
+        new CallHandler(vertx, configuration.node(), node, host, commands, watches, reports);
     calls = vertx.eventBus().localConsumer(services.address(), callHandler::handle);
     operations =
         vertx.eventBus().localConsumer(OperationCall.addressOf(services.address()), host::execute);
@@ -198,9 +205,13 @@ public final class NodeVerticle extends AbstractVerticle {
     List<Address> seeds = settings.seeds();
     SeedResolver resolver = new SeedResolver(seeds, settings.address().host().contains(":"));
     DiskWatch disk = new DiskWatch(vertx, store, host, metrics);
-    ticker = new NodeTicker(vertx, node, host, services.status(), metrics, resolver, disk);
+    ticker = new NodeTicker(vertx, node, host, services.status(), metrics, resolver, disk, reports);
     ticker.start();
     services.status().setBound(node.id());
+  }
+
+  private void sendReport(Peer to, ReportMessage message) {
+    host.send(to, node.envelope(to.id(), new Message.OfReport(message), host.now()));
   }
 
   private List<NodeListener> listeners(NodeMetrics metrics) {
@@ -210,6 +221,7 @@ public final class NodeVerticle extends AbstractVerticle {
     all.add(new StatusUpdater());
     all.add(commands);
     all.add(watches);
+    all.add(reports);
     all.add(new ForcedRecoveryReporter(services.meters(), node::map));
     services
         .tracer()
@@ -279,6 +291,7 @@ public final class NodeVerticle extends AbstractVerticle {
             Event.ClockSkewed _,
             Event.CouncilForced _,
             Event.Surveyed _,
+            Event.ReportHeard _,
             Event.KeysListed _,
             Event.OfWatch _,
             Event.ListingFailed _,

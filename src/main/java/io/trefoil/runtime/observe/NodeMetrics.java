@@ -245,6 +245,7 @@ public final class NodeMetrics implements NodeListener {
           Event.CopyFinished _,
           Event.OrderAnswered _,
           Event.Surveyed _,
+          Event.ReportHeard _,
           Event.KeysListed _,
           Event.OfWatch _,
           Event.ListingFailed _,

@@ -87,6 +87,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
           Event.PacketRejected _,
           Event.OrderAnswered _,
           Event.Surveyed _,
+          Event.ReportHeard _,
           Event.KeysListed _,
           Event.OfWatch _,
           Event.ListingFailed _ ->

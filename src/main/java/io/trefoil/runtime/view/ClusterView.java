@@ -32,6 +32,7 @@ import java.util.function.Predicate;
 /// @param awaited the names of the members that forced partitions went on without. What only their
 ///   disks hold is brought in when they return
 /// @param members all members in the map or known to membership, in order of node id
+/// @param activities what is under way
 public record ClusterView(
     String name,
     Optional<String> id,
@@ -47,7 +48,8 @@ public record ClusterView(
     List<Integer> damaged,
     List<String> outdated,
     List<String> awaited,
-    List<Member> members) {
+    List<Member> members,
+    List<Activity> activities) {
 
   /// How many partitions are in which state. Each partition counts once as `fullyReplicated`,
   /// `unverified`, `underReplicated` or `unavailable`; `moving` and `forced` are counted in
@@ -152,8 +154,8 @@ public record ClusterView(
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new
   ///   values; empty while unknown
   /// @param epoch its latest known map epoch; 0 if it had none
-  /// @param clockOffsetMs its wall clock minus that of most of its peers; empty for all but the
-  ///   asked node
+  /// @param clockOffsetMs its wall clock minus that of most of its peers; empty while unknown
+  /// @param release the release of its program; empty while unknown
   public record Member(
       String name,
       NodeId id,
@@ -169,5 +171,6 @@ public record ClusterView(
       Optional<Long> bytes,
       Optional<Integer> diskUsePercent,
       long epoch,
-      Optional<Long> clockOffsetMs) {}
+      Optional<Long> clockOffsetMs,
+      Optional<String> release) {}
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Builds a [ClusterView] from what one node knows: its cluster map, its membership, and what the
 /// council reported.
@@ -34,6 +35,9 @@ public final class ClusterViewBuilder {
   private List<NodeId> outdated = List.of();
   private MapPolicy policy = MapPolicy.DEFAULT;
   private Function<NodeId, Duration> awayFor = _ -> Duration.ZERO;
+  private Function<NodeId, Optional<String>> releases = _ -> Optional.empty();
+  private Function<NodeId, Optional<Long>> clockOffsets = _ -> Optional.empty();
+  private List<Activity> moves = List.of();
 
   /// A builder that knows nothing from the council.
   ///
@@ -72,6 +76,19 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds what members have reported of themselves, and how far data has moved.
+  ///
+  /// @param clockOffsets in milliseconds
+  public ClusterViewBuilder reports(
+      Function<NodeId, Optional<String>> releases,
+      Function<NodeId, Optional<Long>> clockOffsets,
+      List<Activity> moves) {
+    this.releases = releases;
+    this.clockOffsets = clockOffsets;
+    this.moves = moves;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -96,7 +113,14 @@ public final class ClusterViewBuilder {
         List.copyOf(damaged),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
-        members(self, skewMillis));
+        members(self, skewMillis),
+        Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
+            .toList());
+  }
+
+  private boolean isDead(NodeId node) {
+    Claim claim = claims.get(node);
+    return claim != null && claim.state() == MemberState.DEAD;
   }
 
   private List<String> awaited(ClusterMap known) {
@@ -130,7 +154,7 @@ public final class ClusterViewBuilder {
                     id,
                     shares.getOrDefault(id, new int[2]),
                     Optional.ofNullable(usages.get(id)),
-                    id.equals(self) ? Optional.of(skewMillis) : Optional.empty()))
+                    id.equals(self) ? Optional.of(skewMillis) : clockOffsets.apply(id)))
         .toList();
   }
 
@@ -172,7 +196,8 @@ public final class ClusterViewBuilder {
         nodeUsage.map(NodeUsage::bytes),
         claim.map(known -> known.metadata().diskUse()),
         metadata.epoch(),
-        offset);
+        offset,
+        releases.apply(id));
   }
 
   private Optional<MapMember> mapMember(NodeId node) {

@@ -62,6 +62,40 @@ final class OutageForecast {
     return waiting.isEmpty() ? Optional.empty() : Optional.of(ofPartitions());
   }
 
+  /// The waits that end by themselves. Without a majority of the council none does.
+  Stream<Activity> waits(Predicate<NodeId> isDead) {
+    if (lacksMajority(map.council())) {
+      return Stream.empty();
+    }
+    return Stream.concat(
+        outage().flatMap(Outage::secondsLeft).map(this::recovery).stream(),
+        map.members().stream()
+            .filter(member -> member.standing() == Standing.ACTIVE && isDead.test(member.id()))
+            .map(this::eviction));
+  }
+
+  private Activity recovery(long left) {
+    long done = missing.stream().mapToLong(m -> deadFor.apply(m.id()).toSeconds()).min().orElse(0);
+    String sentence =
+        "Keys wait for " + String.join(" and ", waitingFor()) + ", and then go on without them.";
+    return new Activity(
+        "recovery", sentence, Optional.empty(), done, done + left, "seconds", Optional.of(left));
+  }
+
+  private Activity eviction(MapMember member) {
+    long total = policy.evictionDelay().toSeconds();
+    long done = Math.min(total, deadFor.apply(member.id()).toSeconds());
+    String sentence = "The cluster waits for " + member.name() + ", and then goes on without it.";
+    return new Activity(
+        "eviction",
+        sentence,
+        Optional.of(member.name()),
+        done,
+        total,
+        "seconds",
+        Optional.of(total - done));
+  }
+
   private Outage withoutCouncil() {
     List<MapMember> lost = missingOf(Stream.of(map.council()));
     String command = "trefoil council force --give-up " + String.join(",", names(lost));

@@ -66,6 +66,7 @@ final class AnnouncementLog implements Observer {
           Event.OrderAnswered _,
           Event.CouncilForced _,
           Event.Surveyed _,
+          Event.ReportHeard _,
           Event.KeysListed _,
           Event.OfWatch _,
           Event.ListingFailed _,

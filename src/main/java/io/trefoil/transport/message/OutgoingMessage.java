@@ -46,7 +46,8 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
       case Message.OfRegister _,
           Message.OfStabilization _,
           Message.OfListing _,
-          Message.OfWatch _ ->
+          Message.OfWatch _,
+          Message.OfReport _ ->
           false;
     };
   }

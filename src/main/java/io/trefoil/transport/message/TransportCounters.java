@@ -52,6 +52,7 @@ public final class TransportCounters {
       case Message.OfStabilization _ -> Protocol.STABILIZATION;
       case Message.OfListing _ -> Protocol.LISTING;
       case Message.OfWatch _ -> Protocol.WATCH;
+      case Message.OfReport _ -> Protocol.REPORT;
     };
   }
 

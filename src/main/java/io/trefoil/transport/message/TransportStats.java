@@ -36,7 +36,9 @@ public record TransportStats(
     STABILIZATION,
     LISTING,
     /// Following changes.
-    WATCH
+    WATCH,
+    /// Reports for people.
+    REPORT
   }
 
   /// What packets and bytes are counted by.

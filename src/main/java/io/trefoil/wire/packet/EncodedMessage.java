@@ -6,10 +6,12 @@ import io.trefoil.core.node.Message.OfListing;
 import io.trefoil.core.node.Message.OfMap;
 import io.trefoil.core.node.Message.OfMembership;
 import io.trefoil.core.node.Message.OfRegister;
+import io.trefoil.core.node.Message.OfReport;
 import io.trefoil.core.node.Message.OfStabilization;
 import io.trefoil.core.node.Message.OfWatch;
 import io.trefoil.wire.codec.ListingCodec;
 import io.trefoil.wire.codec.MembershipCodec;
+import io.trefoil.wire.codec.NodeReportCodec;
 import io.trefoil.wire.codec.RegisterCodec;
 import io.trefoil.wire.codec.StabilizationCodec;
 import io.trefoil.wire.codec.UndecodableException;
@@ -41,6 +43,7 @@ public final class EncodedMessage {
           wire.setStabilization(StabilizationCodec.encode(stabilization));
       case OfListing(var listing) -> wire.setListing(ListingCodec.encode(listing));
       case OfWatch(var watch) -> wire.setWatch(WatchCodec.encode(watch));
+      case OfReport(var report) -> wire.setReport(NodeReportCodec.encode(report));
     }
     return new EncodedMessage(wire.build());
   }
@@ -62,6 +65,7 @@ public final class EncodedMessage {
       case STABILIZATION -> new OfStabilization(StabilizationCodec.decode(wire.getStabilization()));
       case LISTING -> new OfListing(ListingCodec.decode(wire.getListing()));
       case WATCH -> new OfWatch(WatchCodec.decode(wire.getWatch()));
+      case REPORT -> new OfReport(NodeReportCodec.decode(wire.getReport()));
       case PROTOCOL_NOT_SET -> throw UndecodableException.newer();
     };
   }

@@ -48,6 +48,7 @@ class ClusterSummaryTest {
               Optional.empty(),
               Optional.of(disk),
               1,
+              Optional.empty(),
               Optional.empty()));
     }
     var partitions =
@@ -69,7 +70,8 @@ class ClusterSummaryTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                members));
+                members,
+                List.of()));
     assertEquals(level, summary.level());
     assertTrue(summary.sentence().startsWith(beginning), summary.sentence());
     assertEquals(level.equals("ok"), summary.advice() == null);

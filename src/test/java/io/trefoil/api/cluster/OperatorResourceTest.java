@@ -83,7 +83,8 @@ class OperatorResourceTest extends ApiTest {
         view.damaged(),
         view.outdated(),
         view.awaited(),
-        view.members().stream().map(OperatorResourceTest::evicted).toList());
+        view.members().stream().map(OperatorResourceTest::evicted).toList(),
+        List.of());
   }
 
   private static ClusterView.Member evicted(ClusterView.Member member) {
@@ -102,7 +103,8 @@ class OperatorResourceTest extends ApiTest {
         member.bytes(),
         member.diskUsePercent(),
         member.epoch(),
-        member.clockOffsetMs());
+        member.clockOffsetMs(),
+        Optional.empty());
   }
 
   @Test

@@ -7,7 +7,9 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.runtime.FakeFacade;
+import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -16,6 +18,8 @@ import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeyView.Replica;
 import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +70,8 @@ public final class ExampleViews {
                   Optional.of(2_048L),
                   Optional.of(63),
                   7,
-                  Optional.of(0L)),
+                  Optional.of(0L),
+                  Optional.of("1.2.3")),
               new Member(
                   "node-b",
                   FakeFacade.PEER,
@@ -82,7 +87,42 @@ public final class ExampleViews {
                   Optional.empty(),
                   Optional.empty(),
                   6,
+                  Optional.empty(),
+                  Optional.empty())),
+          List.of(
+              new Activity(
+                  "copying",
+                  "It copies.",
+                  Optional.empty(),
+                  0,
+                  7,
+                  "partitions",
                   Optional.empty())));
+
+  /// An interval with operations, and one without.
+  public static final StatsView STATS =
+      new StatsView(
+          2,
+          List.of(
+              new StatsView.Sample(2_000, 1.5, 2, 0.5, 1.2, 9.7),
+              new StatsView.Sample(4_000, 0, 0, 0, null, null)),
+          List.of("node-b"));
+
+  /// One order.
+  public static final TimelineView TIMELINE =
+      new TimelineView(
+          List.of(
+              new TimelineView.Line(
+                  7,
+                  "node-a",
+                  new TimelineEntry(
+                      FakeFacade.MILLIS,
+                      "order",
+                      TimelineEntry.Severity.INFO,
+                      "It was accepted.",
+                      Map.of("order", "replication", "by", "ann", "outcome", "done")))),
+          7,
+          List.of());
 
   /// A node before it knows anything.
   public static final ClusterView NOTHING =
@@ -98,6 +138,7 @@ public final class ExampleViews {
           List.of(),
           Optional.empty(),
           0,
+          List.of(),
           List.of(),
           List.of(),
           List.of(),

@@ -77,7 +77,9 @@ class ClusterViewTest {
                     Optional.empty(),
                     Optional.of(41),
                     5,
-                    Optional.of(3L)))),
+                    Optional.of(3L),
+                    Optional.empty())),
+            List.of()),
         view);
   }
 

@@ -87,6 +87,7 @@ final class Recorder implements Observer {
       case Message.OfStabilization _ -> "copies";
       case Message.OfListing _ -> "listings";
       case Message.OfWatch _ -> "watchers";
+      case Message.OfReport _ -> "reports";
     };
   }
 
@@ -103,6 +104,7 @@ final class Recorder implements Observer {
           Event.LeaseLost _,
           Event.OrderAnswered _,
           Event.Surveyed _,
+          Event.ReportHeard _,
           Event.DiskOutdated _,
           Event.IdentityVoid _,
           Event.CouncilForced _ ->

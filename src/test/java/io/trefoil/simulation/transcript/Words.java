@@ -33,6 +33,7 @@ final class Words {
       case Message.OfStabilization(var inner) -> copy(inner);
       case Message.OfListing(var listing) -> listing.toString();
       case Message.OfWatch(var watch) -> watch.toString();
+      case Message.OfReport(var report) -> report.toString();
     };
   }
 
@@ -52,6 +53,7 @@ final class Words {
       case Event.OrderAnswered _,
           Event.CouncilForced _,
           Event.Surveyed _,
+          Event.ReportHeard _,
           Event.DiskOutdated _,
           Event.IdentityVoid _,
           Event.KeysListed _,

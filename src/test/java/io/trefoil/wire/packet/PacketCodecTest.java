@@ -13,6 +13,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -48,7 +49,8 @@ class PacketCodecTest {
               MapMessage.class,
               StabilizationMessage.class,
               ListingMessage.class,
-              WatchMessage.class)
+              WatchMessage.class,
+              ReportMessage.class)
           .flatMap(PacketCodecTest::leaves)
           .collect(Collectors.toSet());
   private static final int KINDS = EVERY_KIND.size();
@@ -89,6 +91,7 @@ class PacketCodecTest {
             case Message.OfStabilization(var stabilization) -> stabilization.getClass();
             case Message.OfListing(var listing) -> listing.getClass();
             case Message.OfWatch(var watch) -> watch.getClass();
+            case Message.OfReport(var report) -> report.getClass();
           });
     }
 

@@ -1,0 +1,41 @@
+package io.trefoil.core.model.report;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// One line of the timeline.
+///
+/// @param millis the cluster's time, since 1970
+/// @param kind what happened, in one word
+/// @param sentence the same for people. It names no key and no client
+/// @param fields details for programs, by name
+public record TimelineEntry(
+    long millis, String kind, Severity severity, String sentence, Map<String, String> fields) {
+
+  /// The most characters of a text.
+  public static final int LONGEST_TEXT = 400;
+
+  /// How much an entry matters.
+  public enum Severity {
+    INFO,
+    WARNING,
+    ERROR
+  }
+
+  /// Cuts texts that are too long.
+  public TimelineEntry {
+    kind = cut(kind);
+    sentence = cut(sentence);
+    var kept = new TreeMap<String, String>();
+    fields.forEach((name, value) -> kept.put(cut(name), cut(value)));
+    fields = Collections.unmodifiableMap(kept);
+  }
+
+  private static String cut(String text) {
+    if (text.length() <= LONGEST_TEXT) {
+      return text;
+    }
+    return text.substring(0, text.offsetByCodePoints(LONGEST_TEXT, -1)) + "…";
+  }
+}

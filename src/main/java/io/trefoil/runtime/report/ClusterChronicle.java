@@ -1,0 +1,141 @@
+package io.trefoil.runtime.report;
+
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.model.report.TimelineEntry.Severity;
+import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.runtime.view.Stability;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/// Puts into sentences what every node sees for itself: members, the map, the state of the copies.
+/// These entries are not reported to peers, or each would be there once for every node.
+final class ClusterChronicle {
+
+  private final LongSupplier millis;
+  private final Consumer<TimelineEntry> timeline;
+  private Map<NodeId, MapMember.Standing> standings = Map.of();
+  private Optional<Phase> told = Optional.empty();
+
+  /// From good to bad.
+  private enum Phase {
+    STABLE(Severity.INFO, "The cluster is stable: all copies are complete and in their places."),
+    MOVING(Severity.INFO, "Data is moving between the members."),
+    LACKING(Severity.WARNING, "Some keys lack a copy; all keys are available."),
+    UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their copies are away.");
+
+    final Severity severity;
+    final String sentence;
+
+    Phase(Severity severity, String sentence) {
+      this.severity = severity;
+      this.sentence = sentence;
+    }
+  }
+
+  ClusterChronicle(LongSupplier millis, Consumer<TimelineEntry> timeline) {
+    this.millis = millis;
+    this.timeline = timeline;
+  }
+
+  /// Members that are only discovered, and suspicions that pass, are no news.
+  void memberChanged(Event.MemberChanged change) {
+    if (change.before().filter(before -> before != change.state()).isEmpty()) {
+      return;
+    }
+    String name = change.name();
+    switch (change.state()) {
+      case ALIVE -> {
+        if (change.before().orElseThrow() != MemberState.SUSPECT) {
+          note("member", Severity.INFO, name, " is back.");
+        }
+      }
+      case SUSPECT -> {
+        // In a few seconds it is alive or dead.
+      }
+      case RESTARTING -> note("member", Severity.INFO, name, " has stopped, and is expected back.");
+      case DEAD -> note("member", Severity.ERROR, name, " is dead: it does not answer.");
+      case LEFT -> note("member", Severity.INFO, name, " has left for good.");
+    }
+  }
+
+  void diskOutdated(MapMember member) {
+    note("disk-outdated", Severity.ERROR, member.name(), " has an earlier copy of its disk.");
+  }
+
+  /// Tells how the members of a map differ from those of the one before.
+  void mapAdopted(List<MapMember> members) {
+    Map<NodeId, MapMember.Standing> before = standings;
+    standings = new HashMap<>();
+    for (MapMember member : members) {
+      standings.put(member.id(), member.standing());
+      if (!before.isEmpty() && before.get(member.id()) != member.standing()) {
+        String news =
+            switch (member.standing()) {
+              case ACTIVE ->
+                  before.containsKey(member.id())
+                      ? " gets its share of the ring back."
+                      : " has joined the ring.";
+              case LEAVING -> " is being decommissioned.";
+              case EVICTED -> " was away too long; the cluster goes on without it.";
+              case LOST -> " was given up, with its disk.";
+            };
+        note(
+            "standing",
+            member.standing().isGone() ? Severity.WARNING : Severity.INFO,
+            member.name(),
+            news);
+      }
+    }
+  }
+
+  /// Tells when things get worse, when an outage ends, and when all is well; not each step between.
+  void observe(Stability stability) {
+    phaseOf(stability)
+        .filter(this::isNews)
+        .ifPresent(
+            phase -> {
+              told = Optional.of(phase);
+              timeline.accept(
+                  new TimelineEntry(
+                      millis.getAsLong(), "stability", phase.severity, phase.sentence, Map.of()));
+            });
+  }
+
+  /// A node that has just started does not know yet who is alive, so it tells of no outage.
+  private boolean isNews(Phase phase) {
+    return told.map(
+            last ->
+                phase != last
+                    && (phase.compareTo(last) > 0
+                        || phase == Phase.STABLE
+                        || last == Phase.UNAVAILABLE))
+        .orElse(phase != Phase.UNAVAILABLE);
+  }
+
+  private static Optional<Phase> phaseOf(Stability stability) {
+    PartitionCounts counts = stability.partitions();
+    if (counts.unavailable() > 0) {
+      return Optional.of(Phase.UNAVAILABLE);
+    }
+    if (counts.underReplicated() > 0) {
+      return Optional.of(Phase.LACKING);
+    }
+    return counts.moving() > 0
+        ? Optional.of(Phase.MOVING)
+        : Optional.of(Phase.STABLE).filter(_ -> stability.stable());
+  }
+
+  private void note(String kind, Severity severity, String member, String news) {
+    timeline.accept(
+        new TimelineEntry(
+            millis.getAsLong(), kind, severity, member + news, Map.of("member", member)));
+  }
+}

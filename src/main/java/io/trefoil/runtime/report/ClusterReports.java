@@ -1,0 +1,172 @@
+package io.trefoil.runtime.report;
+
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.node.Node;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.CommandResult;
+import io.trefoil.runtime.observe.NodeListener;
+import io.trefoil.runtime.view.ClusterViewBuilder;
+import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.runtime.view.Stability;
+import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Connects the parts of this package to a node, and answers what people ask about the cluster.
+public final class ClusterReports implements NodeListener {
+
+  /// How long the first look after a pause waits for reports.
+  private static final long GATHER_NANOS = 300_000_000;
+
+  private static final long UPDATE_NANOS = 1_000_000_000;
+
+  private final Vertx vertx;
+  private final Node node;
+  private final ReportExchange exchange;
+  private final NodeChronicle own;
+  private final ClusterChronicle common;
+  private final MoveProgress progress = new MoveProgress();
+  private final long origin = System.nanoTime();
+  private long updateNanos;
+  private long gatheredNanos;
+  private long epoch;
+
+  /// Reports for a node that has just started. The ids of its timeline begin at the time in
+  /// microseconds, so that they are above those of its earlier runs.
+  public ClusterReports(Vertx vertx, Node node, BiConsumer<Peer, ReportMessage> network) {
+    this.vertx = vertx;
+    this.node = node;
+    String name = node.membership().self().metadata().name();
+    exchange =
+        new ReportExchange(node.id(), network, new SecureRandom()::nextLong, millis() * 1_000);
+    Consumer<TimelineEntry> shown = entry -> exchange.timeline().add(name, entry);
+    common = new ClusterChronicle(this::millis, shown);
+    own =
+        new NodeChronicle(
+            name, this::millis, shown.andThen(entry -> exchange.ownEntries().add(name, entry)));
+  }
+
+  @Override
+  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+    long interval = millis() / IntervalCounts.MILLIS;
+    exchange.ownOperations().count(interval, request.operation().kind(), outcome, nanos);
+  }
+
+  @Override
+  public void announced(Event event) {
+    switch (event) {
+      case Event.ReportHeard(NodeId from, var message) -> exchange.heard(from, message, now());
+      case Event.MemberChanged change -> common.memberChanged(change);
+      case Event.MapAdopted _ -> node.map().ifPresent(this::follow);
+      case Event.DiskOutdated(NodeId id) ->
+          node.map().flatMap(map -> map.member(id)).ifPresent(common::diskOutdated);
+      case Event _ -> own.announced(event);
+    }
+  }
+
+  /// Follows the state of the node. To be called a few times a second.
+  public void tick(Stability stability) {
+    long nanos = now().nanos();
+    if (nanos >= updateNanos) {
+      updateNanos = nanos + UPDATE_NANOS;
+      exchange.update(node.membership().members(), node.clock().skewMillis());
+    }
+    node.map().ifPresent(this::follow);
+    boolean isAnyAway =
+        !stability.stable() && !membersBut(node.membership()::isReachable).isEmpty();
+    progress.observe(stability.partitions(), isAnyAway, nanos);
+    common.observe(stability);
+    own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);
+  }
+
+  /// Notes an order that was given at this node.
+  public void ordered(GivenOrder order, CommandResult result) {
+    own.ordered(order, result);
+  }
+
+  /// Asks the members for their reports, if that is due. It does not wait for them.
+  public void look() {
+    Now now = now();
+    if (exchange.look(now)) {
+      gatheredNanos = now.nanos() + GATHER_NANOS;
+    }
+  }
+
+  /// Adds to a view what is known now.
+  public ClusterViewBuilder addTo(ClusterViewBuilder view) {
+    Now now = now();
+    return view.reports(
+        exchange::releaseOf,
+        peer -> exchange.clockOffsetOf(peer, now),
+        progress.activities(now.nanos()));
+  }
+
+  /// Answers with the operations of all members, within 300 ms.
+  public void stats(Consumer<? super StatsView> answer) {
+    int seconds = IntervalCounts.MILLIS / 1_000;
+    gather(() -> answer.accept(new StatsView(seconds, exchange.samples(), missing())));
+  }
+
+  /// Answers with the lines that have a higher id, within 300 ms. An id that was not given yet is
+  /// of another node, and gets all lines.
+  public void timeline(long after, Consumer<? super TimelineView> answer) {
+    Timeline all = exchange.timeline();
+    long known = after > all.last() ? 0 : after;
+    gather(() -> answer.accept(new TimelineView(all.after(known), all.last(), missing())));
+  }
+
+  private void gather(Runnable then) {
+    look();
+    long waitMillis = (gatheredNanos - now().nanos()) / 1_000_000;
+    if (waitMillis > 0) {
+      vertx.setTimer(waitMillis, _ -> then.run());
+    } else {
+      then.run();
+    }
+  }
+
+  private void follow(ClusterMap map) {
+    if (map.epoch() != epoch) {
+      epoch = map.epoch();
+      common.mapAdopted(map.members());
+      progress.mapAdopted(map.members(), map.replicaSets(), now().nanos());
+    }
+  }
+
+  private List<String> missing() {
+    return membersBut(exchange::isCurrent);
+  }
+
+  /// The names of the members of the ring for which something does not hold.
+  private List<String> membersBut(Predicate<NodeId> holds) {
+    return node.map().stream()
+        .flatMap(map -> map.members().stream())
+        .filter(member -> !member.standing().isGone() && !holds.test(member.id()))
+        .map(MapMember::name)
+        .sorted()
+        .toList();
+  }
+
+  private Now now() {
+    return new Now(System.nanoTime() - origin, millis());
+  }
+
+  /// The cluster's time, read without changing the node's clock.
+  private long millis() {
+    return System.currentTimeMillis() - node.clock().skewMillis();
+  }
+}

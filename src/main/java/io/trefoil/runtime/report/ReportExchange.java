@@ -1,0 +1,255 @@
+package io.trefoil.runtime.report;
+
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.membership.protocol.Claim;
+import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.ReportMessage.ReportWanted;
+import io.trefoil.runtime.view.Release;
+import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+
+/// Asks the members for their reports while somebody looks, sums them up, and gives this node's.
+///
+/// A report goes only to the address that membership has for the asker, twice a second at most, so
+/// a forged question turns no traffic on a stranger. It is taken only once, and only with the
+/// random number of the open question. A question says what the asker has, so a lost packet loses
+/// nothing.
+final class ReportExchange {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final int QUESTIONS_PER_SECOND = 100;
+  private static final int MOST_LINES = 500;
+
+  /// How often a new process is asked for its release, if it does not answer.
+  private static final int GREETINGS = 3;
+
+  private final NodeId self;
+  private final BiConsumer<Peer, ReportMessage> network;
+  private final LongSupplier nonces;
+  private final OperationHistory ownOperations = new OperationHistory();
+  private final Timeline ownEntries = new Timeline(NodeReport.MOST_ENTRIES, 0);
+  private final Timeline timeline;
+  private OperationHistory operations = new OperationHistory();
+  private Map<NodeId, Source> sources = new HashMap<>();
+  private long roundNanos = Long.MIN_VALUE / 2;
+  private long roundInterval;
+  private long clockOffsetMillis;
+
+  /// What is known of one run of a member.
+  private static final class Source {
+    Claim claim;
+    Optional<ReportWanted> question = Optional.empty();
+    Optional<String> release = Optional.empty();
+    long clockOffsetMillis;
+    long until;
+    long last;
+    int greetings;
+    long heardNanos = Long.MIN_VALUE / 2;
+    long servedNanos = Long.MIN_VALUE / 2;
+
+    boolean isAlive() {
+      return claim.state() == MemberState.ALIVE;
+    }
+  }
+
+  /// The wall time of each [Now] that is given to an exchange is the cluster's time.
+  ///
+  /// @param lastId the number before that of the first line of the timeline
+  ReportExchange(
+      NodeId self, BiConsumer<Peer, ReportMessage> network, LongSupplier nonces, long lastId) {
+    this.self = self;
+    this.network = network;
+    this.nonces = nonces;
+    this.timeline = new Timeline(MOST_LINES, lastId);
+  }
+
+  /// Takes the operations that this node reports.
+  OperationHistory ownOperations() {
+    return ownOperations;
+  }
+
+  /// Takes the entries that this node reports.
+  Timeline ownEntries() {
+    return ownEntries;
+  }
+
+  /// The entries of all nodes.
+  Timeline timeline() {
+    return timeline;
+  }
+
+  /// Follows membership and the clock, and asks each new process for its release.
+  ///
+  /// @param members all of them, this node included
+  void update(List<Claim> members, long offsetMillis) {
+    clockOffsetMillis = offsetMillis;
+    Map<NodeId, Source> before = sources;
+    sources = HashMap.newHashMap(members.size());
+    for (Claim claim : members) {
+      Source known = before.get(claim.subject());
+      Source source = known != null && known.claim.run() == claim.run() ? known : new Source();
+      source.claim = claim;
+      sources.put(claim.subject(), source);
+      boolean isStranger = source.release.isEmpty() && !claim.subject().equals(self);
+      if (isStranger && source.isAlive() && source.greetings < GREETINGS) {
+        source.greetings++;
+        ask(source, 0, 0);
+      }
+    }
+  }
+
+  /// Asks all members, unless they were asked a moment ago. It does not wait.
+  ///
+  /// @return whether nobody has looked for a while, so that what is known is out of date
+  boolean look(Now now) {
+    long pause = now.nanos() - roundNanos;
+    if (pause < periodNanos()) {
+      return false;
+    }
+    if (intervalOf(now) < roundInterval) {
+      forgetOperations();
+    }
+    roundNanos = now.nanos();
+    roundInterval = intervalOf(now);
+    for (Source source : sources.values()) {
+      long from = Math.max(source.until, roundInterval - IntervalCounts.KEPT);
+      if (source.claim.subject().equals(self)) {
+        ownOperations.counts(from, roundInterval).forEach(operations::add);
+        source.until = roundInterval;
+      } else if (source.isAlive()) {
+        ask(source, from, roundInterval);
+      }
+    }
+    return pause > periodNanos() + 3 * SECOND;
+  }
+
+  /// Handles a message, whoever has sent it.
+  void heard(NodeId from, ReportMessage message, Now now) {
+    Source source = sources.get(from);
+    if (source == null || from.equals(self)) {
+      return;
+    }
+    switch (message) {
+      case ReportWanted wanted -> serve(source, wanted, now);
+      case NodeReport report ->
+          source
+              .question
+              .filter(open -> open.nonce() == report.nonce())
+              .ifPresent(open -> take(source, open, report, now));
+    }
+  }
+
+  /// The release of a member's latest run, if it has told it.
+  Optional<String> releaseOf(NodeId member) {
+    return member.equals(self)
+        ? Optional.of(Release.VERSION)
+        : Optional.ofNullable(sources.get(member)).flatMap(source -> source.release);
+  }
+
+  /// The offset of a peer's clock in milliseconds, if it has told it in the last minute.
+  Optional<Long> clockOffsetOf(NodeId peer, Now now) {
+    return Optional.ofNullable(sources.get(peer))
+        .filter(source -> source.isAlive() && now.nanos() - source.heardNanos < 60 * SECOND)
+        .map(source -> source.clockOffsetMillis);
+  }
+
+  /// Whether a member's latest operations and entries are known.
+  boolean isCurrent(NodeId member) {
+    Source source = sources.get(member);
+    long behind = 3 + Math.ceilDiv(periodNanos() / 1_000_000, IntervalCounts.MILLIS);
+    return source != null && source.isAlive() && source.until >= roundInterval - behind;
+  }
+
+  /// The intervals that all current members have reported. Later ones would look like a drop.
+  List<StatsView.Sample> samples() {
+    long until =
+        sources.keySet().stream()
+            .filter(this::isCurrent)
+            .mapToLong(member -> sources.get(member).until)
+            .min()
+            .orElse(roundInterval);
+    return LongStream.range(roundInterval - IntervalCounts.KEPT, until)
+        .mapToObj(operations::sample)
+        .toList();
+  }
+
+  /// The cluster's time was set back, so the same intervals come again.
+  private void forgetOperations() {
+    operations = new OperationHistory();
+    for (Source source : sources.values()) {
+      source.until = 0;
+      source.question = Optional.empty();
+    }
+  }
+
+  /// An open question keeps its number, so that a slow answer still counts.
+  private void ask(Source source, long from, long until) {
+    long nonce = source.question.map(ReportWanted::nonce).orElseGet(nonces::getAsLong);
+    ReportWanted wanted =
+        source
+            .question
+            .filter(open -> open.until() > until)
+            .orElse(new ReportWanted(nonce, from, until, source.last));
+    source.question = Optional.of(wanted);
+    send(source, wanted);
+  }
+
+  private void serve(Source source, ReportWanted wanted, Now now) {
+    if (now.nanos() - source.servedNanos < SECOND / 2) {
+      return;
+    }
+    source.servedNanos = now.nanos();
+    long until = Math.min(wanted.until(), intervalOf(now));
+    var intervals = ownOperations.counts(Math.max(0, wanted.from()), until);
+    var entries = ownEntries.after(wanted.after()).stream().map(TimelineView.Line::entry).toList();
+    send(
+        source,
+        new NodeReport(
+            wanted.nonce(),
+            Release.VERSION,
+            clockOffsetMillis,
+            until,
+            intervals,
+            entries,
+            ownEntries.last()));
+  }
+
+  private void take(Source source, ReportWanted wanted, NodeReport report, Now now) {
+    long from = Math.max(wanted.from(), roundInterval - IntervalCounts.KEPT);
+    long until = Math.min(report.until(), wanted.until());
+    report.intervals().stream()
+        .filter(counts -> counts.interval() >= from && counts.interval() < until)
+        .forEach(operations::add);
+    report.entries().forEach(entry -> timeline.add(source.claim.metadata().name(), entry));
+    source.question = Optional.empty();
+    source.release = Optional.of(report.release());
+    source.clockOffsetMillis = report.clockOffsetMillis();
+    source.until = Math.max(source.until, until);
+    source.last = report.last();
+    source.heardNanos = now.nanos();
+  }
+
+  private void send(Source to, ReportMessage message) {
+    network.accept(new Peer(to.claim.subject(), to.claim.metadata().address()), message);
+  }
+
+  private long periodNanos() {
+    return Math.max(SECOND, sources.size() * SECOND / QUESTIONS_PER_SECOND);
+  }
+
+  private static long intervalOf(Now now) {
+    return now.wallMillis() / IntervalCounts.MILLIS;
+  }
+}

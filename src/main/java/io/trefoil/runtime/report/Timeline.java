@@ -1,0 +1,41 @@
+package io.trefoil.runtime.report;
+
+import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.runtime.view.TimelineView;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+
+/// The latest entries, numbered in the order of their arrival.
+final class Timeline {
+
+  private final Deque<TimelineView.Line> lines = new ArrayDeque<>();
+  private final int most;
+  private long last;
+
+  /// @param last the number before that of the first entry
+  Timeline(int most, long last) {
+    this.most = most;
+    this.last = last;
+  }
+
+  void add(String node, TimelineEntry entry) {
+    lines.add(new TimelineView.Line(++last, node, entry));
+    if (lines.size() > most) {
+      lines.remove();
+    }
+  }
+
+  /// The entries with higher numbers, in the order of their times.
+  List<TimelineView.Line> after(long id) {
+    return lines.stream()
+        .filter(line -> line.id() > id)
+        .sorted(Comparator.comparingLong(line -> line.entry().millis()))
+        .toList();
+  }
+
+  long last() {
+    return last;
+  }
+}

@@ -1,0 +1,19 @@
+package io.trefoil.runtime.view;
+
+import java.util.Optional;
+
+/// Something that is under way, as one node has followed it.
+///
+/// @param kind `copying`, `decommission`, `eviction` or `recovery`
+/// @param member the name of the member that it is about
+/// @param done how much of `total` is done
+/// @param unit `partitions` or `seconds`
+/// @param secondsLeft an estimate; empty while there is none
+public record Activity(
+    String kind,
+    String sentence,
+    Optional<String> member,
+    long done,
+    long total,
+    String unit,
+    Optional<Long> secondsLeft) {}

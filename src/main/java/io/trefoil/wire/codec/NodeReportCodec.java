@@ -1,0 +1,127 @@
+package io.trefoil.wire.codec;
+
+import static io.trefoil.wire.codec.UndecodableException.unless;
+
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.ReportMessage.ReportWanted;
+import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.model.report.TimelineEntry.Severity;
+import io.trefoil.wire.proto.ReportProto;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Encodes and decodes the reports of nodes, and limits their size.
+public final class NodeReportCodec {
+
+  private static final int LONGEST_RELEASE = 64;
+  private static final int MOST_FIELDS = 8;
+
+  private NodeReportCodec() {}
+
+  public static ReportProto.ReportMessage encode(ReportMessage message) {
+    var wire = ReportProto.ReportMessage.newBuilder();
+    switch (message) {
+      case ReportWanted(long nonce, long from, long until, long after) ->
+          wire.setWanted(
+              ReportProto.ReportWanted.newBuilder()
+                  .setNonce(nonce)
+                  .setFrom(from)
+                  .setUntil(until)
+                  .setAfter(after));
+      case NodeReport report -> wire.setReport(encodeReport(report));
+    }
+    return wire.build();
+  }
+
+  public static ReportMessage decode(ReportProto.ReportMessage wire) throws UndecodableException {
+    return switch (wire.getBodyCase()) {
+      case WANTED -> decode(wire.getWanted());
+      case REPORT -> decode(wire.getReport());
+      case BODY_NOT_SET -> throw UndecodableException.newer();
+    };
+  }
+
+  private static ReportProto.NodeReport encodeReport(NodeReport report) {
+    return ReportProto.NodeReport.newBuilder()
+        .setNonce(report.nonce())
+        .setRelease(report.release())
+        .setClockOffsetMillis(report.clockOffsetMillis())
+        .setUntil(report.until())
+        .addAllIntervals(report.intervals().stream().map(NodeReportCodec::encode).toList())
+        .addAllEntries(report.entries().stream().map(NodeReportCodec::encode).toList())
+        .setLast(report.last())
+        .build();
+  }
+
+  private static ReportProto.IntervalCounts encode(IntervalCounts counts) {
+    return ReportProto.IntervalCounts.newBuilder()
+        .setInterval(counts.interval())
+        .setReads(counts.reads())
+        .setWrites(counts.writes())
+        .setFailures(counts.failures())
+        .addAllLatencies(counts.latencies())
+        .build();
+  }
+
+  private static ReportProto.TimelineEntry encode(TimelineEntry entry) {
+    return ReportProto.TimelineEntry.newBuilder()
+        .setMillis(entry.millis())
+        .setKind(entry.kind())
+        .setSeverityValue(entry.severity().ordinal())
+        .setSentence(entry.sentence())
+        .putAllFields(entry.fields())
+        .build();
+  }
+
+  private static ReportWanted decode(ReportProto.ReportWanted wire) {
+    return new ReportWanted(wire.getNonce(), wire.getFrom(), wire.getUntil(), wire.getAfter());
+  }
+
+  private static NodeReport decode(ReportProto.NodeReport wire) throws UndecodableException {
+    unless(wire.getRelease().length() <= LONGEST_RELEASE, "release");
+    unless(wire.getIntervalsCount() <= IntervalCounts.KEPT, "intervals");
+    unless(wire.getEntriesCount() <= NodeReport.MOST_ENTRIES, "entries");
+    var intervals = new ArrayList<IntervalCounts>();
+    for (var each : wire.getIntervalsList()) {
+      intervals.add(decode(each));
+    }
+    var entries = new ArrayList<TimelineEntry>();
+    for (var each : wire.getEntriesList()) {
+      entries.add(decode(each));
+    }
+    return new NodeReport(
+        wire.getNonce(),
+        wire.getRelease(),
+        wire.getClockOffsetMillis(),
+        wire.getUntil(),
+        intervals,
+        entries,
+        wire.getLast());
+  }
+
+  private static IntervalCounts decode(ReportProto.IntervalCounts wire)
+      throws UndecodableException {
+    List<Integer> latencies = wire.getLatenciesList();
+    unless(wire.getReads() >= 0 && wire.getWrites() >= 0 && wire.getFailures() >= 0, "count");
+    unless(latencies.size() <= IntervalCounts.BUCKETS, "latencies");
+    unless(latencies.stream().allMatch(count -> count >= 0), "count");
+    return new IntervalCounts(
+        wire.getInterval(), wire.getReads(), wire.getWrites(), wire.getFailures(), latencies);
+  }
+
+  private static TimelineEntry decode(ReportProto.TimelineEntry wire) throws UndecodableException {
+    unless(wire.getMillis() >= 0 && wire.getMillis() <= HybridTimestamp.LAST_MILLIS, "time");
+    unless(wire.getFieldsCount() <= MOST_FIELDS, "fields");
+    Severity severity =
+        switch (wire.getSeverity()) {
+          case INFO, UNRECOGNIZED -> Severity.INFO;
+          case WARNING -> Severity.WARNING;
+          case ERROR -> Severity.ERROR;
+        };
+    return new TimelineEntry(
+        wire.getMillis(), wire.getKind(), severity, wire.getSentence(), wire.getFieldsMap());
+  }
+}
