@@ -48,7 +48,7 @@ export class Draft {
 
   /** The same edit in place of another value, or of none. It keeps that one's type and expiry. */
   over(base) {
-    const chosenType = base ? this.chosenType : this.type;
+    const chosenType = base && this.base ? this.chosenType : this.type;
     return Object.assign(new Draft(this.key, null), this, { base, chosenType });
   }
 

@@ -14,8 +14,9 @@ import { request, requestJson } from "../shared/api.js";
 import { compare, toHex, utf8 } from "./bytes.js";
 
 const PAGE_SIZE = 50;
-const WRITE_ATTEMPTS = 3;
+const WRITE_ATTEMPTS = 5;
 const LEAST_TTL_MS = 100;
+const DOUBT = "The change may or may not have been made. It is safe to try again.";
 const PATIENT = { "Trefoil-Timeout": "10s" };
 
 let nodeAheadMs = 0;
@@ -85,7 +86,7 @@ export const remove = (key, seen) => change("DELETE", { key }, seen);
 /** Lets a key end after a time such as "90s", or "never", if it still has the value `seen`. */
 export const setExpiry = (key, seen, expire) => change("POST", { key, expire }, seen);
 
-/** A conditional write. While its outcome is unknown, it is repeated as the same operation. */
+/** A conditional write. After a failure that may pass, it is repeated as the same operation. */
 async function change(method, query, seen, content = {}) {
   const headers = {
     ...PATIENT,
@@ -101,9 +102,9 @@ async function change(method, query, seen, content = {}) {
     } catch (error) {
       const outcome = error.problem?.outcome ?? (error.unreachable ? "unknown" : "none");
       inDoubt ||= outcome === "unknown";
-      if (!inDoubt || outcome === "refused") throw error;
+      if (outcome === "refused" || !(inDoubt || [429, 503].includes(error.status))) throw error;
       if (attempt === WRITE_ATTEMPTS) {
-        error.message += " The change may or may not have been made. It is safe to try again.";
+        error.message += inDoubt ? ` ${DOUBT}` : " Nothing was changed.";
         throw error;
       }
       await new Promise((resume) => setTimeout(resume, 1000));

@@ -1,0 +1,152 @@
+package io.trefoil.api.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import io.restassured.response.Response;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/// What the page of the keys must do.
+final class KeysSteps {
+
+  private KeysSteps() {}
+
+  static void aKeyIsWrittenExplainedAndDeleted(ConsoleFixture console) {
+    Page page = console.open("#/keys", ConsoleFixture.OPERATOR);
+    page.getByText("New key").press("Enter");
+    page.getByPlaceholder("folder/name").fill("written/first");
+    page.locator("textarea").fill("{\"id\":12345678901234567891,\"1\":1.0}");
+    press(page, "Save");
+    assertThat(page.locator("pre.value")).hasText("{ \"id\": 12345678901234567891, \"1\": 1.0 }");
+    console.check(page, "keys");
+
+    page.getByText("Show on the ring").press("Enter");
+    assertThat(page.locator(".ring-replicas")).containsText("has the value");
+    page.goBack();
+
+    press(page, "Delete");
+    console.put("written/first", "text/plain", "not seen yet");
+    assertThat(page.locator("pre.value")).hasText("not seen yet");
+    press(page, "Delete key");
+    assertThat(page.locator("dialog")).containsText("Nothing was done");
+    press(page, "Close");
+    assertThat(page.locator("dialog")).hasCount(0);
+    press(page, "Delete");
+    press(page, "Delete key");
+    assertThat(page.locator("key-detail")).containsText("This key has no value");
+    assertEquals(404, stored(console, "written/first").statusCode());
+  }
+
+  static void anEditChangesNothingUnseen(ConsoleFixture console) {
+    String key = "orders/edited";
+    console.put(key, "text/plain", "\ufeffone\r\ntwo\r\n");
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    page.locator("textarea").fill("one\nmine\n");
+    console.put(key, "text/csv", "\ufeffone\r\ntheirs\r\n");
+    String type = stored(console, key).contentType();
+    assertThat(page.locator("key-editor")).containsText("has changed since you began");
+    press(page, "Save");
+    assertThat(page.locator("mark")).hasText(new String[] {"theirs", "mine"});
+    console.checkDarkPhone(page, "keys-conflict");
+    press(page, "Overwrite theirs");
+
+    press(page, "Expiry");
+    page.getByLabel("Time to live").fill("30");
+    press(page, "Set expiry");
+    Locator expiry = page.locator("key-detail > dl dd").last();
+    assertThat(expiry).hasText("in 30 h");
+    press(page, "Edit");
+    loseTheAnswerToTheNextWrite(page);
+    press(page, "Save");
+    assertThat(expiry).hasText("in 30 h");
+    assertArrayEquals("\ufeffone\r\nmine\r\n".getBytes(UTF_8), stored(console, key).asByteArray());
+    assertEquals(type, stored(console, key).contentType());
+
+    press(page, "Expiry");
+    page.locator("dialog label select").selectOption("never");
+    press(page, "Set expiry");
+    assertThat(expiry).hasText("never");
+  }
+
+  static void aMebibyteGoesUpAndComesDown(ConsoleFixture console) throws IOException {
+    var bytes = new byte[1 << 20];
+    new Random(1).nextBytes(bytes);
+    Page page = console.open("#/keys", ConsoleFixture.WRITER);
+    assertThat(page.locator(".key-rows a")).hasText("orders/");
+    page.getByText("New key").click();
+    page.locator("[type=file]").setInputFiles(new FilePayload("scan.png", "image/png", bytes));
+    assertThat(page.getByPlaceholder("folder/name")).hasValue("orders/scan.png");
+    press(page, "Save");
+    assertThat(page.locator("key-detail")).containsText("image/png");
+    var download = page.waitForDownload(() -> press(page, "Download"));
+    assertArrayEquals(bytes, Files.readAllBytes(download.path()));
+  }
+
+  static void aReaderPagesThroughHostileKeysAndValues(ConsoleFixture console) {
+    String markup = "<img src=x onerror=alert(1)>";
+    List<String> names = List.of("\0\n", "%2F+#?&", "..", markup, "x".repeat(507), "\u202eexe");
+    IntStream.range(0, 50).forEach(i -> console.put("odd//\0\0" + i, "text/plain", "filler"));
+    names.forEach(name -> console.put("odd//" + name, "text/html", markup + names.indexOf(name)));
+    Page page = console.open("#/keys", ConsoleFixture.READER);
+    Locator rows = page.locator(".key-rows .name");
+    page.getByLabel("Keys that begin with").fill("odd/");
+    assertThat(rows).hasText(new String[] {"/"});
+    rows.click();
+    press(page, "Next");
+    assertThat(rows)
+        .hasText(new String[] {"NULLF", "%2F+#?&", "..", markup, names.get(4), "U+202Eexe"});
+    for (int i = 0; i < names.size(); i++) {
+      rows.nth(i).click();
+      assertThat(page.locator("pre.value")).hasText(markup + i);
+    }
+    assertThat(page.locator("main img")).hasCount(0);
+    assertThat(page.locator(".key-actions button")).hasText("Download");
+    assertThat(page.getByText("New key")).isHidden();
+    press(page, "Previous");
+    assertThat(rows).hasCount(50);
+  }
+
+  /// Without its Idempotency-Key, the repeated write would be in conflict with itself.
+  private static void loseTheAnswerToTheNextWrite(Page page) {
+    page.evaluate(
+        """
+        () => {
+          const real = window.fetch;
+          window.fetch = async (url, init) => {
+            const answer = await real(url, init);
+            if (init.method !== "PUT") return answer;
+            window.fetch = real;
+            throw new TypeError("lost");
+          };
+        }""");
+  }
+
+  private static void press(Page page, String name) {
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true))
+        .click();
+  }
+
+  private static String routeOf(String key) {
+    return "#/keys?key=" + URLEncoder.encode(key, UTF_8);
+  }
+
+  private static Response stored(ConsoleFixture console, String key) {
+    return await()
+        .until(
+            () -> console.api().queryParam("key", key).get("/v1/kv"),
+            answer -> answer.statusCode() < 500);
+  }
+}
