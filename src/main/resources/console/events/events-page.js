@@ -1,5 +1,6 @@
 import { html } from "lit";
 import { requestJson } from "../shared/api.js";
+import { members } from "../shared/format.js";
 import { empty, loaded, notice } from "../shared/parts.js";
 import { Poll } from "../shared/poll.js";
 import { View } from "../shared/view.js";
@@ -10,18 +11,17 @@ const MOST_EVENTS = 2000;
 const FILTERS = {
   All: () => true,
   Problems: ({ level }) => level !== "info",
-  Members: ({ kind }) => kind === "member",
+  Members: ({ kind }) => ["started", "member", "standing"].includes(kind),
   Orders: ({ kind }) => kind === "order",
 };
 
-/** Adds what is new to the known events. Both are in the order in which the node gave them. */
-async function loadEvents(signal, known = []) {
-  const { events } = await requestJson("v1/cluster/timeline", {
-    query: { after: known.at(-1)?.id },
-    signal,
-  });
-  const fresh = new Set(events.map(({ id }) => id));
-  return [...known.filter(({ id }) => !fresh.has(id)), ...events].slice(-MOST_EVENTS);
+/** Adds what is new to the known timeline. Events may come late, or again after a restart. */
+async function loadEvents(signal, known = { events: [] }) {
+  const news = await requestJson("v1/cluster/timeline", { query: { after: known.last }, signal });
+  const identify = (event) => [`${event.time} ${event.node} ${event.sentence}`, event];
+  const events = [...new Map([...known.events, ...news.events].map(identify)).values()];
+  events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
+  return { ...news, events: events.slice(-MOST_EVENTS) };
 }
 
 /** What happened in the cluster, newest first. */
@@ -58,8 +58,11 @@ class EventsPage extends View {
       </header>
       ${value && error && !error.unreachable ? notice("warning", `New events are missing. ${error.message}`) : null}
       <div class="card">
-        ${loaded(this.#events, "the events", (events) => this.#list(events))}
-      </div>`;
+        ${loaded(this.#events, "the events", ({ events }) => this.#list(events))}
+      </div>
+      <p class="muted" ?hidden=${!value?.missing.length}>
+        The latest events of ${members(value?.missing)} may be missing.
+      </p>`;
   }
 
   #list(events) {
@@ -72,8 +75,9 @@ class EventsPage extends View {
     const wanted = this.search.trim().toLowerCase();
     const matches = events
       .filter(FILTERS[this.filter])
-      .filter(({ sentence, kind }) => `${sentence} ${kind}`.toLowerCase().includes(wanted))
-      .sort((a, b) => Date.parse(a.time) - Date.parse(b.time))
+      .filter(({ sentence, kind, by }) =>
+        [sentence, kind, by].join(" ").toLowerCase().includes(wanted),
+      )
       .reverse();
     if (!matches.length)
       return empty("No event matches", "Choose “All”, or search for something else.", "search");

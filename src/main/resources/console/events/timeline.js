@@ -29,7 +29,11 @@ function entry(event) {
         <span class="mark" role="img" aria-label=${event.level}
           >${icon(event.kind === "order" ? "order" : level)}</span
         >
-        <span>${prose(sentence)} ${event.outcome && badge(level, event.outcome)}</span>
+        <span
+          >${prose(sentence)}
+          <span class="muted">${event.by && `Ordered by ${event.by}.`}</span>
+          ${event.outcome && badge(level, event.outcome)}</span
+        >
         <small>${duration(age)} ago ${icon("down")}</small>
       </summary>
       <dl>${Object.entries(fields).map(field)}</dl>
@@ -38,12 +42,13 @@ function entry(event) {
 }
 
 function field([name, value]) {
+  if (value === null) return null;
   return html`<dt class="muted">${name}</dt>
-    <dd class="mono">${typeof value === "string" ? value : JSON.stringify(value)}</dd>`;
+    <dd class="mono">${value}</dd>`;
 }
 
-/** The event's level in the console, which tells good news from other news. */
-function levelOf({ level, state, stable }) {
+/** The event's level in the console, which also marks an order that was carried out. */
+function levelOf({ level, outcome }) {
   if (level === "error") return "critical";
-  return level === "info" && (state === "alive" || stable) ? "ok" : level;
+  return level === "info" && outcome === "done" ? "ok" : level;
 }

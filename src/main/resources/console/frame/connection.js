@@ -4,7 +4,7 @@ import { time } from "../shared/format.js";
 import { notice } from "../shared/parts.js";
 import { session } from "../shared/session.js";
 
-const VERDICTS = { ok: "Healthy", warning: "Serving", critical: "Critical" };
+const VERDICTS = { ok: "Healthy", warning: "Warning", critical: "Critical" };
 const MOST_LINKS = 3;
 
 /** The cluster's state as a `level` and a short `text`; nothing if the user cannot know it. */

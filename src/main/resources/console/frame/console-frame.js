@@ -4,7 +4,7 @@ import { cluster } from "../shared/cluster.js";
 import { icon } from "../shared/icons.js";
 import { badge, empty, loading } from "../shared/parts.js";
 import { href, route } from "../shared/route.js";
-import { may, session } from "../shared/session.js";
+import { session } from "../shared/session.js";
 import { theme } from "../shared/theme.js";
 import { View } from "../shared/view.js";
 import { connectionNotice, verdict } from "./connection.js";
@@ -24,18 +24,10 @@ const MISSING = {
     ${empty("The console has no such page", html`<a href=${href("")}>Go to the start</a>`, "search")}`,
 };
 
-/** The pages that the user may see. A token for a prefix sees nothing of the cluster. */
-function offeredPages() {
-  if (!session.value) return [];
-  return may("reader") ? PAGES : PAGES.filter(({ path }) => path === "keys");
-}
-
 function currentPage() {
   if (session.value === undefined) return CONNECTING;
   if (session.value === null || route.page === "login") return LOGIN;
-  const page = PAGES.find(({ path }) => path === route.page);
-  if (!page) return MISSING;
-  return offeredPages().includes(page) ? page : offeredPages()[0];
+  return PAGES.find(({ path }) => path === route.page) ?? MISSING;
 }
 
 /** What surrounds every page: the navigation, the user, and whether the node answers. */
@@ -55,7 +47,7 @@ class ConsoleFrame extends View {
       <header class="top-bar">
         <a class="brand" href=${href("")}><img src="frame/mark.svg" alt="" />Trefoil</a>
         <nav aria-label="Pages" ?hidden=${!session.value}>
-          ${offeredPages().map((each) => html`<a href=${href(each.path)} aria-current=${each === page ? "page" : "false"}>${icon(each.icon)}${each.title}</a>`)}
+          ${session.value && PAGES.map((each) => html`<a href=${href(each.path)} aria-current=${each === page ? "page" : "false"}>${icon(each.icon)}${each.title}</a>`)}
         </nav>
         <span class="verdict" role="status">${state && badge(state.level, state.text)}</span>
         ${this.#user()}

@@ -1,12 +1,10 @@
 import { html } from "lit";
 import { requestJson } from "../shared/api.js";
-import { compact, millis } from "../shared/format.js";
+import { compact, members, millis } from "../shared/format.js";
 import { loaded } from "../shared/parts.js";
 import { Poll } from "../shared/poll.js";
 import { View } from "../shared/view.js";
 import "./time-chart.js";
-
-const MOST_NAMES = 3;
 
 /** @type {import("./time-chart.js").Chart[]} */
 const CHARTS = [
@@ -41,7 +39,7 @@ const CHARTS = [
 
 /** The operations of the whole cluster in the last minutes. */
 class TrafficCharts extends View {
-  #stats = new Poll(this, (signal) => requestJson("v1/cluster/stats", { signal }), 5000);
+  #stats = new Poll(this, (signal) => requestJson("v1/cluster/stats", { signal }), 4000);
 
   render() {
     return loaded(
@@ -57,8 +55,8 @@ class TrafficCharts extends View {
     const { error } = this.#stats;
     if (error) return html`<p class="muted">The charts stand still. ${error.message}</p>`;
     if (!missing.length) return null;
-    const names = missing.length > MOST_NAMES ? `${missing.length} members` : missing.join(", ");
-    return html`<p class="muted">The charts lack the latest figures of ${names}.</p>`;
+
+    return html`<p class="muted">The charts lack the latest figures of ${members(missing)}.</p>`;
   }
 }
 

@@ -1,7 +1,7 @@
 import { requestJson } from "./api.js";
 import { byName } from "./format.js";
 import { Poll } from "./poll.js";
-import { may, session } from "./session.js";
+import { session } from "./session.js";
 import { Store } from "./view.js";
 
 /** The cluster as the node sees it. Asking also shows whether the node and the token still work. */
@@ -10,7 +10,7 @@ class Cluster extends Store {
   heardAt;
   #poll = new Poll(this, (signal) => this.#load({ signal, timeoutMs: 6000 }));
 
-  /** The last answer of `/v1/cluster`, with members by name, if the user may see it. */
+  /** The last answer of `/v1/cluster`, with members by name; nothing before the login. */
   get value() {
     return this.#poll.value;
   }
@@ -28,9 +28,9 @@ class Cluster extends Store {
   async #load(options) {
     if (session.value === null) return null;
     try {
-      if (this.error || !may("reader")) await session.check(options);
-      const status = may("reader") ? await requestJson("v1/cluster", options) : null;
-      status?.members.sort((a, b) => byName(a.name, b.name));
+      if (this.error || !session.value) await session.check(options);
+      const status = await requestJson("v1/cluster", options);
+      status.members.sort((a, b) => byName(a.name, b.name));
       this.heardAt = Date.now();
       return status;
     } catch (error) {

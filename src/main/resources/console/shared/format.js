@@ -40,5 +40,10 @@ export const duration = known((seconds) => {
 /** "14:05:09" in the browser's zone, from whatever `Date` takes */
 export const time = known((when) => clock.format(new Date(when)));
 
+/** "a, b" or "12 members", from their names */
+export const members = known((names) =>
+  names.length > 3 ? `${names.length} members` : names.join(", "),
+);
+
 /** Orders names so that node-2 comes before node-10. */
 export const byName = new Intl.Collator("en", { numeric: true }).compare;

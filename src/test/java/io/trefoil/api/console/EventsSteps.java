@@ -1,0 +1,35 @@
+package io.trefoil.api.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.util.regex.Pattern;
+
+/// The console's timeline.
+final class EventsSteps {
+
+  private EventsSteps() {}
+
+  /// The order changes nothing, so any outcome will do.
+  static void anOrderAtAnotherNodeJoinsThePast(ConsoleFixture console) {
+    console.awaitStable();
+    Page page = console.open("#/events", ConsoleFixture.OPERATOR);
+    Locator events = page.locator("events-page");
+    assertThat(events).containsText("The cluster is stable");
+
+    console
+        .api()
+        .baseUri(console.cluster().endpoints(2))
+        .post("/v1/cluster/members/node-3:recommission");
+    Locator order = events.locator("summary:has-text('node-3'):has-text('by admin')").first();
+    assertThat(order.locator(".badge")).hasText(Pattern.compile("done|refused|unknown"));
+    order.press("Enter");
+    assertThat(events.locator("[open] dl")).containsText("node-2");
+    console.check(page, "events");
+
+    events.locator("button:has-text('Orders')").press("Enter");
+    assertThat(events).not().containsText("The cluster is stable");
+    assertThat(order).isVisible();
+  }
+}

@@ -1,0 +1,44 @@
+package io.trefoil.api.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.io.IOException;
+import java.util.regex.Pattern;
+
+/// The console's first page.
+final class OverviewSteps {
+
+  private OverviewSteps() {}
+
+  static void aKillAndAReturnAreSeen(ConsoleFixture console) throws IOException {
+    Page page = console.open("#/", ConsoleFixture.OPERATOR);
+    Locator sentence = page.locator("h1");
+    Locator member = page.locator("member-table tr:has-text('node-4')");
+    Locator ring = page.locator("ring-chart [role=img]");
+    assertThat(sentence).containsText("All 4 members are alive");
+    assertThat(member.locator("[data-title=Release]")).containsText(Pattern.compile("\\d"));
+    console.put("charted", "text/plain", "1");
+    assertThat(page.locator("time-chart:has-text('Latency') .plot"))
+        .hasAccessibleName(Pattern.compile("at most [0.]*[1-9]"));
+
+    console.cluster().kill(4);
+    try {
+      assertThat(member).containsText("dead");
+      assertThat(sentence).not().containsText("All 4");
+      assertThat(ring).hasAccessibleName(Pattern.compile("node-4: dead"));
+      console.check(page, "overview-dead");
+    } finally {
+      console.cluster().restart(4);
+    }
+    assertThat(sentence).containsText("All 4 members are alive");
+    assertThat(ring).hasAccessibleName(Pattern.compile("64 fully replicated"));
+    console.checkDarkPhone(page, "overview");
+
+    page.locator("nav a:has-text('Events')").press("Enter");
+    assertThat(page.locator("main")).isFocused();
+    assertThat(page.locator("events-page")).containsText("node-4 is dead");
+    assertThat(page.locator("events-page")).containsText("node-4 is back");
+  }
+}
