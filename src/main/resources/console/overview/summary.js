@@ -22,7 +22,7 @@ export function summary(status) {
       }
       ${status.id && figures(status)}
     </div>
-    ${status.id && html`<a href=${href("ring")} aria-label="Look at the partitions"><ring-chart compact></ring-chart></a>`}
+    ${status.id && html`<a href=${href("ring")} title="Open the ring"><ring-chart compact></ring-chart></a>`}
   </section>`;
 }
 
