@@ -9,7 +9,8 @@ const MOST_LINKS = 3;
 
 /** The cluster's state as a `level` and a short `text`; nothing if the user cannot know it. */
 export function verdict() {
-  if (cluster.error) return { level: "critical", text: "No contact" };
+  if (cluster.error)
+    return { level: "critical", text: cluster.error.unreachable ? "No contact" : "No status" };
   const level = session.value && cluster.value?.summary.level;
   return level && { level, text: VERDICTS[level] };
 }

@@ -16,7 +16,7 @@ class OverviewPage extends View {
       this.#cluster,
       "the cluster",
       (status) =>
-        html` ${summary(status)} ${activities(status.activities)}
+        html` ${summary(status, this.#cluster.error !== null)} ${activities(status.activities)}
           <traffic-charts></traffic-charts>
           <member-table class="card" .status=${status}></member-table>`,
     );

@@ -5,13 +5,15 @@ import { notice, prose } from "../shared/parts.js";
 import { href } from "../shared/route.js";
 
 /** The sentence on the cluster's state, with its reason, what to do, figures and the ring. */
-export function summary(status) {
+export function summary(status, isStale) {
   const { level, sentence, reason, advice } = status.summary;
   const [state, ...consequence] = sentence.split(/(?<=; )/);
   return html`<section class="cluster-summary">
     <div class="stack">
       <p class="muted">Cluster <strong>${status.name}</strong> · epoch ${status.epoch}</p>
-      <h1 aria-live="polite">${state}<span>${consequence}</span></h1>
+      <h1 aria-live="polite">
+        ${isStale ? "Last known: " : ""}${state}<span>${consequence}</span>
+      </h1>
       ${
         reason &&
         notice(

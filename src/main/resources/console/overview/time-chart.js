@@ -9,7 +9,7 @@ import { View } from "../shared/view.js";
  * @property {string} unit
  * @property {string} whenEmpty what to say while all values are zero or unknown
  * @property {(value: ?number) => string} format
- * @property {{field: string, label: string, colour: string, dashed?: boolean}[]} lines
+ * @property {{field: string, label: string, colour: string, thin?: boolean}[]} lines
  */
 
 const HEIGHT = 116;
@@ -36,9 +36,9 @@ class TimeChart extends View {
       </header>
       <dl class="figures">
         ${lines.map(
-          ({ field, label, colour, dashed }) =>
+          ({ field, label, colour, thin }) =>
             html`<div>
-              <dt class="${colour} ${dashed ? "dashed" : ""}">${label}</dt>
+              <dt class="${colour} ${thin ? "thin" : ""}">${label}</dt>
               <dd>${format(sample?.[field])}</dd>
             </div>`,
         )}
@@ -90,12 +90,15 @@ class TimeChart extends View {
       width,
       height: HEIGHT,
       ms: 1,
-      padding: [8, 14, 0, 0],
+      padding: [8, 17, 0, 0],
       legend: { show: false },
       cursor: { y: false, drag: { x: false }, points: { show: false }, sync: { key: "traffic" } },
       hooks: { setCursor: [({ cursor }) => (this.pointed = cursor.idx)] },
       scales: {
-        x: { range: (_, first, last) => [Math.min(first, last - MINUTE), last] },
+        x: {
+          range: (_, first, last) =>
+            last ? [Math.min(first, last - MINUTE), last] : [Date.now() - MINUTE, Date.now()],
+        },
         y: { range: (_, least, most) => [0, most * 1.15 || 1] },
       },
       axes: [
@@ -119,9 +122,9 @@ class TimeChart extends View {
         {},
         ...this.chart.lines.map((line) => ({
           stroke: colour(line.colour),
-          fill: colour(line.colour, line.dashed ? 0 : 0.09),
-          width: 1.5,
-          dash: line.dashed ? [4 * devicePixelRatio, 2 * devicePixelRatio] : [],
+          fill: colour(line.colour, line.thin ? 0 : 0.14),
+          width: line.thin ? 1 : 1.75,
+
           points: { show: false, filter: lonePoints, size: 4 },
         })),
       ],

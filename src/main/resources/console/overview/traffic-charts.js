@@ -15,7 +15,7 @@ const CHARTS = [
     whenEmpty: "No operations",
     lines: [
       { field: "reads", label: "Reads", colour: "accent" },
-      { field: "writes", label: "Writes", colour: "info", dashed: true },
+      { field: "writes", label: "Writes", colour: "info", thin: true },
     ],
   },
   {
@@ -25,7 +25,7 @@ const CHARTS = [
     whenEmpty: "Nothing to measure",
     lines: [
       { field: "p50Ms", label: "p50", colour: "accent" },
-      { field: "p99Ms", label: "p99", colour: "info", dashed: true },
+      { field: "p99Ms", label: "p99", colour: "info", thin: true },
     ],
   },
   {
