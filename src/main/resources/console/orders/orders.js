@@ -66,7 +66,11 @@ export const RECOMMISSION = {
     const preview = await loadPreview({ join: { name, zone, weight } });
     const missing = Math.max(0, preview.copies - replicas);
     return html`<p>${name} stays in the cluster, and gets back what it has handed over.</p>
-      ${figures({ "Partitions now": count(replicas), "To copy back, about": count(missing), "Data, about": bytes(preview.bytes && (preview.bytes * missing) / preview.copies) })}`;
+      ${figures({
+        "Partitions now": count(replicas),
+        "To copy back, about": count(missing),
+        "Data, about": bytes(preview.bytes && (preview.bytes * missing) / preview.copies),
+      })}`;
   },
 
   outcome: ({ name }, now) =>
@@ -88,7 +92,11 @@ export const PREPARE_STOP = {
         ${PERMISSION_SECONDS} seconds, so that no other member that is needed gets one. It does not
         stop the node.
       </p>
-      ${figures({ "Partitions with a copy less": count(member.replicas), "Their keys, about": count(member.keys), "Members that go on": count(others.length) })}`;
+      ${figures({
+        "Partitions with a copy less": count(member.replicas),
+        "Their keys, about": count(member.keys),
+        "Members that go on": count(others.length),
+      })}`;
   },
 
   outcome({ name }, now, seconds) {

@@ -2,7 +2,7 @@
 
 import { svg } from "lit";
 import { memberColour } from "../shared/theme.js";
-import { curve, length, middle, point, sector, spaced } from "./geometry.js";
+import { curve, distance, length, middle, point, sector, spaced } from "./geometry.js";
 import { arcs, NOTHING } from "./layout.js";
 import { CONDITIONS } from "./ring.js";
 
@@ -38,7 +38,7 @@ export function drawRing({ members, health, copies, receivers }, away, picked) {
         members,
       )}
       <path class="ring-away" d=${outline(absent, band)} />
-      ${initials(all, band, members)}`;
+      ${initials(all, band, members, (member) => away.has(member.id))}`;
   };
   const moves = arcs(receivers);
   return svg`
@@ -46,8 +46,9 @@ export function drawRing({ members, health, copies, receivers }, away, picked) {
       patternTransform="rotate(45)"><rect width="7" height="7" /><path d="M3 0v7" /></pattern>
     ${drawHealth(health)}
     ${copies.map(drawCopy)}
-    <g class="ring-moves">${fill(moves, NEW_COPIES, members)}</g>
-    ${initials(moves, NEW_COPIES, members)}`;
+    <g class="ring-moves">
+      ${fill(moves, NEW_COPIES, members)}${initials(moves, NEW_COPIES, members)}
+    </g>`;
 }
 
 function bandOf(copy, copies) {
@@ -68,14 +69,15 @@ function fill(pieces, band, members) {
 }
 
 /** The end of the owner's name on each arc that has room, for those who cannot go by colour. */
-function initials(pieces, band, members) {
+function initials(pieces, band, members, isAway = () => false) {
   const radius = (band.inner + band.outer) / 2;
   return pieces
     .filter((arc) => length(arc, radius) > 22)
     .map((arc) => {
       const [x, y] = point(middle(arc), radius);
       const [initial] = members[arc.value].name.match(/\d{1,3}$|[^-._]{0,2}$/u);
-      return svg`<text class="ring-initial" x=${x} y=${y}>${initial}</text>`;
+      const look = isAway(members[arc.value]) ? "away" : "";
+      return svg`<text class="ring-initial ${look}" x=${x} y=${y}>${initial}</text>`;
     });
 }
 
@@ -88,18 +90,21 @@ function drawHealth(health) {
   });
 }
 
-/** Writes the primaries' names around the ring, as many as have room. */
-export function drawNames({ members, copies }, away) {
-  let free = 0;
-  return arcs(copies[0]).flatMap((arc) => {
+/** Writes as many names around the ring as have room, those of picked and absent members first. */
+export function drawNames({ members, copies }, away, picked) {
+  const urgency = ({ value }) => 2 * (members[value].name === picked) + away.has(members[value].id);
+  const written = [];
+  for (const arc of arcs(copies[0]).sort((a, b) => urgency(b) - urgency(a))) {
     const { id, name } = members[arc.value];
     const short = name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
     const text = away.has(id) ? `${short} · ${away.get(id)}` : short;
-    const half = ((text.length + 2) * LETTER_WIDTH) / length({ from: 0, to: 2 }, NAMES);
-    if (middle(arc) - half < free || middle(arc) + half > 1) return [];
-    free = middle(arc) + half;
-    return label(middle(arc), text);
-  });
+    const width = ((text.length + 2) * LETTER_WIDTH) / (2 * Math.PI * NAMES);
+    const turn = middle(arc);
+    if (written.every((other) => distance(turn, other.turn) > (width + other.width) / 2)) {
+      written.push({ turn, width, text });
+    }
+  }
+  return written.map(({ turn, text }) => label(turn, text));
 }
 
 /** Writes the first digits of the tokens around the ring. */

@@ -22,7 +22,11 @@ export function effect(preview) {
   const changed = preview.members.filter(size).sort((a, b) => size(b) - size(a));
   const shown = changed.slice(0, MOST_ROWS).sort((a, b) => byName(a.name, b.name));
   const others = changed.length - shown.length;
-  return html`${figures({ "Copies to make": count(preview.copies), "Keys, about": count(preview.keys), "Data, about": bytes(preview.bytes) })}
+  return html`${figures({
+      "Copies to make": count(preview.copies),
+      "Keys, about": count(preview.keys),
+      "Data, about": bytes(preview.bytes),
+    })}
     <table class="ring-table">
       <thead>
         <tr>
@@ -36,7 +40,11 @@ export function effect(preview) {
         ${shown.map(row)}
       </tbody>
     </table>
-    ${others ? html`<p class="muted">And smaller changes for ${plural(others, "member")}.</p>` : null}`;
+    ${
+      others
+        ? html`<p class="muted">And smaller changes for ${plural(others, "member")}.</p>`
+        : null
+    }`;
 }
 
 const row = ({ name, before, after }) =>

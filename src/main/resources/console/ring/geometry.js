@@ -12,6 +12,9 @@ export const point = (turn, radius) => [
 
 export const middle = ({ from, to }) => (from + to) / 2;
 
+/** The shorter way between two angles. */
+export const distance = (one, other) => 0.5 - Math.abs(Math.abs(one - other) - 0.5);
+
 export const length = ({ from, to }, radius) => (to - from) * TURN * radius;
 
 /** A line along a circle, against the clock if `to` is less than `from`. */

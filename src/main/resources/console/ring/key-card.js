@@ -23,7 +23,13 @@ export const keyCard = (key, poll, onKey) =>
       .value=${key}
       @input=${(event) => onKey(event.target.value)}
     />
-    ${key ? result(poll) : html`<p class="muted">See its place on the ring, its replicas, and what each of them holds.</p>`}
+    ${
+      key
+        ? result(poll)
+        : html`<p class="muted">
+            See its place on the ring, its replicas, and what each of them holds.
+          </p>`
+    }
   </section>`;
 
 function result({ value, error }) {
@@ -49,7 +55,9 @@ function result({ value, error }) {
               >${replica.role}${replica.complete === false ? ", incomplete" : ""}</span
             >
             ${holding(replica, newest)}
-            ${replica.version && html`<code class="muted" title="Version">${replica.version}</code>`}
+            ${
+              replica.version && html`<code class="muted" title="Version">${replica.version}</code>`
+            }
           </li>`,
       )}
     </ol>

@@ -6,14 +6,20 @@ import { CONDITIONS } from "./ring.js";
 export function legend(ring, preview, byToken) {
   const moving = preview?.partitions ?? Object.keys(ring.moving).length;
   return html`<ul class="ring-legend" aria-label="Partitions">
-      ${CONDITIONS.map(({ level, words }, rank) => entry(`ring-health ${level}`, ring.counts[rank], words))}
+      ${CONDITIONS.map(({ level, words }, rank) =>
+        entry(`ring-health ${level}`, ring.counts[rank], words),
+      )}
       ${entry("ring-move", moving, preview ? "would move" : "moving")}
     </ul>
     <p class="ring-caption muted">
       The rim shows health, the wide band each partition's primary, and the bands within its other
-      copies. Hatched copies are away.
+      copies. Copies that are away lose their colour.
       ${moving ? "The innermost arcs show who gets a new copy." : null}
-      ${byToken ? "A spoke that covers several partitions shows the first one, and any trouble or move." : "Partitions with the same members are drawn side by side."}
+      ${
+        byToken
+          ? "A spoke of several partitions shows the first, and any trouble or move."
+          : "Partitions with the same members are drawn side by side."
+      }
     </p>`;
 }
 

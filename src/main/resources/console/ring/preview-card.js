@@ -93,8 +93,12 @@ class PreviewCard extends View {
       this.#show(null);
     };
     return html`${effect(preview)}
-      ${change.join && html`<p class="muted">A real node draws its own places: it gets about as many partitions, but other ones.</p>`}
-      <button @click=${end}>Back to the live ring</button>`;
+      ${
+        change.join &&
+        html`<p class="muted">
+          A real node draws its own places: it gets about as many partitions, but other ones.
+        </p>`
+      } <button @click=${end}>Back to the live ring</button>`;
   }
 
   async #ask(event) {

@@ -9,6 +9,9 @@ import { drawNames, drawNeedle, drawRing, drawTokens } from "./drawing.js";
 import { arrange } from "./layout.js";
 import { absences, CONDITIONS, loadRing } from "./ring.js";
 
+/** With more members the colours step back, so that trouble stands out. */
+const CROWD = 64;
+
 /** The picture of the ring. Without a `ring` it loads one, and keeps it up to date. */
 class RingChart extends View {
   static properties = {
@@ -67,13 +70,12 @@ class RingChart extends View {
   #picture(ring, away) {
     const layout = arrange(ring, this.preview, this.byToken);
     const drawLabels = this.byToken ? drawTokens : drawNames;
+    const dimmed = this.picked || this.preview ? "dimmed" : "";
+    const crowded = ring.members.length > CROWD ? "crowded" : "";
     const box = this.compact ? "-294 -294 588 588" : "-320 -320 640 640";
-    return html`<svg
-      viewBox=${box}
-      class=${this.picked || this.preview ? "dimmed" : ""}
-      aria-hidden="true"
-    >
-      ${drawRing(layout, away, this.picked)} ${this.compact ? null : drawLabels(layout, away)}
+    return html`<svg viewBox=${box} class="${dimmed} ${crowded}" aria-hidden="true">
+      ${drawRing(layout, away, this.picked)}
+      ${this.compact ? null : drawLabels(layout, away, this.picked)}
       ${this.partition == null ? null : drawNeedle(layout, this.partition)}
     </svg>`;
   }

@@ -2,10 +2,9 @@ import { html } from "lit";
 import { requestJson } from "../shared/api.js";
 import { cluster } from "../shared/cluster.js";
 import { plural } from "../shared/format.js";
-import { empty, loaded, notice } from "../shared/parts.js";
+import { loaded, notice } from "../shared/parts.js";
 import { Poll } from "../shared/poll.js";
 import { href, route } from "../shared/route.js";
-import { may, session } from "../shared/session.js";
 import { View } from "../shared/view.js";
 import { keyCard } from "./key-card.js";
 import { legend } from "./legend.js";
@@ -34,7 +33,7 @@ class RingPage extends View {
   constructor() {
     super();
     this.byToken = false;
-    [route, session, cluster].forEach((store) => store.watch(this));
+    [route, cluster].forEach((store) => store.watch(this));
   }
 
   disconnectedCallback() {
@@ -62,7 +61,7 @@ class RingPage extends View {
       ${this.#news()}
       <div class="ring-columns">
         <section class="card stack ring-picture" aria-label="The ring">
-          ${may("reader") ? loaded(this.#ring, "the ring", () => this.#picture(ring)) : empty("Your token is for some keys only", "The ring needs one that reads all keys.", "lock")}
+          ${loaded(this.#ring, "the ring", () => this.#picture(ring))}
         </section>
         <div class="stack">
           ${keyCard(this.#key, this.#place, this.#type)}
@@ -128,7 +127,7 @@ class RingPage extends View {
 function introduction(ring) {
   if (!ring?.partitions) return "Which members hold which keys.";
   const partitions = plural(ring.partitions, "partition");
-  return `Every key falls into one of ${partitions}, and each should have ${ring.replication} copies.`;
+  return `Keys are spread over ${partitions}, each meant to have ${ring.replication} copies.`;
 }
 
 customElements.define("ring-page", RingPage);

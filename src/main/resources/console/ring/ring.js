@@ -2,7 +2,6 @@
 
 import { request, requestJson } from "../shared/api.js";
 import { cluster } from "../shared/cluster.js";
-import { may } from "../shared/session.js";
 
 /** The conditions of a partition, from best to worst. */
 export const CONDITIONS = [
@@ -17,7 +16,6 @@ export const CONDITIONS = [
  * again. Its `health` holds indexes into {@link CONDITIONS}, and `counts` the number of each.
  */
 export async function loadRing(signal, previous) {
-  if (!may("reader")) return null;
   const headers = previous?.tag ? { "If-None-Match": previous.tag } : {};
   const response = await request("v1/cluster/ring", { signal, headers, timeoutMs: 10_000 });
   if (response.status === 304) return previous;
