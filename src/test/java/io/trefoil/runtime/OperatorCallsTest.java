@@ -15,8 +15,10 @@ import io.trefoil.runtime.CommandResult.Kind;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.Standing;
+import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
+import io.trefoil.runtime.view.Release;
 import io.trefoil.runtime.view.RingView;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -40,6 +42,26 @@ class OperatorCallsTest {
 
   @TempDir Path folder;
 
+  /// Another node tells of b's writes, its order, its release and its clock.
+  private static void awaitReportOfB(TestCluster cluster) {
+    NodeFacade a = cluster.facade("a");
+    await()
+        .atMost(SOON)
+        .until(
+            () -> cluster.get(a.stats()).samples().stream().mapToDouble(s -> 2 * s.writes()).sum(),
+            writes -> writes == 20);
+    await()
+        .atMost(SOON)
+        .until(
+            () ->
+                cluster.get(a.timeline(0)).lines().stream()
+                    .map(line -> line.node() + ": " + line.entry().sentence())
+                    .toList(),
+            lines -> lines.contains("b: The order to decommission d was accepted."));
+    assertEquals(Optional.of(Release.VERSION), member(cluster, "a", "b").release());
+    await().atMost(SOON).until(() -> member(cluster, "a", "b").clockOffsetMs().isPresent());
+  }
+
   @Test
   void aMemberIsTakenOutEmptiedAndLeaves() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c", "d")) {
@@ -51,7 +73,10 @@ class OperatorCallsTest {
       NodeFacade b = cluster.facade("b");
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
 
-      assertEquals(CommandResult.DONE, cluster.get(b.decommission("d", PATIENCE_MILLIS)));
+      var order = new GivenOrder("decommission", Optional.of("d"), "decommission d", "ann");
+      assertEquals(
+          CommandResult.DONE, cluster.get(b.noted(order, b.decommission("d", PATIENCE_MILLIS))));
+      awaitReportOfB(cluster);
       await()
           .until(
               () -> member(cluster, "a", "d").standing(), Optional.of(Standing.DRAINING)::equals);

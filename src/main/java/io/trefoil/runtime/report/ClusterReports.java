@@ -90,6 +90,7 @@ public final class ClusterReports implements NodeListener {
         !stability.stable() && !membersBut(node.membership()::isReachable).isEmpty();
     progress.observe(stability.partitions(), isAnyAway, nanos);
     common.observe(stability);
+    own.clockCompared(node.clock().skewMillis(), node.clock().errorMillis());
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);
   }
 

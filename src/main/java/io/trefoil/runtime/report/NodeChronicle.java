@@ -11,21 +11,49 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// Puts into sentences what only this node knows. These entries are reported to peers.
 final class NodeChronicle {
 
-  /// Events that come by the thousand are one entry, written after this much quiet.
-  static final long QUIET_MILLIS = 5_000;
+  /// Events that come by the thousand are one entry, and a trouble that comes and goes is two. Both
+  /// have ended after this much quiet.
+  static final long QUIET_MILLIS = 10_000;
+
+  private static final long WRONG_CLOCK_MILLIS = 250;
 
   private final String name;
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
   private final Map<Frequent, Burst> bursts = new EnumMap<>(Frequent.class);
-  private boolean hasLostLease;
-  private boolean wasFull;
+
+  /// The troubles that were told of, each with the time at which it ended, if it has.
+  private final Map<Trouble, Optional<Long>> troubles = new EnumMap<>(Trouble.class);
+
+  private enum Trouble {
+    ISOLATED(
+        Severity.ERROR, " is cut off: too few of its peers answer.", " reaches its peers again."),
+    LEASE(
+        Severity.WARNING,
+        " does not vote: most of the council does not answer it.",
+        " votes again."),
+    CLOCK(
+        Severity.WARNING, "'s clock differs from those of the others.", "'s clock is right again."),
+    DISK(Severity.ERROR, "'s disk is full; it takes no new values.", "'s disk has space again.");
+
+    final String kind = name().toLowerCase(Locale.ROOT);
+    final Severity severity;
+    final String beginning;
+    final String end;
+
+    Trouble(Severity severity, String beginning, String end) {
+      this.severity = severity;
+      this.beginning = beginning;
+      this.end = end;
+    }
+  }
 
   private enum Frequent {
     COPIED("copied", Severity.INFO, "%s has copied %,d partition%s."),
@@ -61,21 +89,9 @@ final class NodeChronicle {
       case Event.CopyFinished _ -> count(Frequent.COPIED);
       case Event.CopyDamaged _ -> count(Frequent.DAMAGED);
       case Event.OtherVersionKept _ -> count(Frequent.OTHER_VERSION);
-      case Event.Isolated(boolean isolated) when isolated ->
-          note("isolated", Severity.ERROR, " is cut off: too few of its peers answer.");
-      case Event.Isolated _ -> note("isolated", Severity.INFO, " reaches its peers again.");
-      case Event.LeaseLost _ -> {
-        hasLostLease = true;
-        note("lease", Severity.WARNING, " does not vote: most of the council does not answer it.");
-      }
-      case Event.LeaseHeld _ when hasLostLease -> note("lease", Severity.INFO, " votes again.");
-      case Event.ClockSkewed(long skew) when skew == 0 ->
-          note("clock", Severity.INFO, "'s clock is right again.");
-      case Event.ClockSkewed(long skew) ->
-          note(
-              "clock",
-              Severity.WARNING,
-              "'s clock is " + Math.abs(skew) + (skew > 0 ? " ms ahead." : " ms behind."));
+      case Event.Isolated(boolean isolated) -> set(Trouble.ISOLATED, isolated);
+      case Event.LeaseLost _ -> set(Trouble.LEASE, true);
+      case Event.LeaseHeld _ -> set(Trouble.LEASE, false);
       case Event _ -> {
         // Every node sees it, or it does not matter to people.
       }
@@ -104,22 +120,44 @@ final class NodeChronicle {
             millis.getAsLong(), "order", severity, "The order to " + order.wish() + end, fields));
   }
 
-  /// Follows the disk, and ends the bursts that have become quiet.
+  /// Follows the clock. An offset that slow packets can explain is no trouble.
+  void clockCompared(long offsetMillis, long errorMillis) {
+    set(Trouble.CLOCK, Math.abs(offsetMillis) - errorMillis >= WRONG_CLOCK_MILLIS);
+  }
+
+  /// Follows the disk, and ends the bursts and troubles that have become quiet.
   ///
   /// @param isMoving whether partitions still move, so that more copies may follow
   void tick(boolean isDiskFull, boolean isMoving) {
-    if (isDiskFull && !wasFull) {
-      note("disk", Severity.ERROR, "'s disk is full; it takes no new values.");
-    } else if (wasFull && !isDiskFull) {
-      note("disk", Severity.INFO, "'s disk has space again.");
+    set(Trouble.DISK, isDiskFull);
+    for (Trouble trouble : List.copyOf(troubles.keySet())) {
+      troubles.get(trouble).filter(this::isLongAgo).ifPresent(at -> end(trouble, at));
     }
-    wasFull = isDiskFull;
     for (Frequent what : List.copyOf(bursts.keySet())) {
-      boolean isQuiet = Math.abs(millis.getAsLong() - bursts.get(what).lastMillis) >= QUIET_MILLIS;
+      boolean isQuiet = isLongAgo(bursts.get(what).lastMillis);
       if (isQuiet && !(isMoving && what == Frequent.COPIED)) {
         end(what, bursts.remove(what));
       }
     }
+  }
+
+  private boolean isLongAgo(long time) {
+    return Math.abs(millis.getAsLong() - time) >= QUIET_MILLIS;
+  }
+
+  private void set(Trouble trouble, boolean isPresent) {
+    if (!isPresent) {
+      troubles.replace(trouble, Optional.empty(), Optional.of(millis.getAsLong()));
+    } else if (troubles.put(trouble, Optional.empty()) == null) {
+      note(trouble.kind, trouble.severity, trouble.beginning);
+    }
+  }
+
+  private void end(Trouble trouble, long at) {
+    troubles.remove(trouble);
+    timeline.accept(
+        new TimelineEntry(
+            at, trouble.kind, Severity.INFO, name + trouble.end, Map.of("member", name)));
   }
 
   private void count(Frequent what) {

@@ -77,7 +77,25 @@ class OutageForecastTest {
     assertEquals(List.of(), outage.commands());
   }
 
+  @Test
+  void waitsThatEndByThemselvesAreActivities() {
+    assertEquals(List.of("eviction 3/30"), waits(3));
+    assertEquals(List.of("recovery 1/600", "eviction 1/30", "eviction 2/30"), waits(1, 2));
+    assertEquals(List.of(), waits(1, 2, 5));
+  }
+
+  private List<String> waits(long... dead) {
+    return forecast(dead)
+        .waits(ids(dead)::contains)
+        .map(one -> one.kind() + " " + one.done() + "/" + one.total())
+        .toList();
+  }
+
   private Optional<Outage> outage(long... dead) {
+    return forecast(dead).outage();
+  }
+
+  private OutageForecast forecast(long... dead) {
     var members =
         LongStream.rangeClosed(1, 8)
             .mapToObj(
@@ -92,8 +110,7 @@ class OutageForecastTest {
             middle.moving(2, ids(4, 5, 8)));
     var map = new ClusterMap(1, 2, new Partitions(4), 3, 1, members, ids(1, 2, 3, 4, 5), sets);
     return new OutageForecast(
-            map, policy, node -> !ids(dead).contains(node), node -> Duration.ofSeconds(node.bits()))
-        .outage();
+        map, policy, node -> !ids(dead).contains(node), node -> Duration.ofSeconds(node.bits()));
   }
 
   private static List<NodeId> ids(long... numbers) {

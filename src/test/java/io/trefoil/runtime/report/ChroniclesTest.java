@@ -1,0 +1,89 @@
+package io.trefoil.runtime.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.model.Address;
+import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.runtime.view.Stability;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ChroniclesTest {
+
+  private final List<String> told = new ArrayList<>();
+  private long millis;
+  private final ClusterChronicle cluster =
+      new ClusterChronicle(() -> millis, entry -> told.add(entry.sentence()));
+
+  @Test
+  void thousandsOfCopiesAreOneLine() {
+    var node = new NodeChronicle("a", () -> millis, entry -> told.add(entry.sentence()));
+    told.clear();
+    for (int i = 0; i < 3_000; i++) {
+      node.announced(new Event.CopyFinished(i, 1, 1));
+      millis += NodeChronicle.QUIET_MILLIS;
+      node.tick(false, true);
+    }
+    node.tick(false, false);
+    node.tick(false, false);
+    assertEquals(List.of("a has copied 3,000 partitions."), told);
+  }
+
+  @Test
+  void aTroubleThatComesAndGoesIsTwoLinesAndSlowPacketsAreNoWrongClock() {
+    var node =
+        new NodeChronicle(
+            "a", () -> millis, entry -> told.add(entry.kind() + " " + entry.millis()));
+    for (; millis < 100_000; millis += 1_000) {
+      node.announced(millis % 2_000 == 0 ? new Event.LeaseLost() : new Event.LeaseHeld());
+      node.announced(new Event.ClockSkewed(1_700));
+      node.clockCompared(1_700, 1_800);
+      node.tick(false, false);
+    }
+    millis = 200_000;
+    node.tick(false, false);
+    node.clockCompared(-1_700, 5);
+    assertEquals(List.of("started 0", "lease 0", "lease 99000", "clock 200000"), told);
+  }
+
+  @Test
+  void aSuspicionThatPassesIsNoNews() {
+    Optional<MemberState> before = Optional.empty();
+    for (String name : "ALIVE SUSPECT ALIVE SUSPECT DEAD ALIVE".split(" ")) {
+      cluster.memberChanged(
+          new Event.MemberChanged(new NodeId(1), "a", before, MemberState.valueOf(name)));
+      before = Optional.of(MemberState.valueOf(name));
+    }
+    assertEquals(List.of("a is dead: it does not answer.", "a is back."), told);
+  }
+
+  @Test
+  void onlyChangesOfTheMapAreTold() {
+    var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1));
+    var b = MapMember.active(new NodeId(2), "b", "", 1, new Address("b", 1));
+    cluster.mapAdopted(List.of(a));
+    cluster.mapAdopted(List.of(a, b));
+    cluster.mapAdopted(List.of(a.with(MapMember.Standing.LEAVING), b));
+    assertEquals(List.of("b has joined the ring.", "a is being decommissioned."), told);
+  }
+
+  @Test
+  void healingHasABeginningAndAnEnd() {
+    for (int left = 99; left >= 0; left--) {
+      cluster.observe(
+          new Stability(
+              1, left == 0, new PartitionCounts(100, 100 - left, 0, left % 3, left % 2, 0, 0)));
+    }
+    assertEquals(
+        List.of(
+            "Some keys lack a copy; all keys are available.",
+            "The cluster is stable: all copies are complete and in their places."),
+        told);
+  }
+}

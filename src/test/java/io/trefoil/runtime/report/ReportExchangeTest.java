@@ -1,0 +1,242 @@
+package io.trefoil.runtime.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.membership.protocol.Claim;
+import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.model.Address;
+import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.ReportMessage.ReportWanted;
+import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.runtime.view.Release;
+import io.trefoil.runtime.view.StatsView;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ReportExchangeTest {
+
+  private static final NodeId A = new NodeId(1);
+  private static final NodeId B = new NodeId(2);
+  private static final long INTERVAL = 1_000;
+  private static final Outcome NOT_FOUND = new Outcome.Found(Optional.empty());
+
+  private final Deque<Sent> network = new ArrayDeque<>();
+  private long nonce;
+  private final ReportExchange a = exchange(A);
+  private ReportExchange b = exchange(B);
+  private Now now = new Now(0, INTERVAL * IntervalCounts.MILLIS);
+
+  private record Sent(NodeId from, Peer to, ReportMessage message) {}
+
+  ReportExchangeTest() {
+    meet(1);
+    deliver();
+  }
+
+  @Test
+  void whileNobodyLooksOnlyANewProcessIsAsked() {
+    assertEquals(Optional.of(Release.VERSION), a.releaseOf(B));
+    assertEquals(Optional.of(-40L), a.clockOffsetOf(B, now));
+    pass(61);
+    meet(1);
+    assertEquals(0, network.size());
+    assertEquals(Optional.empty(), a.clockOffsetOf(B, now));
+    for (int i = 0; i < 10; i++) {
+      meet(2);
+    }
+    assertEquals(3, network.size());
+    assertEquals(Optional.empty(), a.releaseOf(B));
+  }
+
+  @Test
+  void percentilesAreThoseOfAllOperationsTogether() {
+    read(a, 980, 1);
+    read(b, 20, 500);
+    round();
+    assertEquals(500, sample().reads());
+    assertEquals(1, sample().p50Ms(), 0.05);
+    assertEquals(500, sample().p99Ms(), 25);
+    assertNull(a.samples().getFirst().p50Ms());
+  }
+
+  @Test
+  void notFoundAndRefusalsAreNoFailures() {
+    var late = new Outcome.Reason.Late();
+    read(b, 2, 1);
+    for (Outcome outcome :
+        List.of(
+            new Outcome.Refused(Optional.empty()),
+            new Outcome.NotDone(late),
+            new Outcome.Unknown(late))) {
+      b.ownOperations().count(INTERVAL, OperationKind.WRITE, outcome, 0);
+    }
+    round();
+    assertEquals(
+        List.of(1.0, 1.5, 1.0), List.of(sample().reads(), sample().writes(), sample().failures()));
+  }
+
+  @Test
+  void lostAndDoubledReportsChangeNothing() {
+    read(b, 2, 1);
+    note("once");
+    reportOfB();
+    ReportMessage doubled = reportOfB();
+    a.heard(B, doubled, now);
+    a.heard(B, doubled, now);
+    ReportMessage next = reportOfB();
+    a.heard(B, doubled, now);
+    a.heard(B, next, now);
+    assertEquals(1, sample().reads());
+    assertEquals(1, a.timeline().after(0).size());
+  }
+
+  @Test
+  void aSilentPeerIsMissingAndItsPastComesLater() {
+    round();
+    b.ownOperations().count(INTERVAL + 1, OperationKind.READ, NOT_FOUND, 1);
+    reportOfB();
+    assertEquals(sample(), a.samples().getLast());
+    pass(10);
+    reportOfB();
+    assertFalse(a.isCurrent(B));
+    assertEquals(now.wallMillis(), a.samples().getLast().time());
+    round();
+    assertTrue(a.isCurrent(B));
+    assertEquals(0.5, a.samples().stream().mapToDouble(StatsView.Sample::reads).sum());
+  }
+
+  @Test
+  void aRestartedPeerNumbersItsEntriesAnew() {
+    note("first");
+    round();
+    long last = a.timeline().last();
+    b = exchange(B);
+    note("second");
+    meet(2);
+    round();
+    assertEquals(
+        List.of("second"),
+        a.timeline().after(last).stream().map(line -> line.entry().sentence()).toList());
+  }
+
+  @Test
+  void countingGoesOnAfterTheTimeWasSetBack() {
+    pass(3_600);
+    round();
+    now = new Now(now.nanos(), INTERVAL * IntervalCounts.MILLIS);
+    read(b, 2, 1);
+    round();
+    assertEquals(1, sample().reads());
+  }
+
+  @Test
+  void manyLookersCostOneQuestion() {
+    for (int i = 0; i < 100; i++) {
+      a.look(now);
+    }
+    assertEquals(1, network.size());
+  }
+
+  @Test
+  void aFloodOfQuestionsGetsOneReportAtTheAddressOfAMember() {
+    for (int i = 0; i < 1_000; i++) {
+      note("entry " + i);
+    }
+    pass(1);
+    for (int i = 0; i < 100; i++) {
+      b.heard(new NodeId(i % 5), new ReportWanted(i, Long.MIN_VALUE, Long.MAX_VALUE, -1), now);
+    }
+    assertEquals(
+        List.of(new Peer(A, new Address("n1", 7400))), network.stream().map(Sent::to).toList());
+    assertEquals(
+        NodeReport.MOST_ENTRIES, ((NodeReport) network.remove().message()).entries().size());
+  }
+
+  @Test
+  void intervalsThatWereNotWantedReplaceNothing() {
+    read(a, 2, 1);
+    reportOfB();
+    var future = new IntervalCounts(INTERVAL + IntervalCounts.KEPT + 1, 9, 9, 9, List.of());
+    a.heard(B, new NodeReport(nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0), now);
+    assertEquals(Optional.of("x"), a.releaseOf(B));
+    assertEquals(1, sample().reads());
+  }
+
+  private ReportExchange exchange(NodeId id) {
+    return new ReportExchange(
+        id, (to, message) -> network.add(new Sent(id, to, message)), () -> ++nonce, 0);
+  }
+
+  private void meet(long runOfB) {
+    List<Claim> members = List.of(claim(A, 1), claim(B, runOfB));
+    a.update(members, 0);
+    b.update(members, -40);
+  }
+
+  private static Claim claim(NodeId id, long run) {
+    String name = "n" + id.bits();
+    return Claim.own(
+        id,
+        run,
+        0,
+        MemberState.ALIVE,
+        new NodeMetadata(name, new Address(name, 7400), "", 1, "", 3));
+  }
+
+  private static void read(ReportExchange node, int count, long millis) {
+    for (int i = 0; i < count; i++) {
+      node.ownOperations().count(INTERVAL, OperationKind.READ, NOT_FOUND, millis * 1_000_000);
+    }
+  }
+
+  private void note(String sentence) {
+    b.ownEntries()
+        .add("n2", new TimelineEntry(1, "order", TimelineEntry.Severity.INFO, sentence, Map.of()));
+  }
+
+  /// A round whose report is not delivered.
+  private ReportMessage reportOfB() {
+    pass(2);
+    a.look(now);
+    b.heard(A, network.remove().message(), now);
+    return network.remove().message();
+  }
+
+  private void round() {
+    pass(2);
+    a.look(now);
+    deliver();
+  }
+
+  private void deliver() {
+    for (Sent sent = network.poll(); sent != null; sent = network.poll()) {
+      (sent.to.id().equals(A) ? a : b).heard(sent.from, sent.message, now);
+    }
+  }
+
+  private void pass(long seconds) {
+    now = new Now(now.nanos() + seconds * 1_000_000_000, now.wallMillis() + seconds * 1_000);
+  }
+
+  private StatsView.Sample sample() {
+    return a.samples().stream()
+        .filter(each -> each.time() == (INTERVAL + 1) * IntervalCounts.MILLIS)
+        .findAny()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,42 @@
+package io.trefoil.wire.codec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.TimelineEntry;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class NodeReportCodecTest {
+
+  @Test
+  void reportsBeyondTheLimitsAreRejected() {
+    var counts = new IntervalCounts(1, 1, 0, 0, List.of(1));
+    var wide = Collections.nCopies(IntervalCounts.BUCKETS + 1, 1);
+    assertRejected("x".repeat(65), List.of(), List.of());
+    assertRejected("", Collections.nCopies(IntervalCounts.KEPT + 1, counts), List.of());
+    assertRejected("", List.of(new IntervalCounts(1, 1, 0, 0, wide)), List.of());
+    assertRejected("", List.of(new IntervalCounts(1, -1, 0, 0, List.of())), List.of());
+    assertRejected("", List.of(), Collections.nCopies(NodeReport.MOST_ENTRIES + 1, entry(1, "")));
+    assertRejected("", List.of(), List.of(entry(Long.MAX_VALUE, "")));
+  }
+
+  @Test
+  void aLongSentenceIsCutBetweenCharacters() {
+    assertEquals("🌿".repeat(199) + "…", entry(1, "🌿".repeat(1_000)).sentence());
+  }
+
+  private static TimelineEntry entry(long millis, String sentence) {
+    return new TimelineEntry(millis, "order", TimelineEntry.Severity.INFO, sentence, Map.of());
+  }
+
+  private static void assertRejected(
+      String release, List<IntervalCounts> intervals, List<TimelineEntry> entries) {
+    var wire = NodeReportCodec.encode(new NodeReport(1, release, 0, 2, intervals, entries, 0));
+    assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
+  }
+}
