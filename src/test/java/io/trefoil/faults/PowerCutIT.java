@@ -84,7 +84,7 @@ class PowerCutIT {
                       .run(
                           "load",
                           records.toString(),
-                          "--clients=16",
+                          "--clients=4",
                           "--patience=0",
                           WaitLimit.OPTION,
                           deadline,

@@ -173,12 +173,18 @@ public final class CheckingClients implements AutoCloseable {
   ///
   /// @return all errors
   public List<String> readAllThrough(String endpoint) {
+    int earlierErrors = errors.size();
     Queue<String> wrongReads = new ConcurrentLinkedQueue<>();
-    List<URI> one = List.of(Endpoint.parse(endpoint));
-    each(
-        client ->
-            known.get(client).forEach((key, value) -> read(client, one, key, value, wrongReads)));
-    join();
+    try (Trefoil one = Trefoil.builder().endpoints(endpoint).timeout(http.timeout()).build()) {
+      Transport node = one.transport();
+      each(
+          client ->
+              known
+                  .get(client)
+                  .forEach((key, value) -> read(client, node, key, value, wrongReads)));
+      join();
+    }
+    wrongReads.addAll(errors.stream().skip(earlierErrors).toList());
     return List.copyOf(wrongReads);
   }
 
@@ -198,7 +204,7 @@ public final class CheckingClients implements AutoCloseable {
     } else if (dice < 5) {
       write(client, key, "value " + lastValue.incrementAndGet());
     } else {
-      read(client, http.endpoints(), key, known.get(client).getOrDefault(key, DELETED), errors);
+      read(client, http, key, known.get(client).getOrDefault(key, DELETED), errors);
     }
   }
 
@@ -206,7 +212,7 @@ public final class CheckingClients implements AutoCloseable {
     HttpCall call =
         value.equals(DELETED) ? HttpCall.delete(path(key)) : HttpCall.put(path(key), bytes(value));
     HttpCall named = call.with("Idempotency-Key", UUID.randomUUID().toString());
-    switch (repeat(client, http.endpoints(), named)) {
+    switch (repeat(client, http, named)) {
       case Answer.Done _ -> succeeded(client, key, value);
       case Answer.Failed(RequestProblem problem) when problem.name().equals("not-found") ->
           succeeded(client, key, value);
@@ -220,9 +226,9 @@ public final class CheckingClients implements AutoCloseable {
   }
 
   private void read(
-      int client, List<URI> endpoints, String key, String value, Queue<String> wrongReads) {
+      int client, Transport nodes, String key, String value, Queue<String> wrongReads) {
     String found =
-        switch (repeat(client, endpoints, HttpCall.get(path(key)))) {
+        switch (repeat(client, nodes, HttpCall.get(path(key)))) {
           case Answer.Done it -> new String(it.body(), StandardCharsets.UTF_8);
           case Answer.Failed(RequestProblem problem) when problem.name().equals("not-found") ->
               DELETED;
@@ -239,14 +245,15 @@ public final class CheckingClients implements AutoCloseable {
   }
 
   /// Repeats a request until it is done or refused, or until the time is over.
-  private Answer repeat(int client, List<URI> endpoints, HttpCall call) {
+  private Answer repeat(int client, Transport nodes, HttpCall call) {
+    List<URI> endpoints = nodes.endpoints();
     long end = System.nanoTime() + PATIENCE.toNanos();
     try {
       while (true) {
         URI endpoint = endpoints.get(nodeIndex[client] % endpoints.size());
         Instant begun = Instant.now();
         Answer answer =
-            http.send(endpoint, repeats ? call : call.with(WaitLimit.HEADER, WaitLimit.DEADLINE));
+            nodes.send(endpoint, repeats ? call : call.with(WaitLimit.HEADER, WaitLimit.DEADLINE));
         note(begun, endpoint, call, answer);
         if (!(answer instanceof Answer.Failed(RequestProblem problem))
             || problem.outcome() == OutcomeKind.REFUSED
