@@ -107,7 +107,7 @@ class KeyEditor extends View {
       </button>`;
     return html`<div class="field">
       <div class="list-head">
-        <div class="segmented" role="group" aria-label="Edit as">
+        <div class="segmented" role="group" aria-label="Edit as" ?hidden=${draft.form === "file"}>
           ${choice("text", "Text")}${choice("hex", "Hex")}
         </div>
         <button
