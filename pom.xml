@@ -70,7 +70,7 @@
     <trefoil.real-time-flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</trefoil.real-time-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
-    <trefoil.processes-at-once>4</trefoil.processes-at-once>
+    <trefoil.processes-at-once>3</trefoil.processes-at-once>
     <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>

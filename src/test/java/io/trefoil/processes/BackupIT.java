@@ -41,6 +41,10 @@ class BackupIT {
 
   private static final String PARTITIONS = "trefoil.cluster.partitions=512";
 
+  /// A restore repeats a write only while the nodes remember it, whatever its patience.
+  private static final String REPEATS =
+      "trefoil.idempotency-time=" + WaitLimit.LONGEST.toSeconds() + "s";
+
   @TempDir private Path folder;
 
   private final TestConsole captured = new TestConsole();
@@ -69,7 +73,7 @@ class BackupIT {
         assertEquals(file.getValue(), Files.getLastModifiedTime(file.getKey()), "done only once");
       }
     }
-    try (RunningCluster cluster = RunningCluster.start(3, home("second"), PARTITIONS)) {
+    try (RunningCluster cluster = RunningCluster.start(3, home("second"), PARTITIONS, REPEATS)) {
       String all = cluster.endpoints(1, 2, 3);
       assertEquals(0, run("restore", saved, all, "--verify", "--json"), captured.err());
       JsonNode told = new ObjectMapper().readTree(captured.out());
