@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,29 @@ class IdentityProviderTest extends ApiTest {
     assertStatus(403, "GET", "/v1/kv?delimiter=/", shop);
     assertStatus(403, "POST", "/v1/cluster/members/node-b:decommission", shop);
     assertStatus(403, "GET", "/v1/kv/k", token(Duration.ofHours(1), "cook"));
+  }
+
+  @Test
+  void aClientLearnsItsRolesAndTheEndOfItsToken() throws Exception {
+    String end = "2100-01-01T00:00:00Z";
+    String shop =
+        claims()
+            .upn("shop")
+            .groups(Set.of("writer:a%20b/", "cook"))
+            .expiresAt(Instant.parse(end))
+            .sign(privateKey());
+    assertEquals(
+        Map.of(
+            "name",
+            "shop",
+            "tokensRequired",
+            true,
+            "grants",
+            List.of(Map.of("role", "writer", "prefix", "a b/")),
+            "expires",
+            end),
+        with(shop).get("/v1/whoami").jsonPath().getMap(""));
+    assertStatus(401, "GET", "/v1/whoami", "no-token");
   }
 
   @Test

@@ -160,6 +160,13 @@ final class ConsoleFixture implements AutoCloseable {
             .setPath(Path.of("target/console", name + ".png")));
   }
 
+  /// Saves what the open pages show, after a failure.
+  void keepEvidence(String name) {
+    pages.stream()
+        .filter(page -> !page.isClosed())
+        .forEach(page -> screenshot(page, "failed-" + name + "-" + pages.indexOf(page)));
+  }
+
   /// Closes all pages. Fails if one has broken its content policy.
   void closePages() {
     pages.forEach(page -> page.context().close());
