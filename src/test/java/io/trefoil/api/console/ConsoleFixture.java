@@ -112,6 +112,7 @@ final class ConsoleFixture implements AutoCloseable {
   /// Writes a key as another client would.
   void put(String key, String type, String value) {
     await()
+        .atMost(WaitLimit.LONGEST)
         .until(
             () ->
                 api()
@@ -124,7 +125,10 @@ final class ConsoleFixture implements AutoCloseable {
 
   /// Waits until node-1 says that the cluster is stable.
   void awaitStable() {
-    await().ignoreExceptions().until(() -> api().get("/v1/cluster").<Boolean>path("stable"));
+    await()
+        .atMost(WaitLimit.LONGEST)
+        .ignoreExceptions()
+        .until(() -> api().get("/v1/cluster").<Boolean>path("stable"));
   }
 
   /// Saves `target/console/NAME.png`, and fails if axe finds something serious.

@@ -51,6 +51,11 @@ class ConsoleIT {
   }
 
   @Test
+  void anOrderAtAnotherNodeJoinsThePast() {
+    EventsSteps.anOrderAtAnotherNodeJoinsThePast(console);
+  }
+
+  @Test
   void aTypedKeyShowsItsPlaceAndItsReplicas() {
     RingSteps.aTypedKeyShowsItsPlaceAndItsReplicas(console);
   }
@@ -98,6 +103,11 @@ class ConsoleIT {
   @Test
   void aReaderPagesThroughHostileKeysAndValues() {
     KeysSteps.aReaderPagesThroughHostileKeysAndValues(console);
+  }
+
+  @Test
+  void aKillAndAReturnAreSeen() throws IOException {
+    OverviewSteps.aKillAndAReturnAreSeen(console);
   }
 
   @Test
