@@ -50,6 +50,8 @@ final class ConsoleFixture implements AutoCloseable {
               4,
               folder,
               "trefoil.security.tokens=" + Files.write(folder.resolve("tokens"), tokens),
+              // A killed node keeps its place, however long its start takes.
+              "trefoil.eviction-delay=1h",
               "trefoil.cluster.partitions=64");
     } catch (IOException | RuntimeException failure) {
       browser.close();

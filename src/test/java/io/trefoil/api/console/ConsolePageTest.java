@@ -91,11 +91,12 @@ class ConsolePageTest extends ApiTest {
         "..%2Fconsole/index.html"
       })
   void nothingElseIsServed(String name) {
-    assertProblem(
-        request().urlEncodingEnabled(false).get("/console/" + name).then(),
-        404,
-        "no-such-path",
-        "none");
+    request()
+        .urlEncodingEnabled(false)
+        .get("/console/" + name)
+        .then()
+        .statusCode(404)
+        .body("type", equalTo("urn:trefoil:problem:no-such-path"));
   }
 
   @Test

@@ -21,6 +21,7 @@ final class EventsSteps {
     console
         .api()
         .baseUri(console.cluster().endpoints(2))
+        .urlEncodingEnabled(false)
         .post("/v1/cluster/members/node-3:recommission");
     Locator order = events.locator("summary:has-text('node-3'):has-text('by admin')").first();
     assertThat(order.locator(".badge")).hasText(Pattern.compile("done|refused|unknown"));

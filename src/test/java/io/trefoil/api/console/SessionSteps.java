@@ -41,7 +41,6 @@ final class SessionSteps {
     int bytes =
         (int) page.evaluate(loaded + ".reduce((sum, entry) => sum + entry.encodedBodySize, 0)");
     assertTrue(bytes > 30_000 && bytes < 150_000, bytes + " bytes");
-    System.out.println("BYTES " + bytes);
   }
 
   /// All tabs are visible, and share six connections.
