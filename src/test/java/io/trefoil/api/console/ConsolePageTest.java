@@ -81,6 +81,24 @@ class ConsolePageTest extends ApiTest {
     request().body("x").put(path).then().statusCode(405);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "none.js",
+        "lib",
+        "lib/",
+        "..%2Fapplication.properties",
+        "..%2Fconsole/index.html"
+      })
+  void nothingElseIsServed(String name) {
+    request()
+        .urlEncodingEnabled(false)
+        .get("/console/" + name)
+        .then()
+        .statusCode(404)
+        .body("type", equalTo("urn:trefoil:problem:no-such-path"));
+  }
+
   @Test
   void aChangeOfHealthAloneIsANewRing() {
     node.show(ExampleViews.RING);
