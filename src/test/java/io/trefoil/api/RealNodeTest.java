@@ -67,6 +67,27 @@ class RealNodeTest {
   }
 
   @Test
+  void aRefusedOrderIsOnTheTimelineAndADryRunIsNot() {
+    String name = request().get("/v1/cluster").path("members[0].name");
+    long last = request().get("/v1/cluster/timeline").jsonPath().getLong("last");
+    String member = "/v1/cluster/members/" + name;
+    request().urlEncodingEnabled(false).post(member + ":prepare-stop?dry-run=true");
+    request()
+        .urlEncodingEnabled(false)
+        .post(member + ":decommission?timeout=25s")
+        .then()
+        .statusCode(409);
+
+    request()
+        .get("/v1/cluster/timeline?after=" + last)
+        .then()
+        .rootPath("events.findAll { it.kind == 'order' }")
+        .body("order", equalTo(List.of("decommission")))
+        .body("member", equalTo(List.of(name)))
+        .body("outcome", equalTo(List.of("refused")));
+  }
+
+  @Test
   void manyClientsAddToOneNumber() throws Exception {
     List<Callable<Integer>> clients =
         IntStream.range(0, 24)

@@ -85,6 +85,14 @@ class TokensTest extends ApiTest {
   }
 
   @Test
+  void onlyOperatorsAreToldWhoGaveAnOrder() {
+    String path = "/v1/cluster/timeline";
+    assertEquals("ann", as("operator").get(path).jsonPath().getString("events[0].by"));
+    assertEquals("done", as("writer").get(path).jsonPath().getString("events[0].outcome"));
+    assertEquals(-1, as("writer").get(path).asString().indexOf("ann"));
+  }
+
+  @Test
   void idempotencyKeysBelongToTheNameOfTheToken() throws IOException {
     as("writer").header("Idempotency-Key", "a").put("/v1/kv/once");
     as("operator").header("Idempotency-Key", "a").put("/v1/kv/once");
@@ -144,6 +152,9 @@ class TokensTest extends ApiTest {
     "shop,     GET,    /v1/cluster/./partitions/0/keys,         403",
     "shop,     GET,    /v1/cluster/%70artitions/0/keys,         403",
     "shop,     GET,    /v1/cluster/partitions;/0/keys,          400",
+    "shop,     GET,    /v1/cluster/stats,                       200",
+    "shop,     GET,    /v1/cluster/timeline?after=7,            200",
+    "shop,     GET,    /v1/cluster/timeline?after=x,            400",
     "shop,     GET,    /v1/cluster/ring/,                       403",
     "shop,     GET,    /v1/cluster,                             200"
   })
