@@ -97,7 +97,7 @@ class KeyDetail extends View {
   }
 
   #ringLink() {
-    if (!may("reader")) return null;
+    if (!may("reader", this.key)) return null;
     return html`<a class="button" href=${href("ring", { key: this.key })}
       >${icon("ring")}Show on the ring</a
     >`;

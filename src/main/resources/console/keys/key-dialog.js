@@ -28,6 +28,11 @@ class KeyDialog extends View {
     this.expiry = "1h";
   }
 
+  /** A button loses the focus while it is disabled. */
+  updated(changed) {
+    if (changed.has("error") && this.error) this.querySelector("select, button").focus();
+  }
+
   render() {
     const deleting = this.change === "delete";
     const refused = this.error?.problem?.outcome === "refused";

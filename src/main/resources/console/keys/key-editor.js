@@ -164,9 +164,13 @@ class KeyEditor extends View {
 
   async #save(event) {
     event.preventDefault();
+    const focused = document.activeElement;
     this.busy = true;
     await this.#attempt(() => this.#write(this.#toSave()));
     this.busy = false;
+    await this.updateComplete;
+    // The form lost the focus while it was disabled.
+    if (this.error && document.activeElement === document.body) focused.focus();
   }
 
   async #write(draft) {

@@ -11,7 +11,7 @@ export const token = {
 /** A failed request: its `status` (0 without an answer), the `problem` and that one's `kind`. */
 export class ApiError extends Error {
   constructor(status, problem) {
-    super(problem.detail ?? problem.title ?? `The answer had status ${status}.`);
+    super(problem.detail ?? problem.title ?? `The node or a proxy answered with status ${status}.`);
     this.status = status;
     this.problem = problem;
     this.kind = problem.type?.split(":").pop();

@@ -28,7 +28,7 @@ class Cluster extends Store {
   async #load(options) {
     if (session.value === null) return null;
     try {
-      if (this.error || !session.value) await session.check(options);
+      if (this.error || session.isStale) await session.check(options);
       const status = await requestJson("v1/cluster", options);
       status.members.sort((a, b) => byName(a.name, b.name));
       this.heardAt = Date.now();

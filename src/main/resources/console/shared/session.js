@@ -2,6 +2,7 @@ import { requestJson, token } from "./api.js";
 import { Store } from "./view.js";
 
 const ROLES = ["reader", "writer", "operator"];
+const RECHECK_MS = 15_000;
 
 /** Who uses the console. */
 class Session extends Store {
@@ -9,10 +10,20 @@ class Session extends Store {
   value;
   /** Why the node ended the last session, if it did. */
   refusal = null;
+  #checkedAt = 0;
+
+  /** Whether it is time for a check. The roles of a token can change while it is in use. */
+  get isStale() {
+    return Date.now() - this.#checkedAt > RECHECK_MS;
+  }
 
   /** Asks who the tab's token belongs to. Throws an ApiError if the node does not say. */
   async check(options) {
-    this.value = await requestJson("v1/whoami", options);
+    const asked = token.get();
+    const answer = await requestJson("v1/whoami", options);
+    if (token.get() !== asked) return; // The user has logged in or out meanwhile.
+    this.value = answer;
+    this.#checkedAt = Date.now();
     this.requestUpdate();
   }
 
