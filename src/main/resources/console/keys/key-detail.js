@@ -10,7 +10,7 @@ import "./key-dialog.js";
 import "./key-editor.js";
 import { Live } from "./live.js";
 import { folderOf, keyHref, keyName } from "./names.js";
-import { read } from "./store.js";
+import { hasExpired, read } from "./store.js";
 import "./value-view.js";
 
 const NEWS_MS = 6000;
@@ -23,6 +23,7 @@ class KeyDetail extends View {
     this,
     () => ({ key: this.key }),
     (signal, known) => this.#read(signal, known),
+    hasExpired,
   );
 
   async #read(signal, known) {

@@ -8,7 +8,7 @@ import { may, session } from "../shared/session.js";
 import { View } from "../shared/view.js";
 import { Live } from "./live.js";
 import { folderOf, keyHref, keyName, splitForInput } from "./names.js";
-import { list } from "./store.js";
+import { hasExpired, list } from "./store.js";
 
 const TYPING_PAUSE_MS = 300;
 
@@ -20,6 +20,7 @@ class KeyList extends View {
     this,
     () => ({ prefix: this.start }),
     (signal) => (this.#readable ? list(this.start, this.behind, signal) : grantedFolders()),
+    ({ entries }) => entries.some(hasExpired),
   );
   #paused = false;
   #typing;

@@ -21,10 +21,14 @@ export class Live {
    * @param host the view that shows the result
    * @param {() => ({key: string}|{prefix: string})} scope what to watch
    * @param {(signal: AbortSignal, previous: any) => Promise<any>} load gives the next value
+   * @param {(value: any) => boolean} isOver whether some of it has expired. A watch says so late.
    */
-  constructor(host, scope, load) {
+  constructor(host, scope, load, isOver) {
     this.#poll = new Poll(host, async (signal, previous) => {
-      if (!this.#stale && (this.paused || !(await this.#changed(scope(), signal)))) return previous;
+      if (!this.#stale) {
+        if (this.paused) return previous;
+        if (!isOver(previous) && !(await this.#changed(scope(), signal))) return previous;
+      }
       signal.throwIfAborted();
       this.#stale = true;
       const value = await load(signal, previous);

@@ -24,6 +24,10 @@ let nodeAheadMs = 0;
 /** The milliseconds until a time of the cluster, even if the browser's clock is wrong. */
 export const millisUntil = (when) => when - Date.now() - nodeAheadMs;
 
+/** Whether the time of a value, or of an entry of a list, is up. */
+export const hasExpired = (value) =>
+  Boolean(value?.expires) && millisUntil(new Date(value.expires)) < 0;
+
 /** Corrects the browser's clock as far as the header Date, which has whole seconds, demands. */
 function setClock(askedAt, headers) {
   const second = Date.parse(headers.get("Date"));
