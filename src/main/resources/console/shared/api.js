@@ -53,6 +53,8 @@ export async function request(
     headers,
     signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), signal].filter(Boolean)),
   }).catch(noAnswer);
+  if (response.ok && isForeignPage(response))
+    throw new ApiError(0, { detail: "A proxy answered with a page of its own. Reload to see it." });
   if (response.ok || response.status === 304) return response;
   throw new ApiError(response.status, await response.json().catch(() => ({})));
 }
@@ -61,6 +63,14 @@ export async function request(
 export async function requestJson(path, options) {
   const text = await (await request(path, options)).text().catch(noAnswer);
   return text ? JSON.parse(text) : null;
+}
+
+/** Such as a proxy's login page. The API sends HTML only as a stored value, in a sandbox. */
+function isForeignPage({ headers }) {
+  return (
+    headers.get("Content-Type")?.startsWith("text/html") &&
+    !headers.get("Content-Security-Policy")?.includes("sandbox")
+  );
 }
 
 function noAnswer() {

@@ -134,7 +134,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
     return count >= view.replication()
         ? Optional.empty()
         : warning(
-            "Each key has only %d of %d copies".formatted(count, view.replication()),
+            "Each key has at most %d of %d copies".formatted(count, view.replication()),
             "There are too few members.",
             "Start more nodes, until there are %d.".formatted(view.replication()));
   }
