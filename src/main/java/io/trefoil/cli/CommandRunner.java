@@ -175,6 +175,8 @@ public final class CommandRunner {
   }
 
   private static CommandLine configured(CommandLine line, Console console) {
+    // Its warnings, as of a single quote in a setting, are about input that it handles well.
+    CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     line.setExpandAtFiles(false)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))

@@ -96,6 +96,11 @@ class ConsoleIT {
   }
 
   @Test
+  void neitherAnExpiredValueNorAProxysPageIsShown() {
+    KeysSteps.neitherAnExpiredValueNorAProxysPageIsShown(console);
+  }
+
+  @Test
   void aMebibyteGoesUpAndComesDown() throws IOException {
     KeysSteps.aMebibyteGoesUpAndComesDown(console);
   }

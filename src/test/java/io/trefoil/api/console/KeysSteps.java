@@ -8,14 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.restassured.response.Response;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// What the page of the keys must do.
@@ -79,6 +83,24 @@ final class KeysSteps {
     page.locator("dialog label select").selectOption("never");
     press(page, "Set expiry");
     assertThat(expiry).hasText("never");
+  }
+
+  static void neitherAnExpiredValueNorAProxysPageIsShown(ConsoleFixture console) {
+    String key = "orders/brief";
+    console.put(key, "text/plain", "soon over");
+    console.api().queryParam("expire", "1h").post("/v1/kv/" + key).then().statusCode(204);
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    assertThat(page.getByText("Show on the ring")).isVisible();
+
+    page.route(
+        Pattern.compile("/v1/kv\\?key="),
+        route ->
+            route.fulfill(
+                new Route.FulfillOptions().setContentType("text/html").setBody("Please log in")));
+    // Nothing changes at the node: only the value's end makes the page read it again.
+    page.clock().setSystemTime(Instant.now().plus(Duration.ofHours(2)).toEpochMilli());
+    assertThat(page.locator("key-detail")).containsText("A proxy answered");
+    assertThat(page.locator("key-detail")).not().containsText("Please log in");
   }
 
   static void aMebibyteGoesUpAndComesDown(ConsoleFixture console) throws IOException {
