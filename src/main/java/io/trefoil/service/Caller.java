@@ -5,6 +5,7 @@ import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.Need;
 import io.vertx.core.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +119,14 @@ public final class Caller {
 
   /// Whether its rights allow something.
   public boolean may(Need need) {
-    return rights.allow(need);
+    return rights.allow(need) || grants().stream().anyMatch(grant -> allowsEscaped(grant, need));
+  }
+
+  /// A prefix includes the names of database 0 that begin with it, wherever [StoredKeys] has them.
+  private boolean allowsEscaped(Grant grant, Need need) {
+    String escaped = StoredKeys.escaped(0, grant.prefix().getBytes(StandardCharsets.UTF_8));
+    return need.keys().filter(keys -> keys.startsWith(escaped)).isPresent()
+        && rights.allow(Need.of(need.role(), grant.prefix()));
   }
 
   /// Refuses what the caller may not do now.
@@ -126,7 +134,7 @@ public final class Caller {
   /// @throws ProblemException if it lacks the right; a caller without a token is asked for one
   public void require(Need need) {
     requireCurrent();
-    if (!rights.allow(need)) {
+    if (!may(need)) {
       throw name().isEmpty()
           ? log.unauthenticated(
               origin, "Without a token, a client does not have the role %s here.".formatted(need))

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -103,6 +104,20 @@ public class KeyService {
   /// Executes one operation.
   public Uni<Outcome> execute(Caller caller, Request request) {
     caller.require(needOf(request));
+    return admit(caller, request);
+  }
+
+  /// Executes an operation on one of the [HiddenKeys], for a caller with any role and prefix. It
+  /// counts against that caller's limits.
+  public Uni<Outcome> executeHidden(Caller caller, Request request) {
+    if (!HiddenKeys.contains(request.operation().key())) {
+      throw new IllegalArgumentException(request.operation().key() + " is not hidden");
+    }
+    caller.require(Need.of(Role.READER));
+    return admit(caller, request);
+  }
+
+  private Uni<Outcome> admit(Caller caller, Request request) {
     Admission.Client client = admission.client(caller.client());
     var demand = new Demand(1, valueBytes(client, request));
     LongFunction<Uni<Outcome>> start =
@@ -283,7 +298,7 @@ public class KeyService {
 
   /// What each replica of a key holds.
   public Uni<KeyView> explain(Caller caller, Key key) {
-    caller.require(Need.of(Role.READER, key.text()));
+    caller.require(Need.of(Role.READER, visible(key)));
     Budget.Hold hold = explanations.take(caller.client(), 1);
     return atRate(caller, () -> node.explain(key)).onTermination().invoke(hold::close);
   }
@@ -294,7 +309,7 @@ public class KeyService {
   public KeyWatch watch(Caller caller, WatchedKeys keys, boolean values) {
     String named =
         switch (keys) {
-          case WatchedKeys.One(Key key) -> key.text();
+          case WatchedKeys.One(Key key) -> visible(key);
           case WatchedKeys.WithPrefix(String prefix) -> prefix;
         };
     caller.require(Need.of(Role.READER, named));
@@ -340,7 +355,15 @@ public class KeyService {
   }
 
   private static Need needOf(Request request) {
-    return Need.of(isRead(request) ? Role.READER : Role.WRITER, request.operation().key().text());
+    return Need.of(isRead(request) ? Role.READER : Role.WRITER, visible(request.operation().key()));
+  }
+
+  private static String visible(Key key) {
+    if (HiddenKeys.contains(key)) {
+      throw ProblemException.badKey(
+          "Keys that begin with " + HiddenKeys.PREFIX + " belong to the store itself.");
+    }
+    return key.text();
   }
 
   private static boolean isRead(Request request) {

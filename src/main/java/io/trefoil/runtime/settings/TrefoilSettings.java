@@ -46,6 +46,9 @@ public interface TrefoilSettings {
   /// Limits for clients.
   LimitSettings limits();
 
+  /// The port for the Redis protocol.
+  RespSettings resp();
+
   /// Who may use the HTTP API.
   Security security();
 

@@ -2,6 +2,7 @@ package io.trefoil.core.listing.client;
 
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
@@ -181,7 +182,7 @@ final class PageMerge {
     ReplicaSet set = set(partition);
     List<NodeId> counting = counting(set, partition);
     held.keySet().retainAll(counting);
-    if (held.isEmpty() || !isCovered(set, partition)) {
+    if (held.isEmpty() || !isCovered(set, partition) || HiddenKeys.contains(key)) {
       return Optional.empty();
     }
     Optional<HeldKey> agreed =

@@ -1,5 +1,6 @@
 package io.trefoil.core.model.table;
 
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -27,17 +28,17 @@ public sealed interface WatchedKeys {
     }
   }
 
-  /// All keys that begin with a text; empty for all keys.
+  /// All keys that begin with a text, except [HiddenKeys]; empty for all keys.
   record WithPrefix(String prefix) implements WatchedKeys {
     @Override
     public boolean contains(Key other) {
-      return other.text().startsWith(prefix);
+      return other.text().startsWith(prefix) && !HiddenKeys.contains(other);
     }
 
     @Override
     public Stream<Key> in(NavigableSet<Key> all) {
       Set<Key> rest = prefix.isEmpty() ? all : all.tailSet(new Key(prefix), true);
-      return rest.stream().takeWhile(this::contains);
+      return rest.stream().takeWhile(key -> key.text().startsWith(prefix)).filter(this::contains);
     }
   }
 }

@@ -1,0 +1,40 @@
+package io.trefoil.runtime.settings;
+
+import io.smallrye.config.WithDefault;
+import java.util.OptionalInt;
+
+/// The part of [TrefoilSettings] about the Redis protocol: `trefoil.resp`.
+public interface RespSettings {
+
+  /// Port for clients that speak the Redis protocol, usually 6379. It has the host, the tokens and
+  /// the TLS of HTTP. If not set, there is no such port.
+  @Bounds(min = "1", max = "65535")
+  OptionalInt port();
+
+  /// What happens to MSET, RENAME and transactions on several keys, which cannot be atomic:
+  /// `refuse`, or `split` to do them key by key. A failure can then leave a part done.
+  @WithDefault("refuse")
+  SeveralKeys severalKeys();
+
+  /// The order in which the commands of one connection take effect: `program` as they were sent, or
+  /// `per-key`, which is faster because commands on different keys overlap.
+  @WithDefault("program")
+  Order order();
+
+  /// Whether FLUSHALL, and FLUSHDB in database 0, are allowed. They also delete the keys of HTTP
+  /// clients, including locks and their fencing counters.
+  @WithDefault("false")
+  boolean flushAll();
+
+  /// The values of [#severalKeys].
+  enum SeveralKeys {
+    REFUSE,
+    SPLIT
+  }
+
+  /// The values of [#order].
+  enum Order {
+    PROGRAM,
+    PER_KEY
+  }
+}
