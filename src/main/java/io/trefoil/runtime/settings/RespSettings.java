@@ -1,14 +1,15 @@
 package io.trefoil.runtime.settings;
 
 import io.smallrye.config.WithDefault;
+import java.time.Duration;
 import java.util.OptionalInt;
 
 /// The part of [TrefoilSettings] about the Redis protocol: `trefoil.resp`.
 public interface RespSettings {
 
   /// Port for clients that speak the Redis protocol, usually 6379. It has the host, the tokens and
-  /// the TLS of HTTP. If not set, there is no such port.
-  @Bounds(min = "1", max = "65535")
+  /// the TLS of HTTP. 0 takes any free port. If not set, there is no such port.
+  @Bounds(min = "0", max = "65535")
   OptionalInt port();
 
   /// What happens to MSET, RENAME and transactions on several keys, which cannot be atomic:
@@ -20,6 +21,12 @@ public interface RespSettings {
   /// `per-key`, which is faster because commands on different keys overlap.
   @WithDefault("program")
   Order order();
+
+  /// The time for one operation on a key, or for one page of a listing, as the header
+  /// Trefoil-Timeout gives it in HTTP.
+  @Bounds(min = "10ms", max = "60s")
+  @WithDefault("2s")
+  Duration timeout();
 
   /// Whether FLUSHALL, and FLUSHDB in database 0, are allowed. They also delete the keys of HTTP
   /// clients, including locks and their fencing counters.
