@@ -52,10 +52,11 @@ class PackageRulesTest {
       core.watch         : core.model core.operation core.machine core.clock core.ring core.register
       core.node          : core
       wire               : core
+      redis              : core.model core.operation wire.proto
       storage            : files core
       transport          : core.model core.node wire
-      simulation         : core wire
-      runtime            : files core wire storage transport
+      simulation         : core wire redis
+      runtime            : files core wire redis storage transport
       service            : core.model core.operation runtime
       api                : core.model core.operation runtime service
       client             :
@@ -281,7 +282,7 @@ class PackageRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"core", "simulation"})
+  @CsvSource({"core", "redis", "simulation"})
   void thePureHalfUsesNothingBanned(String pure) {
     for (ArchRule ban : Bans.in(within(pure))) {
       ban.check(MainClasses.ALL);

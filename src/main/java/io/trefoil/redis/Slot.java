@@ -1,0 +1,177 @@
+package io.trefoil.redis;
+
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/// One key while commands run on it. A collection is decoded when first used, and encoded at the
+/// end. Errors are [CommandException]s, and change nothing.
+public final class Slot {
+  /// What stays the same while the commands run.
+  ///
+  /// @param key as the client named it
+  /// @param protocol 2 or 3
+  /// @param seed of all random choices
+  /// @param commands those that a script can call
+  public record Context(
+      Bytes key, int protocol, long seed, int maxValueBytes, CommandTable commands) {}
+
+  /// What the key holds at one moment.
+  ///
+  /// @param expiresAtMillis milliseconds since 1970; 0 for never
+  /// @param wasWritten whether any command wrote, be it the same value
+  public record State(Optional<Value> value, long expiresAtMillis, boolean wasWritten) {}
+
+  private final Context context;
+  private final long nowMillis;
+  private final SplittableRandom random;
+
+  /// Empty if the key has no value, or if only `decoded` has the newest.
+  private Optional<Value> encoded;
+
+  private Optional<Structure> decoded = Optional.empty();
+  private long expiresAtMillis;
+  private boolean wasWritten;
+
+  /// A key with this record, at this time of the cluster in milliseconds since 1970.
+  public Slot(Context context, Optional<Record> record, long nowMillis) {
+    Optional<Record> visible = record.filter(found -> found.visibleAt(nowMillis));
+    this.context = context;
+    this.nowMillis = nowMillis;
+    this.random = new SplittableRandom(context.seed());
+    this.encoded = visible.flatMap(Record::value);
+    this.expiresAtMillis = visible.map(Record::expiresAtMillis).orElse(0L);
+  }
+
+  /// What stays the same.
+  public Context context() {
+    return context;
+  }
+
+  /// The key as the client named it.
+  public Bytes key() {
+    return context.key();
+  }
+
+  /// Milliseconds since 1970. Time stands still while commands run.
+  public long nowMillis() {
+    return nowMillis;
+  }
+
+  /// The same numbers whenever these commands run again.
+  public SplittableRandom random() {
+    return random;
+  }
+
+  /// Whether the key has a value.
+  public boolean exists() {
+    return encoded.isPresent() || decoded.isPresent();
+  }
+
+  /// What it holds.
+  public KeyType type() {
+    return decoded
+        .map(Structure::type)
+        .or(() -> encoded.map(value -> KeyType.of(value.contentType())))
+        .orElse(KeyType.NONE);
+  }
+
+  /// Its string; empty if it has no value. Another type is an error.
+  public Optional<Bytes> string() {
+    requireType(KeyType.STRING);
+    return encoded.map(value -> Bytes.of(value.bytes()));
+  }
+
+  /// Its collection; empty if it has no value. Another type is an error.
+  ///
+  /// @param decoder gives the same class whenever `type` is the same
+  @SuppressWarnings("unchecked")
+  public <T extends Structure> Optional<T> structure(KeyType type, Function<byte[], T> decoder) {
+    requireType(type);
+    if (decoded.isEmpty()) {
+      decoded = encoded.map(value -> decoder.apply(value.bytes()));
+    }
+    return (Optional<T>) decoded;
+  }
+
+  private void requireType(KeyType type) {
+    if (exists() && type() != type) {
+      throw new CommandException(
+          "WRONGTYPE Operation against a key holding the wrong kind of value");
+    }
+  }
+
+  /// Refuses a value of so many bytes if it is above the limit.
+  public void requireRoom(long bytes) {
+    if (bytes > context.maxValueBytes()) {
+      throw new CommandException(
+          "ERR value exceeds maximum allowed size of " + context.maxValueBytes() + " bytes");
+    }
+  }
+
+  /// Writes a value, if there is room for it. The expiry stays.
+  public void store(Value value) {
+    requireRoom(value.bytes().length);
+    restore(new State(Optional.of(value), expiresAtMillis, true));
+  }
+
+  /// Writes a new or changed collection, and deletes an empty one. The expiry stays. A command
+  /// calls [#requireRoom] before it lets a collection grow.
+  public void store(Structure structure) {
+    if (structure.isEmpty()) {
+      delete();
+    } else {
+      encoded = Optional.empty();
+      decoded = Optional.of(structure);
+      wasWritten = true;
+    }
+  }
+
+  /// Removes value and expiry, and says whether there was a value.
+  public boolean delete() {
+    boolean existed = exists();
+    restore(new State(Optional.empty(), 0, wasWritten || existed));
+    return existed;
+  }
+
+  /// When the value ends, in milliseconds since 1970; 0 for never.
+  public long expiresAtMillis() {
+    return expiresAtMillis;
+  }
+
+  /// Lets the value end at this time. A time that has come deletes it.
+  public void expireAt(long millis) {
+    if (millis <= nowMillis) {
+      delete();
+    } else if (exists()) {
+      expiresAtMillis = millis;
+      wasWritten = true;
+    }
+  }
+
+  /// Removes the expiry, and says whether there was one.
+  public boolean persist() {
+    boolean hadExpiry = expiresAtMillis != 0;
+    expiresAtMillis = 0;
+    wasWritten |= hadExpiry;
+    return hadExpiry;
+  }
+
+  /// What it holds now.
+  public State state() {
+    if (encoded.isEmpty()) {
+      encoded = decoded.map(changed -> new Value(changed.encode(), changed.type().contentType()));
+    }
+    return new State(encoded, expiresAtMillis, wasWritten);
+  }
+
+  /// Undoes all that happened since that state.
+  public void restore(State state) {
+    encoded = state.value();
+    decoded = Optional.empty();
+    expiresAtMillis = state.expiresAtMillis();
+    wasWritten = state.wasWritten();
+  }
+}

@@ -1,0 +1,155 @@
+package io.trefoil.redis.program;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
+import io.trefoil.core.model.Record;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.CommandTable;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.ReplyEncoder;
+import io.trefoil.redis.Slot;
+import io.trefoil.redis.command.ExpiryCommands;
+import io.trefoil.redis.command.GenericCommands;
+import io.trefoil.redis.command.StringCommands;
+import io.trefoil.wire.proto.RedisProto;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// Commands on one key that take effect together: one command, neighbours in a pipeline, or a
+/// transaction. A command that fails leaves the others in effect.
+///
+/// @param key as the client named it
+/// @param commands each with all its words, beginning with the name
+/// @param protocol 2 or 3: the version of RESP for the replies
+/// @param seed of all random choices
+/// @param maxValueBytes the size limit for values
+public record Program(
+    Bytes key, List<List<Bytes>> commands, int protocol, long seed, int maxValueBytes) {
+
+  /// All commands that a program can have.
+  public static final CommandTable COMMANDS =
+      new CommandTable(List.of(StringCommands.ALL, GenericCommands.ALL, ExpiryCommands.ALL));
+
+  /// The most bytes of all replies of a program that may write, which travel between nodes: the
+  /// largest value and a little more.
+  public static final int MAX_WRITE_REPLY_BYTES = (1024 + 16) * 1024;
+
+  /// The same for a program that only reads. A collection of short members grows when it is sent.
+  public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
+
+  /// The reply to every command of a program whose replies are above their limit.
+  public static final Reply.Encoded REPLIES_TOO_LARGE =
+      new Reply.Encoded(
+          Bytes.of("-ERR the reply is too large; nothing was written. Ask for less at once\r\n"));
+
+  /// What protobuf adds to a reply, at most.
+  private static final int FRAME_BYTES = 4;
+
+  /// What a program did.
+  ///
+  /// @param state what the key holds afterwards
+  /// @param replies one for each command
+  public record Result(Slot.State state, List<Reply.Encoded> replies) {
+    /// The replies in one array, for [Program#unpack].
+    public byte[] packedReplies() {
+      return replies.stream().allMatch(REPLIES_TOO_LARGE::equals)
+          ? new byte[0]
+          : toProto(replies.stream().map(Reply.Encoded::bytes).toList()).toByteArray();
+    }
+  }
+
+  /// Whether any of its commands may write.
+  public boolean writes() {
+    return commands.stream()
+        .anyMatch(words -> COMMANDS.find(words.getFirst()).filter(CommandSpec::writes).isPresent());
+  }
+
+  /// Runs the commands. The same arguments always give the same result.
+  ///
+  /// @param record what the key's register contains; it may have expired
+  /// @param nowMillis the cluster's time, in milliseconds since 1970
+  public Result run(Optional<Record> record, long nowMillis) {
+    Slot slot =
+        new Slot(new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS), record, nowMillis);
+    Slot.State before = slot.state();
+    List<Reply.Encoded> replies = new ArrayList<>(commands.size());
+    int room = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
+    for (List<Bytes> words : commands) {
+      Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room - FRAME_BYTES);
+      if (reply.isEmpty()) {
+        return new Result(before, tooLarge());
+      }
+      room -= reply.get().length + FRAME_BYTES;
+      replies.add(new Reply.Encoded(Bytes.of(reply.get())));
+    }
+    return new Result(slot.state(), replies);
+  }
+
+  private static Reply run(Slot slot, List<Bytes> words) {
+    return COMMANDS
+        .find(words.getFirst())
+        .map(spec -> spec.run(slot, words))
+        .orElseGet(() -> new Reply.Failure("ERR unknown command '" + words.getFirst() + "'"));
+  }
+
+  private List<Reply.Encoded> tooLarge() {
+    return Collections.nCopies(commands.size(), REPLIES_TOO_LARGE);
+  }
+
+  /// The replies in [Result#packedReplies], one for each command.
+  ///
+  /// @throws IllegalArgumentException if the bytes are malformed
+  public List<Reply.Encoded> unpack(byte[] packed) {
+    try {
+      return packed.length == 0
+          ? tooLarge()
+          : fromProto(RedisProto.ByteStrings.parseFrom(packed)).stream()
+              .map(Reply.Encoded::new)
+              .toList();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("the replies of a program are malformed", e);
+    }
+  }
+
+  /// The program as protobuf.
+  public byte[] encode() {
+    var proto =
+        RedisProto.RedisProgram.newBuilder()
+            .setKey(UnsafeByteOperations.unsafeWrap(key.array()))
+            .setProtocol(protocol)
+            .setSeed(seed)
+            .setMaxValueBytes(maxValueBytes);
+    commands.forEach(words -> proto.addCommands(toProto(words)));
+    return proto.build().toByteArray();
+  }
+
+  /// The reverse of [#encode].
+  ///
+  /// @throws IllegalArgumentException if the bytes are malformed
+  public static Program decode(byte[] bytes) {
+    try {
+      var proto = RedisProto.RedisProgram.parseFrom(bytes);
+      return new Program(
+          Bytes.of(proto.getKey().toByteArray()),
+          proto.getCommandsList().stream().map(Program::fromProto).toList(),
+          proto.getProtocol(),
+          proto.getSeed(),
+          proto.getMaxValueBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("the program is malformed", e);
+    }
+  }
+
+  private static RedisProto.ByteStrings toProto(List<Bytes> items) {
+    var proto = RedisProto.ByteStrings.newBuilder();
+    items.forEach(item -> proto.addItems(UnsafeByteOperations.unsafeWrap(item.array())));
+    return proto.build();
+  }
+
+  private static List<Bytes> fromProto(RedisProto.ByteStrings proto) {
+    return proto.getItemsList().stream().map(item -> Bytes.of(item.toByteArray())).toList();
+  }
+}
