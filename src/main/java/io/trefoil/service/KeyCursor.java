@@ -304,10 +304,14 @@ public final class KeyCursor implements AutoCloseable {
 
   private static Optional<Record> found(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> record;
+      case Outcome.Found(var record, _) -> record;
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.readFailed(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.readFailed(reason);
-      case Outcome.Done _, Outcome.Refused _, Outcome.Invalid _, Outcome.Inspected _ ->
+      case Outcome.Done _,
+          Outcome.Refused _,
+          Outcome.Unchanged _,
+          Outcome.Invalid _,
+          Outcome.Inspected _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };
   }

@@ -68,6 +68,7 @@ public record Report(
             Outcome.Inspected _,
             Outcome.Done _,
             Outcome.Refused _,
+            Outcome.Unchanged _,
             Outcome.Invalid _ ->
             0;
         case Outcome.NotDone _ -> 1;

@@ -354,7 +354,8 @@ public class FakeFacade extends NodeFacade {
       case Operation.Change change when change.condition().holdsFor(current, MILLIS) ->
           store(
               change.key(),
-              change.apply(current, request.ttlMillis() == 0 ? 0 : MILLIS + request.ttlMillis()));
+              ((Operation.BuiltIn) change)
+                  .apply(current, request.ttlMillis() == 0 ? 0 : MILLIS + request.ttlMillis()));
       case Operation.Change _ -> new Refused(current.map(Record::version));
       case Inspect _ -> throw new IllegalArgumentException("no client asks for this");
     };
@@ -362,6 +363,7 @@ public class FakeFacade extends NodeFacade {
 
   private Outcome store(Key key, Operation.Update update) {
     return switch (update) {
+      case Operation.Update.Keep(var reply) -> new Outcome.Unchanged(reply);
       case Operation.Update.Impossible(var cause) -> new Outcome.Invalid(cause);
       case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
         if (value.isEmpty()) {

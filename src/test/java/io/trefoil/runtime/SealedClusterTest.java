@@ -136,7 +136,7 @@ class SealedClusterTest {
                 });
       }
 
-      assertEquals(new Found(Optional.empty()), cluster.insist("c", get()));
+      assertEquals(Optional.empty(), ((Found) cluster.insist("c", get())).record());
       assertEquals(List.of(), cluster.broken);
     }
   }

@@ -247,7 +247,7 @@ public final class Cluster {
   }
 
   public static Optional<Value> found(Outcome outcome) {
-    return outcome instanceof Outcome.Found(var record)
+    return outcome instanceof Outcome.Found(var record, _)
         ? record.flatMap(Record::value)
         : Optional.empty();
   }

@@ -3,7 +3,6 @@ package io.trefoil.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
@@ -104,7 +103,10 @@ class ClusterTimeScenariosTest {
       cluster.world.ask(
           cluster.world.host(0),
           Request.of(Cluster.get(old)),
-          outcome -> assertNotEquals(Optional.of(new Outcome.Found(Optional.empty())), outcome));
+          outcome ->
+              assertFalse(
+                  outcome.orElse(null) instanceof Outcome.Found(var record, _)
+                      && record.isEmpty()));
       cluster.run(Duration.ofMillis(1));
     }
     cluster.run(Duration.ofSeconds(3));

@@ -55,7 +55,7 @@ class OldDisksTest {
     cluster.world.apply(new Fault.Restore(1));
     cluster.run(SOON);
     cluster.crash(2);
-    assertEquals(new Outcome.Found(Optional.empty()), cluster.ask(0, Cluster.get(KEY)));
+    assertEquals(Optional.empty(), ((Outcome.Found) cluster.ask(0, Cluster.get(KEY))).record());
   }
 
   /// The disk is copied, the key is deleted, its tombstone is removed everywhere. The copy still

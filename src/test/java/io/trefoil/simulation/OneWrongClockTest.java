@@ -49,7 +49,7 @@ class OneWrongClockTest {
     assertInstanceOf(Outcome.Done.class, create(0, key, 3_000));
     assertTrue(Cluster.found(cluster.ask(2, Cluster.get(key))).isPresent());
     cluster.run(Duration.ofSeconds(3));
-    assertEquals(new Outcome.Found(Optional.empty()), cluster.ask(0, Cluster.get(key)));
+    assertEquals(Optional.empty(), ((Outcome.Found) cluster.ask(0, Cluster.get(key))).record());
   }
 
   @ParameterizedTest

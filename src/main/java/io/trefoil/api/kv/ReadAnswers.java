@@ -39,11 +39,15 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
   /// @throws ProblemException if there is no value
   static Record record(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(Optional<Record> found) ->
+      case Outcome.Found(Optional<Record> found, _) ->
           found.filter(record -> record.value().isPresent()).orElseThrow(ReadAnswers::notFound);
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.readFailed(reason);
-      case Outcome.Done _, Outcome.Refused _, Outcome.Invalid _, Outcome.Inspected _ ->
+      case Outcome.Done _,
+          Outcome.Refused _,
+          Outcome.Unchanged _,
+          Outcome.Invalid _,
+          Outcome.Inspected _ ->
           throw new IllegalStateException("A read ended as only a write can: " + outcome);
     };
   }

@@ -10,6 +10,9 @@ public sealed interface ChangeResult {
   /// @param reply what the change tells its client, such as a sum
   record Written(Version version, Optional<Value> reply) implements ChangeResult {}
 
+  /// A program ran, and wrote nothing.
+  record Kept(Value reply) implements ChangeResult {}
+
   /// The condition did not hold.
   ///
   /// @param current the version of the value that the key had; empty if it had none
@@ -29,6 +32,12 @@ public sealed interface ChangeResult {
     /// The Idempotency-Key was used for another change of the key.
     IDEMPOTENCY_KEY_REUSED,
     /// The key belongs to the store itself.
-    RESERVED_KEY
+    RESERVED_KEY,
+    /// The program is over the size limit.
+    PROGRAM_TOO_LARGE,
+    /// The program's reply is over the size limit.
+    REPLY_TOO_LARGE,
+    /// The program is malformed, or its interpreter has a defect.
+    PROGRAM_FAILED
   }
 }

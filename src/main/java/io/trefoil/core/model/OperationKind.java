@@ -12,6 +12,8 @@ public enum OperationKind {
   ADD,
   /// Sets or removes an expiry.
   EXPIRE,
+  /// Runs a program, such as a command of the Redis protocol.
+  CALL,
   /// Reads the registers of all replicas, as the explain command does.
   INSPECT,
   /// The store itself finishes a write that was not finished.

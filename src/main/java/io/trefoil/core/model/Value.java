@@ -12,6 +12,9 @@ public record Value(byte[] bytes, String contentType) {
   /// The media type of a value without one.
   public static final String OCTETS = "application/octet-stream";
 
+  /// The longest value of a key, in bytes.
+  public static final int MOST_BYTES = 1 << 20;
+
   private static final int BYTES_PER_MILLI = 1_024;
 
   /// How many milliseconds values of so many bytes may need to reach another node, if the nodes are

@@ -6,6 +6,7 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
 /// An operation of a client on one key.
@@ -14,9 +15,13 @@ public sealed interface Operation {
   /// The key.
   Key key();
 
-  /// The size of the value that it carries, in bytes; 0 if it has none.
+  /// The size of the value or the program that it carries, in bytes; 0 if it has none.
   default int valueBytes() {
-    return this instanceof Put put ? put.value().bytes().length : 0;
+    return switch (this) {
+      case Put put -> put.value().bytes().length;
+      case Call call -> call.program().length;
+      case Get _, Inspect _, Delete _, Add _, Expire _ -> 0;
+    };
   }
 
   /// Its name in the operation log and the metrics.
@@ -26,6 +31,7 @@ public sealed interface Operation {
       case Inspect _ -> OperationKind.INSPECT;
       case Delete _ -> OperationKind.DELETE;
       case Add _ -> OperationKind.ADD;
+      case Call _ -> OperationKind.CALL;
       case Expire _ -> OperationKind.EXPIRE;
       case Put(_, _, Condition condition) ->
           switch (condition) {
@@ -52,6 +58,10 @@ public sealed interface Operation {
 
     /// What must hold before. Otherwise the change is refused, and its function does not run.
     Condition condition();
+  }
+
+  /// A change whose function the core knows.
+  sealed interface BuiltIn extends Change {
 
     /// The function.
     ///
@@ -68,16 +78,47 @@ public sealed interface Operation {
     ///
     /// @param value empty to delete the key
     /// @param expiresAtMillis milliseconds since 1970; 0 for never
-    /// @param reply for the client. It is stored in a receipt, so it must be short
+    /// @param reply for the client. It is stored in a receipt
     record To(Optional<Value> value, long expiresAtMillis, Optional<Value> reply)
         implements Update {}
 
-    /// The key stays as it is.
+    /// The key stays as it is, and the client gets a reply.
+    record Keep(Value reply) implements Update {}
+
+    /// The key stays as it is, and the client gets an error.
     record Impossible(ChangeResult.Cause cause) implements Update {}
   }
 
+  /// A change whose function is a program for the node's [Interpreter]. The program decides on the
+  /// expiry, so the request has no time to live.
+  ///
+  /// @param program shared and never copied, so nothing may change it
+  record Call(Key key, byte[] program, Condition condition) implements Change {
+
+    /// The longest program and the longest reply: the longest value, and room around it.
+    public static final int MOST_BYTES = Value.MOST_BYTES + (64 << 10);
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Call call
+          && key.equals(call.key)
+          && Arrays.equals(program, call.program)
+          && condition.equals(call.condition);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * key.hashCode() + Arrays.hashCode(program);
+    }
+
+    @Override
+    public String toString() {
+      return "call of " + program.length + " bytes on " + key;
+    }
+  }
+
   /// Writes a value.
-  record Put(Key key, Value value, Condition condition) implements Change {
+  record Put(Key key, Value value, Condition condition) implements BuiltIn {
     @Override
     public Update apply(Optional<Record> current, long expiresAtMillis) {
       return new Update.To(Optional.of(value), expiresAtMillis, Optional.empty());
@@ -85,7 +126,7 @@ public sealed interface Operation {
   }
 
   /// Deletes the key.
-  record Delete(Key key, Condition condition) implements Change {
+  record Delete(Key key, Condition condition) implements BuiltIn {
     @Override
     public Update apply(Optional<Record> current, long expiresAtMillis) {
       return new Update.To(Optional.empty(), 0, Optional.empty());
@@ -95,7 +136,7 @@ public sealed interface Operation {
   /// Gives the value the request's time to live, or none.
   ///
   /// @param condition [Condition.Present] or [Condition.VersionIn]
-  record Expire(Key key, Condition condition) implements Change {
+  record Expire(Key key, Condition condition) implements BuiltIn {
     @Override
     public Update apply(Optional<Record> current, long expiresAtMillis) {
       return new Update.To(current.flatMap(Record::value), expiresAtMillis, Optional.empty());
@@ -106,7 +147,7 @@ public sealed interface Operation {
   /// stays. A key without a value counts as 0, and gets the request's time to live.
   ///
   /// @param maxBytes the size limit for values
-  record Add(Key key, long amount, int maxBytes, Condition condition) implements Change {
+  record Add(Key key, long amount, int maxBytes, Condition condition) implements BuiltIn {
 
     /// With spaces around it.
     private static final int LONGEST_NUMBER = 100;

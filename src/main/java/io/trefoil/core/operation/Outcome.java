@@ -16,6 +16,7 @@ public sealed interface Outcome {
     return switch (result) {
       case ChangeResult.Written(var version, var reply) ->
           new Done(version, acknowledgements, reply);
+      case ChangeResult.Kept(var reply) -> new Unchanged(reply);
       case ChangeResult.Refused(var current) -> new Refused(current);
       case ChangeResult.Invalid(var cause) -> new Invalid(cause);
     };
@@ -23,13 +24,27 @@ public sealed interface Outcome {
 
   /// The size of the value that a read found, in bytes; 0 for all other outcomes.
   default int foundBytes() {
-    return this instanceof Found(var record) ? record.map(Record::valueBytes).orElse(0) : 0;
+    return this instanceof Found(var record, _) ? record.map(Record::valueBytes).orElse(0) : 0;
   }
 
   /// A finished read.
   ///
   /// @param record what the client sees; empty if the key has no value
-  record Found(Optional<Record> record) implements Outcome {}
+  /// @param wallMillis the cluster's time, in milliseconds since 1970; before the record's expiry
+  record Found(Optional<Record> record, long wallMillis) implements Outcome {
+
+    /// The value may have expired while the answer was on its way.
+    public Found {
+      if (record.isPresent() && record.get().isExpiredAt(wallMillis)) {
+        wallMillis = record.get().expiresAtMillis() - 1;
+      }
+    }
+
+    /// A read whose time is of no interest.
+    public Found(Optional<Record> record) {
+      this(record, 0);
+    }
+  }
 
   /// The registers of the voters that answered in time.
   record Inspected(List<ReplicaState> replicaStates) implements Outcome {}
@@ -46,6 +61,9 @@ public sealed interface Outcome {
       this(version, acknowledgements, Optional.empty());
     }
   }
+
+  /// A finished call that wrote nothing, so the key keeps its version.
+  record Unchanged(Value reply) implements Outcome {}
 
   /// The condition did not hold; nothing was changed.
   ///

@@ -81,8 +81,8 @@ public final class OperationLog implements NodeListener {
   /// An outcome's name in logs and metrics.
   static String label(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> record.isPresent() ? "success" : "fail";
-      case Outcome.Done _, Outcome.Inspected _ -> "success";
+      case Outcome.Found(var record, _) -> record.isPresent() ? "success" : "fail";
+      case Outcome.Done _, Outcome.Unchanged _, Outcome.Inspected _ -> "success";
       case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
     };
@@ -90,10 +90,14 @@ public final class OperationLog implements NodeListener {
 
   private static Optional<Version> version(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> record.map(Record::version);
+      case Outcome.Found(var record, _) -> record.map(Record::version);
       case Outcome.Done(var version, _, _) -> Optional.of(version);
       case Outcome.Refused(var current) -> current;
-      case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+      case Outcome.Inspected _,
+          Outcome.Unchanged _,
+          Outcome.Invalid _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
           Optional.empty();
     };
   }

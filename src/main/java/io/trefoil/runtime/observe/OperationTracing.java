@@ -84,6 +84,7 @@ public final class OperationTracing implements NodeListener {
           Outcome.Inspected _,
           Outcome.Done _,
           Outcome.Refused _,
+          Outcome.Unchanged _,
           Outcome.Invalid _ -> {
         // The outcome is definite.
       }

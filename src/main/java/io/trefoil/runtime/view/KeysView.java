@@ -46,7 +46,7 @@ public record KeysView(
     for (ListedKey each : keys) {
       switch (reads.get(each.key())) {
         case null -> left.add(each);
-        case Outcome.Found(var record) ->
+        case Outcome.Found(var record, _) ->
             record.ifPresent(found -> left.add(ListedKey.of(each.key(), found)));
         case Outcome.NotDone(var reason) -> {
           return failed(partitions, reason);
@@ -54,7 +54,11 @@ public record KeysView(
         case Outcome.Unknown(var reason) -> {
           return failed(partitions, reason);
         }
-        case Outcome.Done _, Outcome.Refused _, Outcome.Invalid _, Outcome.Inspected _ ->
+        case Outcome.Done _,
+            Outcome.Refused _,
+            Outcome.Unchanged _,
+            Outcome.Invalid _,
+            Outcome.Inspected _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }

@@ -3,6 +3,7 @@ package io.trefoil.service.problem;
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome.Reason;
 import java.util.List;
 
@@ -43,6 +44,20 @@ public final class OutcomeProblems {
               ProblemKind.IDEMPOTENCY_KEY_REUSED,
               "The Idempotency-Key was used for this key with another method, condition, value or"
                   + " time to live; give each request its own.");
+      case PROGRAM_TOO_LARGE ->
+          unchanged(
+              ProblemKind.VALUE_TOO_LARGE,
+              "The commands and their arguments have more than %d bytes."
+                  .formatted(Operation.Call.MOST_BYTES));
+      case REPLY_TOO_LARGE ->
+          unchanged(
+              ProblemKind.VALUE_TOO_LARGE,
+              "The reply to a change would have more than %d bytes; ask for less at once."
+                  .formatted(Operation.Call.MOST_BYTES));
+      case PROGRAM_FAILED ->
+          unchanged(
+              ProblemKind.INTERNAL_ERROR,
+              "The node that changes the key could not run the commands; its log says why.");
       case RESERVED_KEY ->
           unchanged(
               ProblemKind.BAD_KEY,

@@ -86,11 +86,15 @@ final class ScriptDriver {
   private void ended(int coordinator, Transaction transaction, Outcome outcome) {
     switch (outcome) {
       case Outcome.Done _ -> succeeded(coordinator, transaction, transaction.value());
-      case Outcome.Found(Optional<Record> record) ->
+      case Outcome.Found(Optional<Record> record, _) ->
           record.ifPresentOrElse(
               found -> succeeded(coordinator, transaction, AnnouncementLog.text(record)),
               () -> failed(coordinator, transaction));
-      case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+      case Outcome.Refused _,
+          Outcome.Unchanged _,
+          Outcome.Invalid _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
           failed(coordinator, transaction);
       case Outcome.Inspected _ -> world.violated(RULE, transaction + " ended as an inspection");
     }

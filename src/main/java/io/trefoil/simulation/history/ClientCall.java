@@ -42,10 +42,10 @@ public record ClientCall(
   /// Whether its answer tells of the key at some time between request and answer.
   boolean isCertain() {
     return switch (outcome().orElse(null)) {
-      case Outcome.Found(var record) ->
+      case Outcome.Found(var record, _) ->
           record.isEmpty()
               || !(operation instanceof Operation.Get get && get.consistency() == Consistency.ONE);
-      case Outcome.Done _, Outcome.Refused _ -> true;
+      case Outcome.Done _, Outcome.Unchanged _, Outcome.Refused _ -> true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
       case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
@@ -67,10 +67,14 @@ public record ClientCall(
   /// The version that an outcome tells its client; empty if it tells none.
   public static Optional<Version> versionIn(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> record.map(Record::version);
+      case Outcome.Found(var record, _) -> record.map(Record::version);
       case Outcome.Refused(var current) -> current;
       case Outcome.Done done -> Optional.of(done.version());
-      case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ ->
+      case Outcome.Inspected _,
+          Outcome.Unchanged _,
+          Outcome.Invalid _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
           Optional.empty();
     };
   }
@@ -114,7 +118,8 @@ public record ClientCall(
           other.outcome() instanceof Outcome.Done same
               && same.version().equals(version)
               && same.reply().equals(reply);
-      case Outcome.Refused _, Outcome.Invalid _ -> first.equals(other.outcome());
+      case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ ->
+          first.equals(other.outcome());
       case Outcome.Found _, Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
     };
   }

@@ -72,6 +72,7 @@ public final class History {
   /// @param nanos virtual time
   public void answer(int call, Outcome outcome, long nanos) {
     if (outcome instanceof Outcome.Done
+        || outcome instanceof Outcome.Unchanged
         || outcome instanceof Outcome.Refused
         || outcome instanceof Outcome.Invalid) {
       if (calls.get(call).returned().isEmpty()) {

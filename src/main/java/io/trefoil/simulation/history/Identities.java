@@ -68,7 +68,7 @@ final class Identities {
     Outcome outcome = call.outcome().orElse(null);
     if (outcome instanceof Outcome.Done done && call.operation() instanceof Operation.Put put) {
       bind(call, done.version(), put.value());
-    } else if (outcome instanceof Outcome.Found(var shown)
+    } else if (outcome instanceof Outcome.Found(var shown, _)
         && shown.flatMap(Record::value).isPresent()) {
       bind(call, shown.get().version(), shown.get().value().get());
     }

@@ -51,10 +51,10 @@ record KeyModel(long clockErrorMillis) {
 
   private List<KeyState> seeing(ClientCall call, KeyState state) {
     Outcome outcome = call.outcome().orElse(null);
-    if (outcome instanceof Outcome.Found(var record)) {
+    if (outcome instanceof Outcome.Found(var record, _)) {
       return state.showing(record).map(List::of).orElse(List.of());
     }
-    var change = (Operation.Change) call.operation();
+    var change = (Operation.BuiltIn) call.operation();
     if (outcome instanceof Outcome.Refused(var current)) {
       return state
           .showing(current.map(Record::tombstone))
@@ -93,7 +93,7 @@ record KeyModel(long clockErrorMillis) {
     };
   }
 
-  private static Result apply(Operation.Change change, KeyState state, ExpiryWindow asked) {
+  private static Result apply(Operation.BuiltIn change, KeyState state, ExpiryWindow asked) {
     return switch (change) {
       case Operation.Put put -> new Changed(state.holding(put.value(), asked));
       case Operation.Delete _ -> new Changed(state.absent());

@@ -24,16 +24,18 @@ final class Wording {
       case Operation.Delete(var key, var condition) -> "delete " + key + of(condition);
       case Operation.Add add -> "add " + add.amount() + " to " + add.key() + of(add.condition());
       case Operation.Expire(var key, var condition) -> "expire " + key + of(condition);
+      case Operation.Call call -> call + of(call.condition());
       case Operation.Inspect(var key) -> "inspect " + key;
     };
   }
 
   static String of(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> "found " + of(record);
+      case Outcome.Found(var record, _) -> "found " + of(record);
       case Outcome.Inspected(var replicaStates) -> "inspected " + replicaStates;
       case Outcome.Done(var version, _, var reply) ->
           "done as " + version.tag() + reply.map(sum -> ", now " + of(sum)).orElse("");
+      case Outcome.Unchanged(var reply) -> "unchanged, " + of(reply);
       case Outcome.Refused(var current) ->
           "refused, it holds " + current.map(Version::tag).orElse("nothing");
       case Outcome.Invalid(var cause) -> "invalid: " + cause;

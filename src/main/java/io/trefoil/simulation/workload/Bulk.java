@@ -61,7 +61,7 @@ public final class Bulk implements Workload {
           FINAL_READER,
           read(key),
           outcome -> {
-            if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record)) {
+            if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record, _)) {
               found.put(key, record.flatMap(Record::value));
             }
           });
@@ -127,7 +127,8 @@ public final class Bulk implements Workload {
     return switch (operation) {
       case Operation.Put(var _, var value, var _) -> Optional.of(value);
       case Operation.Delete _ -> Optional.empty();
-      case Operation.Add _ -> throw new IllegalArgumentException("a bulk has no adds");
+      case Operation.Add _, Operation.Call _ ->
+          throw new IllegalArgumentException("a bulk has no adds or calls");
       case Operation.Expire _, Operation.Get _, Operation.Inspect _ -> before;
     };
   }

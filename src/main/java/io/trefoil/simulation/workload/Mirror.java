@@ -277,7 +277,7 @@ public final class Mirror {
             host,
             request,
             outcome -> {
-              if (outcome.orElse(null) instanceof Outcome.Found(var record)) {
+              if (outcome.orElse(null) instanceof Outcome.Found(var record, _)) {
                 learn(key, record.map(Mirror::known), beginning);
               } else {
                 world.after(RETRY, () -> read(key, beginning));

@@ -123,7 +123,7 @@ final class PendingListing {
   void read(Key key, Optional<Outcome> outcome) {
     if (calls.containsKey(key)
         && outcome.isPresent()
-        && outcome.get() instanceof Outcome.Found(var record)) {
+        && outcome.get() instanceof Outcome.Found(var record, _)) {
       complete(calls.get(key), record);
     }
   }

@@ -119,7 +119,7 @@ public final class RegisterMix implements Workload {
           new Operation.Get(key, Consistency.LINEARIZABLE),
           outcome -> {
             unserved.put(key, outcome);
-            if (outcome.orElse(null) instanceof Outcome.Found(var record)) {
+            if (outcome.orElse(null) instanceof Outcome.Found(var record, _)) {
               record.ifPresentOrElse(
                   found -> replace(clients, key, found), () -> unserved.remove(key));
             }
@@ -225,7 +225,7 @@ public final class RegisterMix implements Workload {
         switch (operation) {
           case Operation.Put _, Operation.Add _ -> happens(shape.expiring(), random);
           case Operation.Expire _ -> shape.expiring() > 0 && random.nextBoolean();
-          case Operation.Get _, Operation.Inspect _, Operation.Delete _ -> false;
+          case Operation.Get _, Operation.Inspect _, Operation.Call _, Operation.Delete _ -> false;
         };
     return expires ? random.nextLong(1, MOST_TTL_MILLIS) : 0;
   }

@@ -31,7 +31,7 @@ final class SharedKey {
         client,
         read,
         outcome -> {
-          if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record)) {
+          if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record, _)) {
             reader.accept(record);
           } else {
             users.after(RETRY, () -> read(users, client, reader));
@@ -61,7 +61,7 @@ final class SharedKey {
         FINAL_READER,
         read,
         outcome -> {
-          if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record)) {
+          if (outcome.isPresent() && outcome.get() instanceof Outcome.Found(var record, _)) {
             reader.accept(record);
           }
         });

@@ -99,7 +99,7 @@ public final class Trace implements Observer {
       case Outcome.Found _ -> 1;
       case Outcome.Inspected _ -> 2;
       case Outcome.Done _ -> 3;
-      case Outcome.Refused _, Outcome.Invalid _ -> 4;
+      case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ -> 4;
       case Outcome.NotDone _ -> 5;
       case Outcome.Unknown _ -> 6;
     };

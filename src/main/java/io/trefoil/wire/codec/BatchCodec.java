@@ -2,6 +2,7 @@ package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
@@ -76,6 +77,7 @@ final class BatchCodec {
       case Operation.Put put -> wire.setPut(ModelCodec.encode(put.value()));
       case Operation.Delete _ -> wire.setDelete(ModelProto.Change.Delete.getDefaultInstance());
       case Operation.Expire _ -> wire.setExpire(ModelProto.Change.Expire.getDefaultInstance());
+      case Operation.Call call -> wire.setCall(UnsafeByteOperations.unsafeWrap(call.program()));
       case Operation.Add add ->
           wire.setAdd(
               ModelProto.Change.Add.newBuilder()
@@ -94,6 +96,7 @@ final class BatchCodec {
       case EXPIRE -> new Operation.Expire(key, condition);
       case ADD ->
           new Operation.Add(key, wire.getAdd().getAmount(), wire.getAdd().getMaxBytes(), condition);
+      case CALL -> new Operation.Call(key, wire.getCall().toByteArray(), condition);
       case FUNCTION_NOT_SET -> throw UndecodableException.newer();
     };
   }

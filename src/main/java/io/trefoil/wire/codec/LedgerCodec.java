@@ -101,6 +101,8 @@ final class LedgerCodec {
         setVersion(wire.setKind(Kind.KIND_WRITTEN), version.ballot(), ballot);
         reply.ifPresent(value -> wire.setReply(ModelCodec.encode(value)));
       }
+      case ChangeResult.Kept(var reply) ->
+          wire.setKind(Kind.KIND_KEPT).setReply(ModelCodec.encode(reply));
       case ChangeResult.Refused(var current) -> {
         wire.setKind(Kind.KIND_REFUSED);
         current.ifPresent(version -> setVersion(wire, version.ballot(), ballot));
@@ -117,6 +119,9 @@ final class LedgerCodec {
       case TOO_LARGE -> Kind.KIND_TOO_LARGE;
       case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED;
       case RESERVED_KEY -> Kind.KIND_RESERVED_KEY;
+      case PROGRAM_TOO_LARGE -> Kind.KIND_PROGRAM_TOO_LARGE;
+      case REPLY_TOO_LARGE -> Kind.KIND_REPLY_TOO_LARGE;
+      case PROGRAM_FAILED -> Kind.KIND_PROGRAM_FAILED;
     };
   }
 
@@ -145,12 +150,16 @@ final class LedgerCodec {
           new ChangeResult.Written(
               version(wire, ballot).orElseThrow(() -> because("result")),
               wire.hasReply() ? Optional.of(ModelCodec.decode(wire.getReply())) : Optional.empty());
+      case KIND_KEPT -> new ChangeResult.Kept(ModelCodec.decode(wire.getReply()));
       case KIND_REFUSED -> new ChangeResult.Refused(version(wire, ballot));
       case KIND_NOT_A_NUMBER -> new ChangeResult.Invalid(Cause.NOT_A_NUMBER);
       case KIND_OVERFLOW -> new ChangeResult.Invalid(Cause.OVERFLOW);
       case KIND_TOO_LARGE -> new ChangeResult.Invalid(Cause.TOO_LARGE);
       case KIND_IDEMPOTENCY_KEY_REUSED -> new ChangeResult.Invalid(Cause.IDEMPOTENCY_KEY_REUSED);
       case KIND_RESERVED_KEY -> new ChangeResult.Invalid(Cause.RESERVED_KEY);
+      case KIND_PROGRAM_TOO_LARGE -> new ChangeResult.Invalid(Cause.PROGRAM_TOO_LARGE);
+      case KIND_REPLY_TOO_LARGE -> new ChangeResult.Invalid(Cause.REPLY_TOO_LARGE);
+      case KIND_PROGRAM_FAILED -> new ChangeResult.Invalid(Cause.PROGRAM_FAILED);
       case UNRECOGNIZED -> throw UndecodableException.newer();
       case KIND_UNSPECIFIED -> throw because("result");
     };

@@ -175,6 +175,7 @@ public final class ModelCodec {
       case WRITE -> ModelProto.OperationKind.OPERATION_KIND_WRITE;
       case DELETE -> ModelProto.OperationKind.OPERATION_KIND_DELETE;
       case ADD -> ModelProto.OperationKind.OPERATION_KIND_ADD;
+      case CALL -> ModelProto.OperationKind.OPERATION_KIND_CALL;
       case EXPIRE -> ModelProto.OperationKind.OPERATION_KIND_EXPIRE;
       case INSPECT -> ModelProto.OperationKind.OPERATION_KIND_INSPECT;
       case REPAIR -> ModelProto.OperationKind.OPERATION_KIND_REPAIR;
@@ -189,6 +190,7 @@ public final class ModelCodec {
       case OPERATION_KIND_WRITE -> OperationKind.WRITE;
       case OPERATION_KIND_DELETE -> OperationKind.DELETE;
       case OPERATION_KIND_ADD -> OperationKind.ADD;
+      case OPERATION_KIND_CALL -> OperationKind.CALL;
       case OPERATION_KIND_EXPIRE -> OperationKind.EXPIRE;
       case OPERATION_KIND_REPAIR -> OperationKind.REPAIR;
       case OPERATION_KIND_INSPECT -> OperationKind.INSPECT;

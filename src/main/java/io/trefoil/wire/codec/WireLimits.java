@@ -1,5 +1,7 @@
 package io.trefoil.wire.codec;
 
+import io.trefoil.core.model.Value;
+
 /// The largest sizes on the wire. Larger packets and values are rejected before they are decoded.
 public final class WireLimits {
 
@@ -10,7 +12,7 @@ public final class WireLimits {
   public static final int SEAL_BYTES = 44;
 
   /// The longest value, in bytes.
-  public static final int VALUE_BYTES = 1 << 20;
+  public static final int VALUE_BYTES = Value.MOST_BYTES;
 
   /// The longest packet: a value, and room for everything that can be sent with it.
   public static final int PACKET_BYTES = (2 << 20) + (64 << 10);

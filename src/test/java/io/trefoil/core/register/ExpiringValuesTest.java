@@ -89,7 +89,7 @@ class ExpiringValuesTest {
 
     long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
     network.run(2_000, packet -> to(packet) != 0 && from(packet) != 0);
-    assertEquals(new Outcome.Found(Optional.empty()), network.outcomes.get(read));
+    assertEquals(Optional.empty(), ((Outcome.Found) network.outcomes.get(read)).record());
   }
 
   @Test
@@ -184,7 +184,7 @@ class ExpiringValuesTest {
     network.packets.clear();
     long read = network.ask(1, new Operation.Get(KEY, Consistency.LINEARIZABLE));
     network.deliver(packet -> to(packet) != 3);
-    assertEquals(new Outcome.Found(Optional.empty()), network.outcomes.get(read));
+    assertEquals(Optional.empty(), ((Outcome.Found) network.outcomes.get(read)).record());
 
     late.forEach(network::deliver);
     network.run(500);
@@ -204,7 +204,7 @@ class ExpiringValuesTest {
     }
     long read = network.ask(1, new Operation.Get(KEY, Consistency.LINEARIZABLE));
     network.run(50);
-    assertEquals(new Outcome.Found(Optional.empty()), network.outcomes.get(read));
+    assertEquals(Optional.empty(), ((Outcome.Found) network.outcomes.get(read)).record());
   }
 
   /// The voters refuse its ballots, so it cannot replace the value by a tombstone.

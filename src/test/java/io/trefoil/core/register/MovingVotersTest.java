@@ -200,7 +200,7 @@ class MovingVotersTest {
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(delete));
     long get = network.ask(1, new Operation.Get(KEY, Consistency.LINEARIZABLE));
     network.run(100);
-    assertEquals(new Outcome.Found(Optional.empty()), network.outcomes.get(get));
+    assertEquals(Optional.empty(), ((Outcome.Found) network.outcomes.get(get)).record());
   }
 
   private static Operation put(String value) {

@@ -156,7 +156,7 @@ abstract class RegisterScript {
   }
 
   static String text(Outcome outcome) {
-    return outcome instanceof Outcome.Found(var record)
+    return outcome instanceof Outcome.Found(var record, _)
         ? record
             .flatMap(Record::value)
             .map(value -> new String(value.bytes(), StandardCharsets.UTF_8))

@@ -390,9 +390,13 @@ final class Turmoil
       }
       switch (outcome) {
         case Outcome.Done(Version version, _, _) -> versions.add(version);
-        case Outcome.Found(var record) -> record.map(Record::version).ifPresent(versions::add);
+        case Outcome.Found(var record, _) -> record.map(Record::version).ifPresent(versions::add);
         case Outcome.Refused(var version) -> version.ifPresent(versions::add);
-        case Outcome.Inspected _, Outcome.Invalid _, Outcome.NotDone _, Outcome.Unknown _ -> {
+        case Outcome.Inspected _,
+            Outcome.Unchanged _,
+            Outcome.Invalid _,
+            Outcome.NotDone _,
+            Outcome.Unknown _ -> {
           // Tells no version.
         }
       }

@@ -118,7 +118,8 @@ final class RandomRegister {
     if (!change.condition().holdsFor(held, 0)) {
       return new Step(new Outcome.Refused(held.map(Record::version)), held);
     }
-    return switch (change.apply(held, 0)) {
+    return switch (((Operation.BuiltIn) change).apply(held, 0)) {
+      case Operation.Update.Keep(var reply) -> new Step(new Outcome.Unchanged(reply), held);
       case Operation.Update.Impossible(var cause) -> new Step(new Outcome.Invalid(cause), held);
       case Operation.Update.To(var value, _, var reply) ->
           new Step(new Outcome.Done(next, 2, reply), value.map(each -> Record.of(next, each)));

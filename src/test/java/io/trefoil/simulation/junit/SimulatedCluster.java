@@ -114,7 +114,7 @@ public final class SimulatedCluster {
   /// @throws AssertionError if the read is not answered; [#ask] has all outcomes
   public Optional<String> get(String key) {
     Outcome outcome = ask(anyNode(), read(key));
-    if (outcome instanceof Outcome.Found(var record)) {
+    if (outcome instanceof Outcome.Found(var record, _)) {
       return record.flatMap(Record::value).map(SimulatedCluster::text);
     }
     throw failure("a read of " + key + " ended as " + outcome);

@@ -244,7 +244,8 @@ class RecordedTrafficTest {
     int host = cluster.anyRunning();
     assertEquals(
         Optional.of(Cluster.value("last")), Cluster.found(cluster.ask(host, Cluster.get(CHANGED))));
-    assertEquals(new Outcome.Found(Optional.empty()), cluster.ask(host, Cluster.get(DELETED)));
+    assertEquals(
+        Optional.empty(), ((Outcome.Found) cluster.ask(host, Cluster.get(DELETED))).record());
   }
 
   private ClusterMap map() {

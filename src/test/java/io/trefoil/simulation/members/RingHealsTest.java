@@ -146,7 +146,7 @@ class RingHealsTest {
       var get = new Operation.Get(key(key), Consistency.LINEARIZABLE);
       Outcome outcome = ask(cluster, get);
       Optional<String> seen =
-          outcome instanceof Outcome.Found(var record)
+          outcome instanceof Outcome.Found(var record, _)
               ? record.flatMap(r -> r.value()).map(RingHealsTest::text)
               : Optional.of(outcome.toString());
       boolean deleted = generation.equals("1") && key % 4 == 0;

@@ -53,7 +53,7 @@ record RegisterWords(Names names) {
 
   String outcome(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Found(var record) -> "found " + names.record(record);
+      case Outcome.Found(var record, _) -> "found " + names.record(record);
       case Outcome.Inspected(var replicaStates) ->
           "inspected " + replicaStates.size() + " replicas";
       case Outcome.Done(var version, int acknowledgements, var reply) ->
@@ -65,6 +65,7 @@ record RegisterWords(Names names) {
               + reply.map(value -> ", " + Names.value(value)).orElse("");
       case Outcome.Refused(var current) ->
           "refused, there is " + current.map(names::version).orElse("no value");
+      case Outcome.Unchanged _ -> "unchanged";
       case Outcome.Invalid(var cause) -> "invalid, " + cause;
       case Outcome.NotDone(var reason) -> "not done, " + reason(reason);
       case Outcome.Unknown(var reason) -> "unknown, " + reason(reason);

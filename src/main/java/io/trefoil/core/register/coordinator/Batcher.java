@@ -149,7 +149,7 @@ public final class Batcher {
     int place = 0;
     for (OpenOperation operation : batch.operations) {
       if (!operation.isChange()) {
-        operation.answer(new Outcome.Found(applied.found()), turn);
+        operation.answer(new Outcome.Found(applied.found(), clock.wallMillis(turn.now())), turn);
       } else if (results.hasNext()) {
         answer(operation, results.next(), applied, turn);
       } else {

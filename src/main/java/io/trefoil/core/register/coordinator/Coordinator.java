@@ -113,7 +113,8 @@ public final class Coordinator {
     Operation operation = request.operation();
     boolean isReserved = ArchiveRow.isRow(operation.key());
     return switch (operation) {
-      case Operation.Get _ when isReserved -> Optional.of(new Outcome.Found(Optional.empty()));
+      case Operation.Get _ when isReserved ->
+          Optional.of(new Outcome.Found(Optional.empty(), trips.wallMillis(now)));
       case Operation.Change _ when isReserved ->
           Optional.of(new Outcome.Invalid(ChangeResult.Cause.RESERVED_KEY));
       case Operation.Get _, Operation.Inspect _, Operation.Delete _ -> Optional.empty();
@@ -152,7 +153,7 @@ public final class Coordinator {
 
     @Override
     protected void found(Optional<Record> record, RegisterTurn turn) {
-      operation.answer(new Outcome.Found(record), turn);
+      operation.answer(new Outcome.Found(record, trips.wallMillis(turn.now())), turn);
     }
 
     @Override

@@ -189,7 +189,7 @@ final class Evaluation {
   }
 
   private ChangeResult change(Request request) {
-    var change = (Operation.Change) request.operation();
+    var change = (Operation.BuiltIn) request.operation();
     long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
     Optional<Record> current = visible();
     return change.condition().holdsFor(current, wallMillis)
@@ -200,6 +200,7 @@ final class Evaluation {
   private ChangeResult update(Operation.Update update) {
     return switch (update) {
       case Operation.Update.Impossible(var cause) -> new ChangeResult.Invalid(cause);
+      case Operation.Update.Keep(var reply) -> new ChangeResult.Kept(reply);
       case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
         write(value, expiresAtMillis, record);
         yield new ChangeResult.Written(record.version(), reply);

@@ -28,6 +28,7 @@ final class Fingerprint {
           case Operation.Put(_, Value value, _) ->
               "put " + Token.hash(value.bytes()) + " " + value.contentType();
           case Operation.Add add -> "add " + add.amount();
+          case Operation.Call call -> "call " + Token.hash(call.program());
           case Operation.Delete _ -> "delete";
           case Operation.Expire _ -> "expire";
         };

@@ -61,7 +61,7 @@ public final class OtherVersions {
               Request.of(new Operation.Get(value.place(), Consistency.LINEARIZABLE)),
               (found, later) -> written(each, found, later),
               turn);
-      case Outcome.Found(var current)
+      case Outcome.Found(var current, _)
           when !current.flatMap(Record::value).equals(each.record().value()) ->
           write(each, new Condition.Always(), turn);
       case Outcome.Found _ -> displaced.end(value, true);

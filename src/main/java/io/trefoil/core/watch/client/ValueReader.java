@@ -186,7 +186,7 @@ public final class ValueReader {
     Part part = answer.part();
     KeyChange put = answer.put();
     Optional<Record> found =
-        answer.outcome() instanceof Outcome.Found(var record) ? record : Optional.empty();
+        answer.outcome() instanceof Outcome.Found(var record, _) ? record : Optional.empty();
     int order = found.map(record -> record.version().compareTo(put.version())).orElse(-1);
     if (answer.consistency() == Consistency.ONE && order != 0) {
       read(part, put, Consistency.LINEARIZABLE);
