@@ -19,6 +19,8 @@ public record CommandSpec(
     int keyStep,
     BiFunction<Slot, Arguments, Reply> function) {
 
+  private static final long WORK_PER_WORD = 250;
+
   /// The same command, with a key at every `step` words.
   public CommandSpec withKeyStep(int step) {
     return new CommandSpec(name, arity, group, writes, step, function);
@@ -50,6 +52,9 @@ public record CommandSpec(
       }
     }
     try {
+      for (Bytes word : words) {
+        slot.charge(WORK_PER_WORD + word.length());
+      }
       return function.apply(slot, new Arguments(words, group == CommandGroup.SCRIPT ? 1 : 2));
     } catch (CommandException e) {
       return e.reply();

@@ -50,6 +50,11 @@ public final class Glob {
     return Bytes.of(prefix.toByteArray());
   }
 
+  /// What [#matches] costs, for [Slot#charge].
+  public long work(Bytes text) {
+    return 20 + 2L * stars.length * text.length();
+  }
+
   /// Whether the whole text matches.
   public boolean matches(Bytes text) {
     long[] state = new long[stars.length];

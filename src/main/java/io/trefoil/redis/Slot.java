@@ -24,6 +24,9 @@ public final class Slot {
   /// @param wasWritten whether any command wrote, be it the same value
   public record State(Optional<Value> value, long expiresAtMillis, boolean wasWritten) {}
 
+  /// To decode or to encode a collection.
+  private static final long WORK_PER_BYTE = 10;
+
   private final Context context;
   private final long nowMillis;
   private final SplittableRandom random;
@@ -34,11 +37,15 @@ public final class Slot {
   private Optional<Structure> decoded = Optional.empty();
   private long expiresAtMillis;
   private boolean wasWritten;
+  private long workLeft;
 
   /// A key with this record, at this time of the cluster in milliseconds since 1970.
-  public Slot(Context context, Optional<Record> record, long nowMillis) {
+  ///
+  /// @param mostWork see [#charge]
+  public Slot(Context context, Optional<Record> record, long nowMillis, long mostWork) {
     Optional<Record> visible = record.filter(found -> found.visibleAt(nowMillis));
     this.context = context;
+    this.workLeft = mostWork;
     this.nowMillis = nowMillis;
     this.random = new SplittableRandom(context.seed());
     this.encoded = visible.flatMap(Record::value);
@@ -63,6 +70,20 @@ public final class Slot {
   /// The same numbers whenever these commands run again.
   public SplittableRandom random() {
     return random;
+  }
+
+  /// Counts work, in estimated nanoseconds, and ends the command if it is too much. Then all that
+  /// happened in this slot must be discarded.
+  public void charge(long work) {
+    workLeft -= work;
+    if (workLeft < 0) {
+      throw new CommandException("ERR too much work at once");
+    }
+  }
+
+  /// How much more may be charged; negative if it was too much.
+  public long workLeft() {
+    return workLeft;
   }
 
   /// Whether the key has a value.
@@ -91,9 +112,14 @@ public final class Slot {
   public <T extends Structure> Optional<T> structure(KeyType type, Function<byte[], T> decoder) {
     requireType(type);
     if (decoded.isEmpty()) {
+      charge(codingWork());
       decoded = encoded.map(value -> decoder.apply(value.bytes()));
     }
     return (Optional<T>) decoded;
+  }
+
+  private long codingWork() {
+    return WORK_PER_BYTE * encoded.map(value -> value.bytes().length).orElse(0);
   }
 
   private void requireType(KeyType type) {
@@ -114,6 +140,7 @@ public final class Slot {
   /// Writes a value, if there is room for it. The expiry stays.
   public void store(Value value) {
     requireRoom(value.bytes().length);
+    charge(value.bytes().length);
     restore(new State(Optional.of(value), expiresAtMillis, true));
   }
 
@@ -163,6 +190,7 @@ public final class Slot {
   public State state() {
     if (encoded.isEmpty()) {
       encoded = decoded.map(changed -> new Value(changed.encode(), changed.type().contentType()));
+      workLeft -= codingWork();
     }
     return new State(encoded, expiresAtMillis, wasWritten);
   }

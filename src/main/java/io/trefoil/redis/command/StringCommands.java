@@ -131,6 +131,7 @@ public final class StringCommands {
     long first = Math.max(0, start < 0 ? value.length + start : start);
     long last = Math.min(value.length - 1, Math.max(0, end < 0 ? value.length + end : end));
     boolean isEmpty = first > last || (start < 0 && start > end);
+    slot.charge(isEmpty ? 0 : last - first);
     return Reply.of(
         isEmpty ? Bytes.EMPTY : Bytes.of(Arrays.copyOfRange(value, (int) first, (int) last + 1)));
   }

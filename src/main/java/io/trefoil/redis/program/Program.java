@@ -40,10 +40,13 @@ public record Program(
   /// The same for a program that only reads. A collection of short members grows when it is sent.
   public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
 
-  /// The reply to every command of a program whose replies are above their limit.
+  /// The most work of a program, in estimated nanoseconds. Its node does nothing else meanwhile.
+  public static final long MAX_WORK = 100_000_000;
+
+  /// The reply to every command of a program whose replies or work are above their limit.
   public static final Reply.Encoded REPLIES_TOO_LARGE =
       new Reply.Encoded(
-          Bytes.of("-ERR the reply is too large; nothing was written. Ask for less at once\r\n"));
+          Bytes.of("-ERR too large a reply or too much work at once; nothing was written\r\n"));
 
   /// What protobuf adds to a reply, at most.
   private static final int FRAME_BYTES = 4;
@@ -52,7 +55,8 @@ public record Program(
   ///
   /// @param state what the key holds afterwards
   /// @param replies one for each command
-  public record Result(Slot.State state, List<Reply.Encoded> replies) {
+  /// @param work estimated nanoseconds; a byte of a reply counts as one
+  public record Result(Slot.State state, List<Reply.Encoded> replies, long work) {
     /// The replies in one array, for [Program#unpack].
     public byte[] packedReplies() {
       return replies.stream().allMatch(REPLIES_TOO_LARGE::equals)
@@ -72,20 +76,33 @@ public record Program(
   /// @param record what the key's register contains; it may have expired
   /// @param nowMillis the cluster's time, in milliseconds since 1970
   public Result run(Optional<Record> record, long nowMillis) {
+    return run(record, nowMillis, MAX_WORK);
+  }
+
+  /// The same, but it gives up as soon as its work is above `mostWork`.
+  public Result run(Optional<Record> record, long nowMillis, long mostWork) {
+    long budget = Math.min(mostWork, MAX_WORK);
     Slot slot =
-        new Slot(new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS), record, nowMillis);
+        new Slot(
+            new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS),
+            record,
+            nowMillis,
+            budget);
     Slot.State before = slot.state();
     List<Reply.Encoded> replies = new ArrayList<>(commands.size());
-    int room = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
+    int maxBytes = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
+    int bytes = 0;
     for (List<Bytes> words : commands) {
-      Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room - FRAME_BYTES);
-      if (reply.isEmpty()) {
-        return new Result(before, tooLarge());
+      int room = maxBytes - bytes - FRAME_BYTES;
+      Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room);
+      bytes += FRAME_BYTES + reply.map(encoded -> encoded.length).orElse(room);
+      if (reply.isEmpty() || slot.workLeft() < bytes) {
+        return new Result(before, tooLarge(), budget - slot.workLeft() + bytes);
       }
-      room -= reply.get().length + FRAME_BYTES;
       replies.add(new Reply.Encoded(Bytes.of(reply.get())));
     }
-    return new Result(slot.state(), replies);
+    Slot.State after = slot.state();
+    return new Result(after, replies, budget - slot.workLeft() + bytes);
   }
 
   private static Reply run(Slot slot, List<Bytes> words) {

@@ -1,0 +1,23 @@
+package io.trefoil.redis.program;
+
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Interpreter;
+import io.trefoil.core.operation.Operation.Update;
+import io.trefoil.redis.Slot;
+import java.util.Optional;
+
+/// Runs a [Program] at its key's proposer. The reply is for [Program#unpack].
+public final class ProgramInterpreter implements Interpreter {
+  @Override
+  public Execution run(byte[] program, Optional<Record> current, long wallMillis, long mostWork) {
+    Program.Result result = Program.decode(program).run(current, wallMillis, mostWork);
+    Slot.State state = result.state();
+    Value reply = Value.of(result.packedReplies());
+    Update update =
+        state.wasWritten()
+            ? new Update.To(state.value(), state.expiresAtMillis(), Optional.of(reply))
+            : new Update.Keep(reply);
+    return new Execution(update, result.work());
+  }
+}
