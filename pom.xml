@@ -37,6 +37,9 @@
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
+    <jedis.version>8.0.2</jedis.version>
+    <!-- Lettuce 7 needs Netty 4.2. -->
+    <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <archunit.version>1.5.0</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
 
@@ -246,6 +249,24 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-rest-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Clients of the Redis port. -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>${jedis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>${lettuce.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-redis-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

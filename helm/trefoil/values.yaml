@@ -142,6 +142,14 @@ service:
   ipFamilyPolicy: ""
   ipFamilies: []
 
+resp:
+  # -- Opens the port for the Redis protocol, in the service and for `networkPolicy.clients`. The password is a token.
+  enabled: false
+  # -- Its number in the service.
+  port: 6379
+  # -- As `service.nodePort`.
+  nodePort: null
+
 ingress:
   enabled: false
   className: ""
@@ -206,8 +214,8 @@ networkPolicy:
   enabled: true
   # -- Nodes of the same cluster outside this release (`cluster.externalSeeds`), as NetworkPolicyPeers.
   peers: []
-  # -- Who may reach the HTTP port, as NetworkPolicyPeers. Default: the pods of this namespace. Add an ingress
-  # controller and a load balancer's clients if they are elsewhere.
+  # -- Who may reach the HTTP and Redis ports, as NetworkPolicyPeers. Default: the pods of this namespace. Add an
+  # ingress controller and a load balancer's clients if they are elsewhere.
   clients:
     - podSelector: {}
   # -- Who may reach the port for health and metrics. Default: the pods of this namespace. Add Prometheus if it is

@@ -43,6 +43,12 @@
 {{- if and .Values.service.nodePort (eq .Values.service.type "ClusterIP") -}}
 {{- fail (printf "service.nodePort is %d, but service.type is ClusterIP: use NodePort or LoadBalancer." (int .Values.service.nodePort)) -}}
 {{- end -}}
+{{- if and .Values.resp.nodePort (eq .Values.service.type "ClusterIP") -}}
+{{- fail (printf "resp.nodePort is %d, but service.type is ClusterIP: use NodePort or LoadBalancer." (int .Values.resp.nodePort)) -}}
+{{- end -}}
+{{- if and .Values.resp.enabled (eq (int .Values.resp.port) (int .Values.service.port)) -}}
+{{- fail (printf "resp.port and service.port are both %d: each protocol needs a port of its own." (int .Values.resp.port)) -}}
+{{- end -}}
 {{- range $reserved := list "runAsUser" "runAsGroup" "fsGroup" -}}
 {{- if eq (toString (get $.Values.podSecurityContext $reserved)) "0" -}}
 {{- fail (printf "podSecurityContext.%s is 0: the node does not run as root." $reserved) -}}

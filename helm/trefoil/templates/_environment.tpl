@@ -21,6 +21,10 @@
   value: {{ .Values.cluster.replication | quote }}
 - name: TREFOIL_HEALTH_PORT
   value: "9000"
+{{- if .Values.resp.enabled }}
+- name: TREFOIL_RESP_PORT
+  value: "6379"
+{{- end }}
 - name: TREFOIL_SHUTDOWN_DELAY
   value: {{ printf "%ds" (int .Values.stop.delaySeconds) | quote }}
 - name: TREFOIL_PEER_KEYS_FILE

@@ -32,6 +32,9 @@ spec:
     - from: {{- toYaml . | nindent 8 }}
       ports:
         - {port: 8080, protocol: TCP}
+        {{- if $.Values.resp.enabled }}
+        - {port: 6379, protocol: TCP}
+        {{- end }}
     {{- end }}
     {{- with .Values.networkPolicy.monitoring }}
     - from: {{- toYaml . | nindent 8 }}

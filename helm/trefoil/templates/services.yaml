@@ -44,3 +44,12 @@ spec:
       {{- with .Values.service.nodePort }}
       nodePort: {{ . }}
       {{- end }}
+    {{- if .Values.resp.enabled }}
+    - name: redis
+      port: {{ .Values.resp.port }}
+      targetPort: redis
+      protocol: TCP
+      {{- with .Values.resp.nodePort }}
+      nodePort: {{ . }}
+      {{- end }}
+    {{- end }}

@@ -112,6 +112,9 @@ spec:
             - {name: health, containerPort: 9000, protocol: TCP}
             - {name: peer-udp, containerPort: 7400, protocol: UDP}
             - {name: peer-tcp, containerPort: 7400, protocol: TCP}
+            {{- if .Values.resp.enabled }}
+            - {name: redis, containerPort: 6379, protocol: TCP}
+            {{- end }}
           env: {{- include "trefoil.environment" . | nindent 12 }}
           startupProbe:
             httpGet: {path: /q/health/started, port: health}

@@ -55,6 +55,7 @@ record Chart(List<HasMetadata> manifests) {
         annotations: {a: b}
         ipFamilyPolicy: PreferDualStack
         ipFamilies: [IPv6, IPv4]
+      resp: {enabled: true}
       ingress:
         enabled: true
         className: nginx

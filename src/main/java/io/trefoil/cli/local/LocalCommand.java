@@ -86,6 +86,15 @@ public final class LocalCommand implements Callable<Integer> {
           "The peer port of the first node. Each further node adds 10. Default: ${DEFAULT-VALUE}.")
   private int peerPort;
 
+  @Option(
+      names = "--resp-port",
+      paramLabel = "PORT",
+      defaultValue = "6379",
+      description =
+          "The Redis port of the first node. Each further node adds 1. If one is taken, the next"
+              + " free ones are used. Default: ${DEFAULT-VALUE}.")
+  private int respPort;
+
   @Option(names = "--memory", description = "Keep the data in memory only.")
   private boolean memory;
 
@@ -140,7 +149,8 @@ public final class LocalCommand implements Callable<Integer> {
       all.put(Replication.KEY, Integer.toString(replication));
     }
     all.putAll(settings);
-    return new LocalPlan(size, data.toAbsolutePath().normalize(), httpPort, peerPort, all);
+    return new LocalPlan(
+        size, data.toAbsolutePath().normalize(), httpPort, peerPort, respPort, all);
   }
 
   private void checkReplication(int size) {

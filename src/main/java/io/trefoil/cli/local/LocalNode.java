@@ -7,13 +7,20 @@ import java.nio.file.Path;
 /// @param name its name, `node-1` and so on
 /// @param httpPort its port for clients
 /// @param peerPort its port for other nodes, for UDP and TCP
+/// @param respPort its port for the Redis protocol
 /// @param data the folder for its data
 /// @param log the file for its output
-public record LocalNode(String name, int httpPort, int peerPort, Path data, Path log) {
+public record LocalNode(
+    String name, int httpPort, int peerPort, int respPort, Path data, Path log) {
 
   /// The address of its HTTP API.
   public String http() {
     return "http://localhost:" + httpPort;
+  }
+
+  /// Its address for Redis clients.
+  public String redis() {
+    return "redis://" + LocalPlan.HOST + ":" + respPort;
   }
 
   /// Its address for other nodes.

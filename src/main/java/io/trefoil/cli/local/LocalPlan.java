@@ -8,15 +8,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The layout of a cluster on this machine. All nodes are seeds, and listen on the loopback address
-/// only. HTTP ports increase by one from node to node, peer ports by ten.
+/// only. HTTP and Redis ports increase by one from node to node, peer ports by ten.
 ///
 /// @param size the number of nodes, 1 to 20
 /// @param folder the folder for the nodes' data and logs
 /// @param httpPort the first node's HTTP port
 /// @param peerPort the first node's port for peers
+/// @param respPort the first node's port for the Redis protocol
 /// @param settings more settings for every node, by their full names; they override the others
 public record LocalPlan(
-    int size, Path folder, int httpPort, int peerPort, Map<String, String> settings) {
+    int size, Path folder, int httpPort, int peerPort, int respPort, Map<String, String> settings) {
 
   /// The address that all nodes listen on.
   public static final String HOST = "127.0.0.1";
@@ -27,16 +28,23 @@ public record LocalPlan(
   static final int DEFAULT_HTTP_PORT = 8080;
 
   private static final int PEER_STEP = 10;
-  private static final int MAX_PORT = 65_535;
+  static final int MAX_PORT = 65_535;
 
   /// The settings that depend on the other nodes, and what to use instead.
   private static final Map<String, String> NOT_FOR_EVERY_NODE =
       Map.of(
-          "quarkus.http.port", "use --http-port",
-          "trefoil.peer.port", "use --peer-port",
-          "trefoil.node.data-dir", "use --data",
-          "trefoil.cluster.seeds", "use --nodes and --peer-port",
-          "trefoil.node.name", "the nodes are node-1, node-2 and so on");
+          "quarkus.http.port",
+          "use --http-port",
+          "trefoil.peer.port",
+          "use --peer-port",
+          "trefoil.resp.port",
+          "use --resp-port",
+          "trefoil.node.data-dir",
+          "use --data",
+          "trefoil.cluster.seeds",
+          "use --nodes and --peer-port",
+          "trefoil.node.name",
+          "the nodes are node-1, node-2 and so on");
 
   /// Checks the values.
   ///
@@ -47,6 +55,7 @@ public record LocalPlan(
     }
     checkPorts("--http-port", httpPort, 1, size);
     checkPorts("--peer-port", peerPort, PEER_STEP, size);
+    checkPorts("--resp-port", respPort, 1, size);
     for (String name : settings.keySet()) {
       if (NOT_FOR_EVERY_NODE.containsKey(name)) {
         throw new IllegalArgumentException(
@@ -61,7 +70,16 @@ public record LocalPlan(
     Map<String, String> all =
         new LinkedHashMap<>(Map.of("trefoil.peer.keys-file", file.toString()));
     all.putAll(settings);
-    return new LocalPlan(size, folder, httpPort, peerPort, all);
+    return new LocalPlan(size, folder, httpPort, peerPort, respPort, all);
+  }
+
+  /// The same cluster with other ports for the Redis protocol.
+  LocalPlan withRespPort(int first) {
+    return new LocalPlan(size, folder, httpPort, peerPort, first, settings);
+  }
+
+  boolean usesForHttpOrPeers(int port) {
+    return nodes().stream().anyMatch(node -> node.httpPort() == port || node.peerPort() == port);
   }
 
   /// The nodes, in order.
@@ -72,7 +90,7 @@ public record LocalPlan(
       int http = httpPort + i;
       int peer = peerPort + i * PEER_STEP;
       Path log = folder.resolve(name + ".log");
-      nodes.add(new LocalNode(name, http, peer, folder.resolve(name), log));
+      nodes.add(new LocalNode(name, http, peer, respPort + i, folder.resolve(name), log));
     }
     return nodes;
   }
@@ -91,6 +109,7 @@ public record LocalPlan(
     all.put("trefoil.peer.port", Integer.toString(node.peerPort()));
     all.put("quarkus.http.host", HOST);
     all.put("quarkus.http.port", Integer.toString(node.httpPort()));
+    all.put("trefoil.resp.port", Integer.toString(node.respPort()));
     all.putAll(settings);
     return all;
   }

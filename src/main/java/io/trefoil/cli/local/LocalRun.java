@@ -38,11 +38,18 @@ final class LocalRun {
   /// @param fresh whether to delete the data of earlier runs
   /// @param timeout how long to wait until the nodes are ready
   /// @throws CommandFailedException if the cluster cannot start; then no node is running
-  void run(LocalPlan plan, NodeCommandLine program, boolean fresh, Duration timeout)
+  void run(LocalPlan wanted, NodeCommandLine program, boolean fresh, Duration timeout)
       throws IOException, InterruptedException {
-    PortCheck.check(plan);
-    try (LocalFolder folder = LocalFolder.lock(plan.folder(), fresh);
+    PortCheck.check(wanted);
+    try (LocalFolder folder = LocalFolder.lock(wanted.folder(), fresh);
+        RespPorts respPorts = RespPorts.claim(wanted);
         LocalCluster cluster = new LocalCluster(STOP_TIMEOUT)) {
+      LocalPlan plan = wanted.withRespPort(respPorts.first());
+      if (plan.respPort() != wanted.respPort()) {
+        console.message(
+            "the Redis ports begin at %d, because those from %d on are not all free"
+                .formatted(plan.respPort(), wanted.respPort()));
+      }
       noteEarlierReplication(plan);
       Thread onSignal = new Thread(() -> stop(cluster));
       Runtime.getRuntime().addShutdownHook(onSignal);
@@ -149,11 +156,18 @@ final class LocalRun {
       console.json(json(cluster, plan));
       return;
     }
-    Table table = new Table(List.of("NODE", "HTTP", "PEER", "PID", "LOG"));
+    Table table = new Table(List.of("NODE", "HTTP", "PEER", "REDIS", "PID", "LOG"));
     for (ChildProcess childProcess : cluster.children()) {
       LocalNode node = childProcess.node();
       String pid = Long.toString(childProcess.pid());
-      table.row(List.of(node.name(), node.http(), node.peer(), pid, node.log().toString()));
+      table.row(
+          List.of(
+              node.name(),
+              node.http(),
+              node.peer(),
+              Integer.toString(node.respPort()),
+              pid,
+              node.log().toString()));
     }
     table.lines().forEach(console::print);
     hints(plan).forEach(console::print);
@@ -171,6 +185,7 @@ final class LocalRun {
         "try      curl -X PUT -H 'Content-Type: text/plain' -d hello " + first + "/v1/kv/greeting",
         "         curl " + last + "/v1/kv/greeting",
         "         trefoil get greeting" + (isDefault(plan) ? "" : " -e " + plan.endpoints()),
+        "         redis-cli -p " + node.respPort() + " get greeting",
         "crash    " + order("kill", node, plan),
         "         " + order("start", node, plan),
         "stop     Ctrl-C");
@@ -199,6 +214,7 @@ final class LocalRun {
               .put("name", childProcess.node().name())
               .put("http", childProcess.node().http())
               .put("peer", childProcess.node().peer())
+              .put("redis", childProcess.node().redis())
               .put("pid", childProcess.pid())
               .put("log", childProcess.node().log().toString());
       childProcess.command().forEach(node.putArray("command")::add);

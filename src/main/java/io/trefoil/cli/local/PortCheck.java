@@ -29,11 +29,12 @@ public final class PortCheck {
 
   /// The same for a node that is started again, and cannot have other ports.
   static void checkAgain(LocalNode node) {
-    boolean isHttpFree = tcpIsFree(node.httpPort());
-    if (!isHttpFree || !isFree(node.peerPort())) {
-      int port = isHttpFree ? node.peerPort() : node.httpPort();
-      throw new CommandFailedException(
-          ExitCode.REFUSED, "port " + port + " of " + node.name() + " is used by another program");
+    for (int port : new int[] {node.httpPort(), node.peerPort(), node.respPort()}) {
+      if (!(port == node.peerPort() ? isFree(port) : tcpIsFree(port))) {
+        throw new CommandFailedException(
+            ExitCode.REFUSED,
+            "port " + port + " of " + node.name() + " is used by another program");
+      }
     }
   }
 
@@ -53,7 +54,7 @@ public final class PortCheck {
             + option);
   }
 
-  private static boolean tcpIsFree(int port) {
+  static boolean tcpIsFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(host(), port));
       return true;

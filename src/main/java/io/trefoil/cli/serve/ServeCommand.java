@@ -78,8 +78,17 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   @Option(
-      names = "--data",
+      names = "--resp-port",
       order = 5,
+      paramLabel = "PORT",
+      description = "The port for Redis clients (trefoil.resp.port). Default: none.")
+  private void respPort(int port) {
+    settings.put("trefoil.resp.port", Integer.toString(port));
+  }
+
+  @Option(
+      names = "--data",
+      order = 6,
       paramLabel = "DIR",
       description =
           "The folder for the node's identity and data (trefoil.node.data-dir). Default: data.")
@@ -89,7 +98,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   @Option(
       names = "-D",
-      order = 6,
+      order = 7,
       paramLabel = "NAME=VALUE",
       description = "Any setting, by its full name. Can be repeated.")
   private void setting(Map<String, String> given) {

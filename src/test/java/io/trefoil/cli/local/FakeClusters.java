@@ -29,6 +29,7 @@ public final class FakeClusters {
   /// A plan for fake nodes with one behaviour.
   public static LocalPlan plan(int size, Path folder, String behaviour) {
     Map<String, String> settings = Map.of("behaviour", behaviour);
-    return new LocalPlan(size, folder, Ports.free(size, 1), Ports.free(size, 10), settings);
+    return new LocalPlan(
+        size, folder, Ports.free(size, 1), Ports.free(size, 10), Ports.free(size, 1), settings);
   }
 }

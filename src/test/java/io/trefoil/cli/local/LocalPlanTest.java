@@ -16,7 +16,7 @@ class LocalPlanTest {
 
   @Test
   void httpPortsFollowEachOtherAndPeerPortsAreTenApart() {
-    LocalPlan plan = new LocalPlan(3, FOLDER, 8080, 7400, Map.of());
+    LocalPlan plan = new LocalPlan(3, FOLDER, 8080, 7400, 6379, Map.of());
     assertEquals(
         List.of("node-1 8080 7400", "node-2 8081 7410", "node-3 8082 7420"),
         plan.nodes().stream()
@@ -26,25 +26,36 @@ class LocalPlanTest {
 
   @Test
   void everyNodeKnowsAllSeedsAndItsOwnPortsAndFolder() {
-    LocalPlan plan = new LocalPlan(2, FOLDER, 8080, 7400, Map.of());
+    LocalPlan plan = new LocalPlan(2, FOLDER, 8080, 7400, 6379, Map.of());
     assertEquals(
         Map.of(
-            "trefoil.node.name", "node-2",
-            "trefoil.node.data-dir", "/d/node-2",
-            "trefoil.peer.cipher", "chacha20-poly1305",
-            "trefoil.cluster.name", "local",
-            "trefoil.cluster.seeds", "127.0.0.1:7400,127.0.0.1:7410",
-            "trefoil.peer.host", "127.0.0.1",
-            "trefoil.peer.port", "7410",
-            "quarkus.http.host", "127.0.0.1",
-            "quarkus.http.port", "8081"),
+            "trefoil.node.name",
+            "node-2",
+            "trefoil.node.data-dir",
+            "/d/node-2",
+            "trefoil.peer.cipher",
+            "chacha20-poly1305",
+            "trefoil.cluster.name",
+            "local",
+            "trefoil.resp.port",
+            "6380",
+            "trefoil.cluster.seeds",
+            "127.0.0.1:7400,127.0.0.1:7410",
+            "trefoil.peer.host",
+            "127.0.0.1",
+            "trefoil.peer.port",
+            "7410",
+            "quarkus.http.host",
+            "127.0.0.1",
+            "quarkus.http.port",
+            "8081"),
         plan.settings(plan.nodes().getLast(), false));
   }
 
   @Test
   void aSettingGivenByTheUserWins() {
     Map<String, String> given = Map.of("trefoil.cluster.name", "mine", "a.b", "c");
-    LocalPlan plan = new LocalPlan(1, FOLDER, 8080, 7400, given);
+    LocalPlan plan = new LocalPlan(1, FOLDER, 8080, 7400, 6379, given);
     Map<String, String> settings = plan.settings(plan.nodes().getFirst(), true);
     assertEquals("aes-256-gcm", settings.get("trefoil.peer.cipher"));
     assertEquals("mine", settings.get("trefoil.cluster.name"));
@@ -64,7 +75,7 @@ class LocalPlanTest {
     var refused =
         assertThrows(
             IllegalArgumentException.class,
-            () -> new LocalPlan(size, FOLDER, http, peer, Map.of()));
+            () -> new LocalPlan(size, FOLDER, http, peer, 6379, Map.of()));
     assertEquals(sentence, refused.getMessage());
   }
 
@@ -73,7 +84,8 @@ class LocalPlanTest {
     Map<String, String> settings = Map.of("quarkus.http.port", "9345");
     var refused =
         assertThrows(
-            IllegalArgumentException.class, () -> new LocalPlan(3, FOLDER, 8_080, 7_400, settings));
+            IllegalArgumentException.class,
+            () -> new LocalPlan(3, FOLDER, 8_080, 7_400, 6379, settings));
     assertEquals(
         "'trefoil local' sets quarkus.http.port itself: use --http-port", refused.getMessage());
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.CommandFailedException;
@@ -87,6 +88,30 @@ class LocalRunTest {
     assertFalse(Files.exists(folder.resolve("new")));
   }
 
+  /// Stand-in nodes never open their Redis ports, like nodes that are starting or down.
+  @Test
+  void redisPortsAvoidOtherProgramsAndOtherClusters() throws IOException {
+    int taken = Ports.free(4, 1);
+    try (var _ = new ServerSocket(taken, 0, InetAddress.getLoopbackAddress())) {
+      run(FakeClusters.plan(2, folder, "ready").withRespPort(taken), false);
+      Awaitility.await().until(() -> captured.out().contains("Ctrl-C"));
+      assertTrue(captured.out().contains("redis-cli -p " + (taken + 1) + " get"), captured.out());
+      assertTrue(captured.err().contains("Redis ports begin at " + (taken + 1)), captured.err());
+
+      try (var next = RespPorts.claim(FakeClusters.plan(1, state, "ready").withRespPort(taken))) {
+        assertEquals(taken + 3, next.first());
+      }
+    }
+  }
+
+  @Test
+  void redisPortsAvoidTheOtherPortsOfTheirCluster() {
+    int first = Ports.free(3, 1);
+    try (var ports = RespPorts.claim(new LocalPlan(1, folder, first, first + 1, first, Map.of()))) {
+      assertEquals(first + 2, ports.first());
+    }
+  }
+
   @Test
   void whenOneDiesDuringTheStartTheOthersAreEnded() throws IOException {
     LocalPlan plan = FakeClusters.plan(2, folder, "dies");
@@ -112,13 +137,15 @@ class LocalRunTest {
   @Test
   void aRefusedOrderNamesItsCause() throws IOException {
     assertOrder("kill", "node-1", 3, "found no running cluster of yours in " + folder);
-    int port = ready(folder).httpPort();
+    LocalPlan plan = ready(folder);
     assertOrder("kill", "node-9", 1, "no node is named 'node-9'; the nodes are node-1");
     assertOrder("start", "node-1", 1, "node-1 is already running");
     assertOrder("kill", "node-1", 0, "node-1 was killed");
     assertOrder("kill", "node-1", 1, "node-1 is not running");
-    try (var _ = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
-      assertOrder("start", "node-1", 1, "port " + port + " of node-1 is used by another program");
+    for (int port : List.of(plan.httpPort(), plan.respPort())) {
+      try (var _ = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
+        assertOrder("start", "node-1", 1, "port " + port + " of node-1 is used by another program");
+      }
     }
     assertEquals(2, other.run("local", "--data=" + folder, "kill", "node-0"));
     assertTrue(other.err().contains("options must stand after 'kill'"), other.err());
@@ -203,7 +230,7 @@ class LocalRunTest {
     return table
         .lines()
         .filter(line -> line.startsWith("node-"))
-        .map(line -> Long.parseLong(line.split(" +")[3]))
+        .map(line -> Long.parseLong(line.split(" +")[4]))
         .toList();
   }
 }

@@ -100,6 +100,7 @@ public final class RunningCluster implements AutoCloseable {
         "--data=" + folder.resolve("data"),
         "--http-port=" + Ports.free(size + SPARE, 1),
         "--peer-port=" + Ports.free(size + SPARE, PEER_STEP),
+        "--resp-port=" + Ports.free(size + SPARE, 1),
         "--patience=" + START.toSeconds());
   }
 
@@ -110,6 +111,11 @@ public final class RunningCluster implements AutoCloseable {
     return IntStream.of(nodes)
         .mapToObj(node -> node(node).path("http").asText())
         .collect(Collectors.joining(","));
+  }
+
+  /// A node's port for the Redis protocol.
+  public int respPort(int node) {
+    return port(node, "redis");
   }
 
   /// The latest process of a node.
@@ -183,6 +189,7 @@ public final class RunningCluster implements AutoCloseable {
     next.put("name", "node-" + number);
     next.put("http", "http://localhost:" + (port(1, "http") + number - 1));
     next.put("peer", "127.0.0.1:" + (port(1, "peer") + PEER_STEP * (number - 1)));
+    next.put("redis", "redis://127.0.0.1:" + (respPort(1) + number - 1));
     ArrayNode command = next.putArray("command");
     node(1).path("command").forEach(word -> command.add(setting(word.asText(), next)));
     ((ArrayNode) told.path("nodes")).add(next);
@@ -197,6 +204,7 @@ public final class RunningCluster implements AutoCloseable {
       case "-Dtrefoil.node.data-dir" -> name + "=" + data(told.path("nodes").size() + 1);
       case "-Dtrefoil.peer.port" -> name + "=" + port(next, "peer");
       case "-Dquarkus.http.port" -> name + "=" + port(next, "http");
+      case "-Dtrefoil.resp.port" -> name + "=" + port(next, "redis");
       case String _ -> word;
     };
   }

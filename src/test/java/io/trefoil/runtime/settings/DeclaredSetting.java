@@ -41,6 +41,7 @@ public record DeclaredSetting(String key, Method method) {
           "peer.advertise",
           "peer.keys",
           "peer.keys-file",
+          "resp.port",
           "security",
           "security.client-certificates",
           "security.tokens",

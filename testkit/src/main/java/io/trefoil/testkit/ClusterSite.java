@@ -24,6 +24,7 @@ final class ClusterSite {
           "trefoil.cluster.seeds",
           "trefoil.peer.host",
           "trefoil.peer.port",
+          "trefoil.resp.port",
           "quarkus.http.host",
           "quarkus.http.port",
           "quarkus.http.insecure-requests");
@@ -55,8 +56,8 @@ final class ClusterSite {
     return "node-" + (node + 1);
   }
 
-  int httpPort(int node) {
-    return ports.get(node).http();
+  NodePorts ports(int node) {
+    return ports.get(node);
   }
 
   ProcessBuilder command(int node, Map<String, String> settings) {
@@ -67,8 +68,9 @@ final class ClusterSite {
             "--name=" + name(node),
             "--data=" + work.resolve(name(node)),
             "--seeds=" + seeds(),
-            "--http-port=" + httpPort(node),
-            "--peer-port=" + ports.get(node).peer(),
+            "--http-port=" + ports(node).http(),
+            "--peer-port=" + ports(node).peer(),
+            "--resp-port=" + ports(node).resp(),
             "--stop-with=" + ProcessHandle.current().pid(),
             "-Dquarkus.http.host=" + NodePorts.HOST,
             "-Dtrefoil.peer.host=" + NodePorts.HOST));

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The two ports of a node, which must stay free while it is down. So they lie below those that
+ * The three ports of a node, which must stay free while it is down. So they lie below those that
  * systems hand out by themselves, and a socket on the port before them keeps other kits away.
  */
 record NodePorts(ServerSocket claim) {
   static final String HOST = "127.0.0.1";
   private static final String PROPERTY = "trefoil.testkit.first-port";
   private static final int FIRST = 14_000;
-  private static final int BLOCK = 3;
-  private static final int BLOCKS = 333;
+  private static final int BLOCK = 4;
+  private static final int BLOCKS = 250;
 
   /** Begins at random, so that a forgotten client seldom finds the next test's cluster. */
   static NodePorts reserve() throws IOException {
@@ -39,6 +39,7 @@ record NodePorts(ServerSocket claim) {
       ports = new NodePorts(new ServerSocket(port, 1, host));
       new ServerSocket(ports.http(), 1, host).close();
       new ServerSocket(ports.peer(), 1, host).close();
+      new ServerSocket(ports.resp(), 1, host).close();
       new DatagramSocket(ports.peer(), host).close();
       return Optional.of(ports);
     } catch (BindException taken) {
@@ -55,5 +56,9 @@ record NodePorts(ServerSocket claim) {
 
   int peer() {
     return claim.getLocalPort() + 2;
+  }
+
+  int resp() {
+    return claim.getLocalPort() + 3;
   }
 }

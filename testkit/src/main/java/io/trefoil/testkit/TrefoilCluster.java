@@ -122,8 +122,7 @@ public final class TrefoilCluster
           IntStream.range(0, size)
               .mapToObj(
                   i ->
-                      new TrefoilNode(
-                          this, site.name(i), site.httpPort(i), site.command(i, settings)))
+                      new TrefoilNode(this, site.name(i), site.ports(i), site.command(i, settings)))
               .toList();
       heal();
       return this;

@@ -26,15 +26,15 @@ public final class TrefoilNode {
 
   private final TrefoilCluster cluster;
   private final String name;
-  private final int port;
+  private final NodePorts ports;
   private final ProcessBuilder command;
   private volatile GuardedProcess running;
   private volatile boolean isPaused;
 
-  TrefoilNode(TrefoilCluster cluster, String name, int port, ProcessBuilder command) {
+  TrefoilNode(TrefoilCluster cluster, String name, NodePorts ports, ProcessBuilder command) {
     this.cluster = cluster;
     this.name = name;
-    this.port = port;
+    this.ports = ports;
     this.command = command;
   }
 
@@ -45,7 +45,12 @@ public final class TrefoilNode {
 
   /** The address of its HTTP API, such as {@code http://127.0.0.1:14001}. */
   public String endpoint() {
-    return "http://" + NodePorts.HOST + ":" + port;
+    return "http://" + NodePorts.HOST + ":" + ports.http();
+  }
+
+  /** Its address for Redis clients, such as {@code redis://127.0.0.1:14003}. */
+  public String redisUrl() {
+    return "redis://" + NodePorts.HOST + ":" + ports.resp();
   }
 
   /** The file with the output of all its runs. */

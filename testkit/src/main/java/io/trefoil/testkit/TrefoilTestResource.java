@@ -13,11 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /**
  * A cluster for a {@code QuarkusTest} with {@code @WithTestResource(TrefoilTestResource.class)}. It
  * starts before the application, which finds the addresses in the property {@code
- * trefoil.endpoints}, separated by commas. A field of the test with the type {@link TrefoilCluster}
- * gets the cluster. It is healed before each test, and shows its logs after a failed one.
+ * trefoil.endpoints}, separated by commas, and the Redis address of the first node in {@code
+ * trefoil.redis-url}. A field of the test with the type {@link TrefoilCluster} gets the cluster. It
+ * is healed before each test, and shows its logs after a failed one.
  *
  * <p>Its {@code initArgs} are {@code nodes} (default 3), {@code property} (another name for the
- * property), and settings of the nodes by their full names.
+ * first property), and settings of the nodes by their full names.
  */
 public final class TrefoilTestResource implements QuarkusTestResourceLifecycleManager {
   private static final List<TrefoilCluster> RUNNING = new CopyOnWriteArrayList<>();
@@ -40,7 +41,11 @@ public final class TrefoilTestResource implements QuarkusTestResourceLifecycleMa
   @Override
   public Map<String, String> start() {
     RUNNING.add(cluster.start());
-    return Map.of(property, String.join(",", cluster.endpoints()));
+    return Map.of(
+        property,
+        String.join(",", cluster.endpoints()),
+        "trefoil.redis-url",
+        cluster.node(1).redisUrl());
   }
 
   @Override

@@ -7,8 +7,10 @@ import io.trefoil.client.Trefoil;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,6 +51,18 @@ class TrefoilClusterTest {
       long rounds = threads.finish();
       assertEquals(rounds, threads.added());
       assertEquals(rounds, threads.updated());
+    }
+  }
+
+  @Test
+  void everyNodeSpeaksTheRedisProtocol() throws IOException {
+    for (TrefoilNode node : cluster.nodes()) {
+      URI url = URI.create(node.redisUrl());
+      try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+        socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.UTF_8));
+        byte[] reply = socket.getInputStream().readNBytes(7);
+        assertEquals("+PONG\r\n", new String(reply, StandardCharsets.UTF_8));
+      }
     }
   }
 

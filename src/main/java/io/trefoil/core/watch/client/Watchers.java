@@ -129,7 +129,7 @@ final class Watchers {
   }
 
   private void note(WatchedKeys keys, KeyChange change) {
-    if (groups.containsKey(keys)) {
+    if (groups.containsKey(keys) && keys.contains(change.key())) {
       news.computeIfAbsent(keys, _ -> new LinkedHashMap<>()).put(change.key(), change);
     }
   }

@@ -1,0 +1,43 @@
+package io.trefoil.processes.resp;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The Redis port of the packaged program, with real clients. All tests share one cluster.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RespIT {
+
+  private static RespCluster cluster;
+
+  @BeforeAll
+  static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    cluster = RespCluster.start(folder);
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void jedisWorks() {
+    cluster.fromEmpty(new LibrarySteps(cluster)::jedis);
+  }
+
+  @Test
+  void lettuceWorks() {
+    cluster.fromEmpty(new LibrarySteps(cluster)::lettuce);
+  }
+
+  @Test
+  void theClientOfQuarkusWorks() {
+    cluster.fromEmpty(new LibrarySteps(cluster)::quarkus);
+  }
+}
