@@ -1,0 +1,166 @@
+package io.trefoil.redis.program;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Operation.Update;
+import io.trefoil.redis.Bytes;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Strings and expiry at a known time, and what holds for a program as a whole.
+class ProgramTest {
+  private static final int LIMIT = 1 << 20;
+  private static final Version VERSION =
+      new Version(new Ballot(1, new HybridTimestamp(2), new NodeId(3), 4));
+
+  private Optional<Record> record = Optional.empty();
+  private long now = 10_000;
+  private int writes;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      SET k a XX; set k b nx; SET k c NX GET; SETNX k d; GET k | $-1 +OK $1 b :0 $1 b
+      SET k a; SET k b IFEQ x; SET k c IFEQ a; GETDEL k; TYPE k | +OK $-1 +OK $1 c +none
+      SET k a; DELIFEQ k b; DELIFEQ k a; EXISTS k | +OK :0 :1 :0
+      MSET k a k b; MGET k k; TOUCH k k; DEL k k; UNLINK k | +OK *2 $1 b $1 b :2 :1 :0
+      APPEND k abc; SETRANGE k 2 xy; GETRANGE k 1 -2; STRLEN k | :3 :4 $2 bx :4
+      INCRBY k 5; DECRBY k 7; DECR k; INCRBYFLOAT k .5 | :5 :-2 :-3 $4 -2.5
+      PSETEX k 1500 a; TTL k; PTTL k; EXPIRETIME k; PEXPIRETIME k | +OK :2 :1500 :12 :11500
+      SETEX k 5 a; GETSET k b; TTL k; EXPIREAT k 10; TTL k | +OK $1 a :-1 :1 :-2
+      SET k a; GETEX k EXAT 13; TTL k; GETEX k PERSIST; PERSIST k | +OK $1 a :3 $1 a :0
+      SET k a; EXPIRE k 5 GT; EXPIRE k 5 XX; EXPIRE k 5 LT; EXPIRE k 6 NX | +OK :0 :0 :1 :0
+      SET k a PXAT 9223372036854775807; EXPIRETIME k | +OK :9223372036854776
+      SET k a PX 9223372036854775807; EXISTS k | -ERR invalid expire time in 'set' command :0
+      SET k a EX 1 KEEPTTL; SET k a NX XX | -ERR syntax error -ERR syntax error
+      INCR k; INCRBY k 9223372036854775807 | :1 -ERR increment or decrement would overflow
+      MSET k a k | -ERR wrong number of arguments for 'mset' command
+      DEL k other | -CROSSSLOT only commands on one key are atomic together
+      """)
+  void commandsReplyInOrder(String commands, String replies) {
+    assertEquals(replies, run(commands));
+  }
+
+  @Test
+  void editsKeepTheExpiryToTheMillisecond() {
+    run("SET k 1 PX 100");
+    now += 99;
+    assertEquals(":2 :2 +OK :1", run("INCR k; APPEND k 0; SET k 7 KEEPTTL; PTTL k"));
+    now++;
+    assertEquals(":1 :-1", run("INCR k; PTTL k"));
+  }
+
+  @Test
+  void theSameValueIsAWriteButARefusalIsNone() {
+    run("DEL k; EXPIRE k 1; SET k a XX");
+    run("SET k a");
+    run("SETNX k b; PERSIST k; INCR k; GETEX k");
+    assertEquals(1, writes);
+    run("SET k a");
+    assertEquals(2, writes);
+  }
+
+  @Test
+  void httpAndRedisShareACounter() {
+    run("INCR k; PEXPIRE k 50");
+    assertEquals("text/plain", contentType());
+    apply(new Operation.Add(new Key("k"), 5, LIMIT, new Condition.Always()).apply(record, 0));
+    assertEquals(":7 :50", run("INCR k; PTTL k"));
+  }
+
+  @Test
+  void anEditKeepsTheContentTypeAndSetDoesNot() {
+    apply(new Update.To(Optional.of(new Value(new byte[1], "text/csv")), 0, Optional.empty()));
+    run("APPEND k a; SETRANGE k 0 b; EXPIRE k 5");
+    assertEquals("text/csv", contentType());
+    run("SET k a");
+    assertEquals(Value.OCTETS, contentType());
+  }
+
+  @Test
+  void aCommandAboveTheSizeLimitFailsAlone() {
+    String error = "-ERR value exceeds maximum allowed size of 1048576 bytes ";
+    assertEquals(
+        ":1048576 " + error + error + ":1048576",
+        run("SETRANGE k 1048575 a; APPEND k b; SETRANGE k 9223372036854775807 c; STRLEN k"));
+  }
+
+  @Test
+  void aWriteWhoseRepliesDoNotFitIsNotDone() {
+    run("SETRANGE k 1048575 a");
+    assertEquals(refused(2), run("GET k; GETDEL k"));
+    assertEquals(refused(9), run("GET k; ".repeat(9)));
+    assertTrue(run("GETDEL k").startsWith("$1048576 "));
+    assertTrue(Program.MAX_WRITE_REPLY_BYTES <= Operation.Call.MOST_BYTES);
+  }
+
+  @Test
+  void tooMuchWorkWritesNothing() {
+    assertEquals(refused(1_000), run("SETRANGE k 1048575 a; ".repeat(1_000)));
+    assertEquals(0, writes);
+  }
+
+  @Test
+  void aProgramThatGivesUpReportsMoreWorkThanItWasAllowed() {
+    Program program = program("INCR k; INCR k");
+    long work = program.run(record, now).work();
+    assertTrue(program.run(record, now, work).state().wasWritten());
+    for (long allowed = 0; allowed < work; allowed++) {
+      Program.Result result = program.run(record, now, allowed);
+      assertFalse(result.state().wasWritten());
+      assertTrue(result.work() > allowed);
+    }
+  }
+
+  private static String refused(int commands) {
+    return ("-" + Program.REPLIES_TOO_LARGE.line() + " ").repeat(commands).strip();
+  }
+
+  private String contentType() {
+    return record.flatMap(Record::value).orElseThrow().contentType();
+  }
+
+  private static Program program(String commands) {
+    var words =
+        Stream.of(commands.split("; "))
+            .map(command -> Stream.of(command.split(" ")).map(Bytes::of).toList())
+            .toList();
+    return new Program(Bytes.of("k"), words, 2, 0, LIMIT);
+  }
+
+  private String run(String commands) {
+    Program program = program(commands);
+    Update update =
+        new ProgramInterpreter().run(program.encode(), record, now, Long.MAX_VALUE).update();
+    StringBuilder text = new StringBuilder();
+    program
+        .unpack(apply(update).orElseThrow().bytes())
+        .forEach(reply -> text.append(reply.bytes()));
+    return text.toString().replace("\r\n", " ").strip();
+  }
+
+  private Optional<Value> apply(Update update) {
+    if (update instanceof Update.To(var value, long expiresAtMillis, var reply)) {
+      writes++;
+      record = Optional.of(new Record(VERSION, value, expiresAtMillis));
+      return reply;
+    }
+    return Optional.of(((Update.Keep) update).reply());
+  }
+}
