@@ -7,7 +7,6 @@ import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
-import io.trefoil.api.access.TokenProblems;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.runtime.access.Need;
@@ -15,6 +14,7 @@ import io.trefoil.runtime.access.Role;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientNetwork;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -28,9 +28,6 @@ import java.util.Optional;
 public class AccessPolicy implements HttpSecurityPolicy {
 
   private static final String BEARER = "Bearer ";
-
-  /// The loopback address of IPv6, as Java writes it.
-  private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
 
   private final Authenticator tokens;
   private final AccessLog log;
@@ -68,10 +65,9 @@ public class AccessPolicy implements HttpSecurityPolicy {
       return Uni.createFrom()
           .item(() -> check(http, known.orElseGet(() -> anonymous(request, origin))));
     }
-    return identity
-        .onFailure()
-        .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token.orElse(""))))
-        .map(who -> who.isAnonymous() ? anonymous(request, origin) : tokens.identified(who, origin))
+    return tokens
+        .byProvider(identity, token.orElse(""), origin)
+        .map(caller -> caller.orElseGet(() -> anonymous(request, origin)))
         .map(caller -> check(http, caller));
   }
 
@@ -91,17 +87,16 @@ public class AccessPolicy implements HttpSecurityPolicy {
 
   private static String whatIsMissing(HttpServerRequest request) {
     if (tokenOf(request).isPresent()) {
-      return "The token is not valid: it is not in this node's file trefoil.security.tokens.";
+      return Authenticator.UNKNOWN_TOKEN;
     }
     return request.headers().contains(HttpHeaders.AUTHORIZATION)
         ? "The header Authorization does not have the form 'Bearer TOKEN'."
         : "The request needs the header 'Authorization: Bearer TOKEN' with a valid token.";
   }
 
-  /// A proxy adds one of the headers. A Unix domain socket has no host.
+  /// A proxy adds one of the headers.
   private static boolean isFromThisMachine(HttpServerRequest request) {
-    String host = request.connection().remoteAddress().hostAddress();
-    return (host == null || host.startsWith("127.") || host.equals(LOOPBACK_6))
+    return ClientNetwork.isThisMachine(request.connection().remoteAddress())
         && !request.headers().contains("Forwarded")
         && !request.headers().contains("X-Forwarded-For")
         && !request.headers().contains("Via");

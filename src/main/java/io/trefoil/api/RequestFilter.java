@@ -11,13 +11,13 @@ import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.api.http.ValueBody;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.ScrapeLimit;
 import io.trefoil.service.problem.Problem;
@@ -217,7 +217,8 @@ public class RequestFilter {
     HttpServerRequest request = http.request();
     if (!request.isEnded() && http.response().streamId() < 0) {
       long timer =
-          http.vertx().setTimer(ValueBody.MOST_TIME.toMillis(), _ -> request.connection().close());
+          http.vertx()
+              .setTimer(ClientMemory.UPLOAD_TIME.toMillis(), _ -> request.connection().close());
       request.endHandler(_ -> http.vertx().cancelTimer(timer));
     }
   }

@@ -3,12 +3,14 @@ package io.trefoil.service;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.SecurityIdentity;
+import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.TokenTable;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.LiveSetting;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.runtime.settings.TrefoilSettings.Mode;
+import io.trefoil.service.problem.TokenProblems;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -25,6 +28,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /// changes, or from the answer of an identity provider.
 @Singleton
 public final class Authenticator {
+
+  /// Why a node without an identity provider refuses a token.
+  public static final String UNKNOWN_TOKEN =
+      "The token is not valid: it is not in this node's file trefoil.security.tokens.";
 
   /// The name of a client whose token has none. Empty text stands for a client without a token.
   private static final String UNNAMED = "unnamed";
@@ -72,8 +79,17 @@ public final class Authenticator {
         : Optional.of(new Caller(Caller.Realm.ANONYMOUS, rights, origin, () -> true, log));
   }
 
-  /// The caller that an identity provider has identified.
-  public Caller identified(SecurityIdentity identity, Caller.Origin origin) {
+  /// The caller that an identity provider identifies; empty if it found no token. Fails with a
+  /// `ProblemException` that says why the token is refused.
+  public Uni<Optional<Caller>> byProvider(
+      Uni<SecurityIdentity> answer, String token, Caller.Origin origin) {
+    return answer
+        .onFailure()
+        .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token)))
+        .map(who -> who.isAnonymous() ? Optional.empty() : Optional.of(identified(who, origin)));
+  }
+
+  private Caller identified(SecurityIdentity identity, Caller.Origin origin) {
     String name = Objects.requireNonNullElse(identity.getPrincipal().getName(), "");
     var rights = ClientRights.ofRoles(name.isEmpty() ? UNNAMED : name, identity.getRoles());
     Long expiry = identity.getAttribute("quarkus.identity.expire-time");
@@ -93,10 +109,19 @@ public final class Authenticator {
       Caller.Realm realm,
       Function<TokenTable, Optional<ClientRights>> lookUp,
       Caller.Origin origin) {
-    TokenTable seen = table.get();
-    Optional<ClientRights> rights = lookUp.apply(seen);
+    var seen = new AtomicReference<>(table.get());
+    Optional<ClientRights> rights = lookUp.apply(seen.get());
     BooleanSupplier isCurrent =
-        () -> table.get() == seen || lookUp.apply(table.get()).equals(rights);
+        () -> {
+          TokenTable now = table.get();
+          if (now != seen.get()) {
+            if (!lookUp.apply(now).equals(rights)) {
+              return false;
+            }
+            seen.set(now);
+          }
+          return true;
+        };
     return rights.map(known -> new Caller(realm, known, origin, isCurrent, log));
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /// The parts of the heap that clients can make a node hold, whatever their protocol.
@@ -15,6 +16,9 @@ public record ClientMemory(
 
   /// An answer of at most so many bytes is never refused for lack of memory.
   public static final int SMALL_ANSWER = 16 << 10;
+
+  /// How long a client may take to send a value.
+  public static final Duration UPLOAD_TIME = Duration.ofSeconds(30);
 
   /// The budgets for a heap of so many bytes.
   public static ClientMemory of(long heap, LongSupplier clock) {

@@ -10,7 +10,16 @@ public final class ClientNetwork {
 
   private static final int BYTES = 8;
 
+  /// The loopback address of IPv6, as Java writes it.
+  private static final String LOOPBACK_6 = "0:0:0:0:0:0:0:1";
+
   private ClientNetwork() {}
+
+  /// Whether a connection comes from the node's machine. A Unix domain socket has no host.
+  public static boolean isThisMachine(SocketAddress from) {
+    String host = from.hostAddress();
+    return host == null || host.startsWith("127.") || host.equals(LOOPBACK_6);
+  }
 
   /// The same text for addresses that count as one client.
   public static String of(InetAddress address) {

@@ -104,7 +104,21 @@ public class KeyService {
   /// Executes one operation.
   public Uni<Outcome> execute(Caller caller, Request request) {
     caller.require(needOf(request));
-    return admit(caller, request);
+    return admit(caller, request, 1);
+  }
+
+  /// Executes one operation for so many commands, each of which counts against the rate.
+  ///
+  /// @param writes whether any of them may write
+  public Uni<Outcome> executeCommands(
+      Caller caller, Request request, int commands, boolean writes) {
+    caller.require(Need.of(writes ? Role.WRITER : Role.READER, visible(request.operation().key())));
+    return admit(caller, request, commands);
+  }
+
+  /// How many commands may share an operation, so that their client's next one is not refused.
+  public int burst() {
+    return admission.burst();
   }
 
   /// Executes an operation on one of the [HiddenKeys], for a caller with any role and prefix. It
@@ -114,10 +128,10 @@ public class KeyService {
       throw new IllegalArgumentException(request.operation().key() + " is not hidden");
     }
     caller.require(Need.of(Role.READER));
-    return admit(caller, request);
+    return admit(caller, request, 1);
   }
 
-  private Uni<Outcome> admit(Caller caller, Request request) {
+  private Uni<Outcome> admit(Caller caller, Request request, int count) {
     Admission.Client client = admission.client(caller.client());
     var demand = new Demand(1, valueBytes(client, request));
     LongFunction<Uni<Outcome>> start =
@@ -132,7 +146,7 @@ public class KeyService {
                     });
     return admission.atRate(
         client,
-        1,
+        count,
         waited ->
             admission.inTurn(client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
   }

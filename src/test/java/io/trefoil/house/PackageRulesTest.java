@@ -59,6 +59,7 @@ class PackageRulesTest {
       runtime            : files core wire redis storage transport
       service            : core.model core.operation runtime
       api                : core.model core.operation runtime service
+      resp               : core.model core.operation redis runtime service
       client             :
       cli                : client files core.model core.operation runtime simulation
       """

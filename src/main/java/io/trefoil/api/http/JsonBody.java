@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
@@ -31,7 +32,8 @@ public record JsonBody(JsonObject fields) {
     Caller caller = Callers.of(http);
     return service
         .upload(
-            caller, memory -> ValueBody.read(http.request(), LIMIT, memory, ValueBody.MOST_TIME))
+            caller,
+            memory -> ValueBody.read(http.request(), LIMIT, memory, ClientMemory.UPLOAD_TIME))
         .invoke(caller::requireCurrent)
         .map(value -> of(value, known));
   }

@@ -24,9 +24,6 @@ import java.util.List;
 /// connection can be used again.
 public final class ValueBody {
 
-  /// How long a client may take to send a value.
-  public static final Duration MOST_TIME = Duration.ofSeconds(30);
-
   private static final int LONGEST_CONTENT_TYPE = 255;
 
   /// The memory of a value that has begun to arrive. It also stands for the memory of the request

@@ -15,6 +15,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -84,7 +85,7 @@ public class BatchResource {
     return service.upload(
         caller,
         memory ->
-            ValueBody.read(http, limits.batchBytes(), memory, ValueBody.MOST_TIME)
+            ValueBody.read(http, limits.batchBytes(), memory, ClientMemory.UPLOAD_TIME)
                 .flatMap(
                     body ->
                         isLines(body)

@@ -25,6 +25,7 @@ import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
@@ -141,7 +142,8 @@ public class KeyValueRoute {
     return service
         .upload(
             Callers.of(context),
-            memory -> ValueBody.read(context.request(), valueBytes, memory, ValueBody.MOST_TIME))
+            memory ->
+                ValueBody.read(context.request(), valueBytes, memory, ClientMemory.UPLOAD_TIME))
         .flatMap(
             body -> {
               if (body.bytes().length > 0) {
@@ -221,7 +223,7 @@ public class KeyValueRoute {
     return service.upload(
         caller,
         memory ->
-            ValueBody.read(http, valueBytes, memory, ValueBody.MOST_TIME)
+            ValueBody.read(http, valueBytes, memory, ClientMemory.UPLOAD_TIME)
                 .map(value -> preferences.request(new Put(key, value, condition)))
                 .flatMap(request -> service.execute(caller, request)));
   }

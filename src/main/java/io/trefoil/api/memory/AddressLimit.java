@@ -5,26 +5,28 @@ import io.trefoil.service.Budget;
 import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.problem.ProblemException;
 import java.net.InetSocketAddress;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Limits the connections of clients, and leaves some for others: one address may have only a part
 /// of all. Further ones are closed. [ClientNetwork] says which addresses count as one. Peers have a
 /// limit of their own.
 final class AddressLimit {
 
-  private final int all;
-
   private final int peerPort;
+  private final int healthPort;
 
-  /// By port, because health and metrics can have one of their own, which clients must not use up.
-  private final Map<Integer, Budget> budgets = new ConcurrentHashMap<>();
+  /// For all ports of clients together, whatever their protocol.
+  private final Budget clients;
+
+  /// Health and metrics can have a port of their own, which clients must not use up.
+  private final Budget probes;
 
   /// @param all how many connections the node serves at once
   /// @param peerPort the node's port for its peers
-  AddressLimit(int all, int peerPort) {
-    this.all = all;
-
+  /// @param healthPort 0 if there is none
+  AddressLimit(int all, int peerPort, int healthPort) {
+    this.clients = Budget.ofCount("connections", all);
+    this.probes = Budget.ofCount("connections", all);
+    this.healthPort = healthPort;
     this.peerPort = peerPort;
   }
 
@@ -36,8 +38,7 @@ final class AddressLimit {
         && local.getPort() != peerPort)) {
       return;
     }
-    Budget budget =
-        budgets.computeIfAbsent(local.getPort(), _ -> Budget.ofCount("connections", all));
+    Budget budget = local.getPort() == healthPort ? probes : clients;
     try {
       Budget.Hold hold = budget.take(ClientNetwork.of(remote.getAddress()), 1);
       channel.closeFuture().addListener(_ -> hold.close());

@@ -40,7 +40,8 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
   public synchronized void postInitializeServerChildChannel(Channel channel) {
     if (addresses == null) {
       int all = setting("quarkus.http.limits.max-connections", Integer.MAX_VALUE);
-      addresses = new AddressLimit(all, setting("trefoil.peer.port", 0));
+      addresses =
+          new AddressLimit(all, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
       options = optionsForHeads();
     }
     addresses.count(channel);

@@ -33,6 +33,11 @@ public class ClientConnections implements VertxOptionsCustomizer {
         new MetricsOptions().setEnabled(true).setFactory(_ -> new ServersOnly(open)));
   }
 
+  /// Counts connections of another protocol than HTTP: 1 for a new one, -1 for a closed one.
+  public void add(int change) {
+    open.addAndGet(change);
+  }
+
   void register(@Observes StartupEvent event, MeterRegistry meters, VertxHttpConfig http) {
     Gauge.builder("trefoil.connections", open, AtomicInteger::get)
         .description("Open connections of clients")

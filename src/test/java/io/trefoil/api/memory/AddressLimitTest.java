@@ -15,13 +15,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Connections that are counted before they are registered, as Netty does it.
 class AddressLimitTest {
 
   private static final int NO_PORT = 0;
 
-  private AddressLimit limit = new AddressLimit(4, NO_PORT);
+  private AddressLimit limit = new AddressLimit(4, NO_PORT, NO_PORT);
   private final NioEventLoopGroup loops = new NioEventLoopGroup(1);
   private final List<NioSocketChannel> accepted = new ArrayList<>();
   private ServerSocketChannel server;
@@ -54,7 +56,7 @@ class AddressLimitTest {
 
   @Test
   void peersAreNotCounted() throws IOException {
-    limit = new AddressLimit(1, ((InetSocketAddress) server.getLocalAddress()).getPort());
+    limit = new AddressLimit(1, ((InetSocketAddress) server.getLocalAddress()).getPort(), NO_PORT);
     try (Socket first = new Socket();
         Socket second = new Socket()) {
       connect(first);
@@ -64,6 +66,20 @@ class AddressLimitTest {
         connect(third);
         awaitOpen(3);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 2"})
+  void allPortsShareTheLimitExceptThatForHealth(boolean isForHealth, int open) throws IOException {
+    try (ServerSocketChannel other = server;
+        Socket first = new Socket();
+        Socket second = new Socket()) {
+      limit = new AddressLimit(1, NO_PORT, isForHealth ? other.socket().getLocalPort() : NO_PORT);
+      connect(first);
+      listen();
+      connect(second);
+      awaitOpen(open);
     }
   }
 
@@ -85,7 +101,7 @@ class AddressLimitTest {
 
   @Test
   void clientsOfManyAddressesHaveALimitTogether() throws IOException {
-    limit = new AddressLimit(2, NO_PORT);
+    limit = new AddressLimit(2, NO_PORT, NO_PORT);
     List<Socket> clients = new ArrayList<>();
     try {
       for (int i = 1; i <= 4; i++) {

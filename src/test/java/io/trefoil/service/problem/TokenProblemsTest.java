@@ -1,10 +1,9 @@
-package io.trefoil.api.access;
+package io.trefoil.service.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quarkus.oidc.OIDCException;
 import io.quarkus.security.AuthenticationFailedException;
-import io.trefoil.service.problem.ProblemKind;
 import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,7 @@
-package io.trefoil.api.access;
+package io.trefoil.service.problem;
 
 import io.quarkus.oidc.OIDCException;
 import io.quarkus.security.AuthenticationException;
-import io.trefoil.service.problem.Problem;
-import io.trefoil.service.problem.ProblemKind;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Objects;

@@ -1,0 +1,64 @@
+package io.trefoil.resp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.Reply;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import org.jboss.logging.Logger;
+
+/// Turns failures into error replies. Some clients repeat a command after `TRYAGAIN`, so only one
+/// that has done nothing gets it. None repeats after `UNKNOWN`.
+public final class ErrorReplies {
+
+  private static final Logger LOG = Logger.getLogger(ErrorReplies.class);
+
+  private ErrorReplies() {}
+
+  /// The reply to a command that has failed. A defect is logged.
+  public static Reply.Failure of(Throwable failure) {
+    return new Reply.Failure(
+        switch (failure) {
+          case CommandException error -> error.getMessage();
+          case ProblemException known ->
+              code(known.problem())
+                  + " "
+                  + known.getMessage().replace("Trefoil-Timeout", "trefoil.resp.timeout");
+          default -> {
+            LOG.error("A command of the Redis protocol failed", failure);
+            yield "UNKNOWN Internal error; the node's log has the cause.";
+          }
+        });
+  }
+
+  private static String code(Problem problem) {
+    if (problem.effect() == ProblemKind.OperationEffect.UNKNOWN) {
+      return "UNKNOWN";
+    }
+    return switch (problem.kind()) {
+      case UNAUTHENTICATED -> "NOAUTH";
+      case FORBIDDEN -> "NOPERM";
+      default -> problem.kind().isTemporary() ? "TRYAGAIN" : "ERR";
+    };
+  }
+
+  /// Whether a failure is a problem of this kind.
+  public static boolean is(Throwable failure, ProblemKind kind) {
+    return failure instanceof ProblemException known && known.problem().kind() == kind;
+  }
+
+  /// Whether a failure says that nothing was written.
+  public static boolean didNothing(Throwable failure) {
+    return failure instanceof CommandException
+        || failure instanceof ProblemException known
+            && known.problem().effect() != ProblemKind.OperationEffect.UNKNOWN;
+  }
+
+  /// The beginning of a client's word, for an error.
+  public static String quoted(Bytes word) {
+    return "'" + new String(word.array(), 0, Math.min(word.length(), 128), UTF_8) + "'";
+  }
+}

@@ -1,0 +1,187 @@
+package io.trefoil.resp;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandGroup;
+import io.trefoil.redis.Reply;
+import io.trefoil.service.Budget;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What a client watches, and what it has queued since MULTI. Both count as an upload that waits
+/// for its client. If others need the memory, the transaction is aborted.
+public final class RespTransaction {
+
+  /// About the memory of a watched key.
+  private static final int WATCH_BYTES = 1 << 10;
+
+  private static final Reply QUEUED = new Reply.Status("QUEUED");
+
+  record Queued(PortCommand command, List<Bytes> words) {}
+
+  private final Session session;
+  private final Budget.Hold memory;
+  private Map<Key, Condition> watched = new HashMap<>();
+  private List<Queued> queued = new ArrayList<>();
+  private long bytes;
+  private boolean isQueueing;
+
+  /// Why EXEC will be refused; null if it will not.
+  private String aborted;
+
+  RespTransaction(Session session) {
+    this.session = session;
+    this.memory = session.memory().uploads().open(session.client());
+    var loop = Vertx.currentContext();
+    memory.evictable(() -> loop.runOnContext(_ -> evicted()));
+  }
+
+  /// MULTI, EXEC, DISCARD, WATCH and UNWATCH.
+  public static List<PortCommand> commands() {
+    CommandGroup group = CommandGroup.TRANSACTION;
+    PortCommand.InMulti atOnce = PortCommand.InMulti.NOT_QUEUED;
+    return List.of(
+        PortCommand.local("MULTI", 1, group, (session, _) -> session.transaction().multi())
+            .inMulti(atOnce),
+        PortCommand.of("EXEC", 1, group, (session, _) -> begun(session, "EXEC").exec())
+            .inMulti(atOnce),
+        PortCommand.local("DISCARD", 1, group, (session, _) -> begun(session, "DISCARD").end())
+            .inMulti(atOnce),
+        PortCommand.of("WATCH", -2, group, (session, words) -> session.transaction().watch(words))
+            .inMulti(atOnce),
+        PortCommand.local("UNWATCH", 1, group, (session, _) -> session.transaction().end()));
+  }
+
+  /// A command was refused before it could run or be queued. A client may have sent the rest of its
+  /// transaction already, which must not run without its MULTI, its WATCH, or one of its commands.
+  public static void refused(Session session, Bytes name) {
+    if (name.is("EXEC") || name.is("DISCARD")) {
+      if (session.isInMulti()) {
+        session.endTransaction();
+      }
+    } else if (session.isInMulti()
+        || !session.isStranger() && (name.is("WATCH") || name.is("MULTI"))) {
+      session.transaction().isQueueing |= name.is("MULTI");
+      session.transaction().abort("of previous errors");
+    }
+  }
+
+  private static RespTransaction begun(Session session, String command) {
+    if (!session.isInMulti()) {
+      throw new CommandException("ERR " + command + " without MULTI");
+    }
+    return session.transaction();
+  }
+
+  boolean isQueueing() {
+    return isQueueing;
+  }
+
+  private Reply multi() {
+    if (isQueueing) {
+      throw new CommandException("ERR MULTI calls can not be nested");
+    }
+    isQueueing = true;
+    return Reply.OK;
+  }
+
+  /// Queues a command that takes so many bytes of memory.
+  public Reply queue(PortCommand command, List<Bytes> words, int size) {
+    if (command.is(PortCommand.InMulti.REFUSED)) {
+      throw new CommandException("ERR Command not allowed inside a transaction");
+    }
+    if (aborted == null) {
+      take(size);
+      queued.add(new Queued(command, words));
+    }
+    return QUEUED;
+  }
+
+  private void take(int size) {
+    int most = session.settings().limits().batchBytes();
+    bytes += size;
+    if (bytes > most) {
+      throw new CommandException(
+          "ERR The transaction takes more than %d bytes (trefoil.limits.batch-bytes)."
+              .formatted(most));
+    }
+    memory.grow(size);
+  }
+
+  private Uni<Reply> watch(List<Bytes> words) {
+    if (isQueueing) {
+      throw new CommandException("ERR WATCH inside MULTI is not allowed");
+    }
+    return Multi.createFrom()
+        .iterable(words.subList(1, words.size()))
+        .map(session::stored)
+        .onItem()
+        .call(key -> state(session, key).invoke(now -> remember(key, now)))
+        .onItem()
+        .ignoreAsUni()
+        .onFailure()
+        .invoke(() -> abort("its WATCH failed"))
+        .replaceWith(Reply.OK);
+  }
+
+  private void remember(Key key, Condition state) {
+    if (aborted == null && watched.putIfAbsent(key, state) == null) {
+      take(WATCH_BYTES);
+    }
+  }
+
+  /// Reads a key, and gives the condition that holds until it changes.
+  static Uni<Condition> state(Session session, Key key) {
+    return session
+        .execute(new Operation.Get(key, Consistency.LINEARIZABLE))
+        .map(
+            outcome ->
+                ((Outcome.Found) outcome)
+                    .record()
+                    .<Condition>map(record -> new Condition.VersionIn(List.of(record.version())))
+                    .orElseGet(Condition.Absent::new));
+  }
+
+  private Uni<Reply> exec() {
+    if (!memory.pin()) {
+      evicted();
+    }
+    if (aborted != null) {
+      end();
+      throw new CommandException("EXECABORT Transaction discarded because " + aborted + ".");
+    }
+    return new TransactionRun(session, watched).run(queued).onTermination().invoke(this::end);
+  }
+
+  private void evicted() {
+    abort("other requests needed its memory");
+  }
+
+  private void abort(String because) {
+    if (aborted == null) {
+      aborted = because;
+      queued = List.of();
+      watched = Map.of();
+      close();
+    }
+  }
+
+  private Reply end() {
+    session.endTransaction();
+    return Reply.OK;
+  }
+
+  void close() {
+    memory.close();
+  }
+}

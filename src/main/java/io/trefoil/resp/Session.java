@@ -1,0 +1,271 @@
+package io.trefoil.resp;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.Reply;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.trefoil.runtime.settings.RespSettings;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
+import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.StoredKeys;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.ProblemKind;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What the client of one connection has set up, and its way to the keys. Use it on the event loop
+/// of the connection.
+public final class Session {
+
+  private final SessionServices services;
+  private final long id;
+  private final Caller.Origin origin;
+
+  /// Null while the client may do nothing.
+  private Caller caller;
+
+  /// Null before AUTH. It is checked again when its rights have changed.
+  private String token;
+
+  /// Null without MULTI and WATCH.
+  private RespTransaction transaction;
+
+  private String command = "";
+  private Optional<Bytes> name;
+  private int database;
+  private int protocol;
+  private boolean hasQuit;
+
+  /// The session of a new connection.
+  public Session(SessionServices services, long id, SocketAddress from) {
+    this.services = services;
+    this.id = id;
+    this.origin = new Caller.Origin(from, () -> "RESP " + command);
+    reset();
+  }
+
+  /// Forgets all that the client has set up.
+  public void reset() {
+    endTransaction();
+    token = null;
+    caller = services.anonymous(origin).orElse(null);
+    name = Optional.empty();
+    database = 0;
+    protocol = 2;
+  }
+
+  /// Who asks.
+  ///
+  /// @throws ProblemException if the client must authenticate first
+  public Caller caller() {
+    if (caller == null) {
+      throw services.log().unauthenticated(origin, "Authentication required.");
+    }
+    return caller;
+  }
+
+  /// Whether the client must authenticate before it may do anything.
+  public boolean isStranger() {
+    return caller == null;
+  }
+
+  /// What budgets count as its client.
+  public String client() {
+    return caller == null ? ClientNetwork.of(origin.address()) : caller.client();
+  }
+
+  /// Takes a token. If it is refused, the session stays as it was.
+  public Uni<Caller> authenticate(String given) {
+    return services
+        .identify(given, origin)
+        .invoke(
+            known -> {
+              caller = known;
+              token = known.hasToken() ? given : null;
+            });
+  }
+
+  /// Goes on with the rights that the client has now. Fails if it has none.
+  public <T> Uni<T> authenticated(Supplier<Uni<T>> then) {
+    if (caller != null && caller.isCurrent()) {
+      return then.get();
+    }
+    if (token != null) {
+      return authenticate(token)
+          .onFailure(failure -> ErrorReplies.is(failure, ProblemKind.UNAUTHENTICATED))
+          .invoke(() -> caller = null)
+          .chain(then::get);
+    }
+    caller = services.anonymous(origin).orElse(null);
+    return Uni.createFrom().item(this::caller).chain(then::get);
+  }
+
+  /// Names the command that the access log shows with a refusal.
+  public void begin(PortCommand next) {
+    command = next.name();
+  }
+
+  /// The number of the connection at this node.
+  public long id() {
+    return id;
+  }
+
+  /// Where the client is.
+  public SocketAddress address() {
+    return origin.address();
+  }
+
+  /// What the client calls its connection.
+  public Optional<Bytes> name() {
+    return name;
+  }
+
+  /// Names the connection.
+  public void name(Optional<Bytes> chosen) {
+    name = chosen;
+  }
+
+  /// The selected database.
+  public int database() {
+    return database;
+  }
+
+  /// Selects a database.
+  public void select(int chosen) {
+    database = chosen;
+  }
+
+  /// The version of RESP: 2 or 3.
+  public int protocol() {
+    return protocol;
+  }
+
+  /// Changes the version of RESP.
+  public void protocol(int chosen) {
+    protocol = chosen;
+  }
+
+  /// Ends the connection after the current command.
+  public void quit() {
+    hasQuit = true;
+  }
+
+  /// Whether no more commands are read.
+  public boolean hasQuit() {
+    return hasQuit;
+  }
+
+  /// The way to all keys.
+  public KeyService keys() {
+    return services.keys();
+  }
+
+  /// The budgets of all clients.
+  public ClientMemory memory() {
+    return services.memory();
+  }
+
+  /// The node's settings.
+  public TrefoilSettings settings() {
+    return services.settings();
+  }
+
+  /// Whether commands are queued until EXEC.
+  public boolean isInMulti() {
+    return transaction != null && transaction.isQueueing();
+  }
+
+  /// What the client watches and has queued.
+  public RespTransaction transaction() {
+    if (transaction == null) {
+      transaction = new RespTransaction(this);
+    }
+    return transaction;
+  }
+
+  /// Forgets what the client watches and has queued.
+  public void endTransaction() {
+    if (transaction != null) {
+      transaction.close();
+      transaction = null;
+    }
+  }
+
+  /// Refuses what cannot be atomic, unless the operator allows it.
+  ///
+  /// @param what such as `MSET`
+  /// @throws CommandException with `CROSSSLOT`
+  public void requireSplit(String what) {
+    if (settings().resp().severalKeys() != RespSettings.SeveralKeys.SPLIT) {
+      throw new CommandException(
+          "CROSSSLOT "
+              + what
+              + " on several keys cannot be atomic here, so nothing was written. With"
+              + " trefoil.resp.several-keys=split it is done key by key");
+    }
+  }
+
+  /// Where a key of the selected database is stored.
+  ///
+  /// @throws ProblemException if it is too long
+  public Key stored(Bytes key) {
+    return StoredKeys.of(database, key.array());
+  }
+
+  /// Checks the right for a command before it joins others, so that it fails alone.
+  ///
+  /// @throws ProblemException if its key is too long, or the right is missing
+  public AllowedCommand allow(KeyCommand asked) {
+    var allowed = new AllowedCommand(stored(asked.key()), asked, asked.spec());
+    caller().require(Need.of(allowed.writes() ? Role.WRITER : Role.READER, allowed.key().text()));
+    return allowed;
+  }
+
+  /// Runs commands on one key atomically, and gives one reply for each.
+  public Uni<List<Reply>> run(Bytes key, List<List<Bytes>> commands) {
+    List<AllowedCommand> allowed =
+        commands.stream().map(words -> allow(new KeyCommand(key, words))).toList();
+    return new ProgramCall(this, allowed).whole(new Condition.Always());
+  }
+
+  /// Executes an operation. Fails with a [ProblemException] if it is invalid, was not done, or its
+  /// outcome is unknown.
+  public Uni<Outcome> execute(Operation operation) {
+    return keys()
+        .execute(caller(), request(operation))
+        .map(outcome -> definite(outcome, !(operation instanceof Operation.Get)));
+  }
+
+  /// An operation with the timeout of this port.
+  public Request request(Operation operation) {
+    return new Request(operation, Request.Ack.QUORUM, 0, settings().resp().timeout().toMillis());
+  }
+
+  /// The same outcome.
+  ///
+  /// @throws ProblemException if it is invalid, not done, or unknown
+  public static Outcome definite(Outcome outcome, boolean writes) {
+    if (outcome instanceof Outcome.NotDone(var reason)) {
+      throw OutcomeProblems.notDone(reason);
+    }
+    if (outcome instanceof Outcome.Unknown(var reason)) {
+      throw writes ? OutcomeProblems.unknown(reason) : OutcomeProblems.readFailed(reason);
+    }
+    if (outcome instanceof Outcome.Invalid(var cause)) {
+      throw OutcomeProblems.invalid(cause);
+    }
+    return outcome;
+  }
+}

@@ -1,0 +1,43 @@
+package io.trefoil.resp;
+
+import io.quarkus.oidc.AccessTokenCredential;
+import io.quarkus.oidc.TenantIdentityProvider;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.AccessLog;
+import io.trefoil.service.Authenticator;
+import io.trefoil.service.Caller;
+import io.trefoil.service.ClientMemory;
+import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.KeyService;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/// What all sessions share. HTTP uses the same objects.
+@Singleton
+public record SessionServices(
+    KeyService keys,
+    ClientMemory memory,
+    TrefoilSettings settings,
+    Authenticator tokens,
+    TenantIdentityProvider provider,
+    AccessLog log) {
+
+  /// The caller with a token. A node without tokens ignores it.
+  Uni<Caller> identify(String token, Caller.Origin origin) {
+    Optional<Caller> known =
+        tokens.isNeeded() ? tokens.withToken(token, origin) : anonymous(origin);
+    Uni<Optional<Caller>> found =
+        known.isPresent() || !tokens.hasProvider()
+            ? Uni.createFrom().item(known)
+            : tokens.byProvider(
+                provider.authenticate(new AccessTokenCredential(token)), token, origin);
+    return found.map(
+        caller ->
+            caller.orElseThrow(() -> log.unauthenticated(origin, Authenticator.UNKNOWN_TOKEN)));
+  }
+
+  Optional<Caller> anonymous(Caller.Origin origin) {
+    return tokens.withoutToken(ClientNetwork.isThisMachine(origin.address()), origin);
+  }
+}

@@ -1,0 +1,3 @@
+/// The commands about the connection and the server, and the reasons for those that are not
+/// offered.
+package io.trefoil.resp.connection;

@@ -1,0 +1,95 @@
+package io.trefoil.resp.server;
+
+import io.trefoil.resp.Session;
+import io.trefoil.resp.codec.CommandDecoder;
+import io.trefoil.resp.codec.FramingException;
+import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.service.Budget;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/// The bytes that a connection has received. They stay bytes until their turn, because commands
+/// take several times as much memory.
+final class CommandInbox {
+
+  /// About the memory of a piece without its bytes.
+  private static final int PIECE_BYTES = 96;
+
+  /// Keys, tokens and scripts need room, even if values must be tiny.
+  private static final int LEAST_WORD = 64 << 10;
+
+  private final Session session;
+  private final Executor loop;
+  private final Deque<ByteBuffer> pieces = new ArrayDeque<>(2);
+  private long bytes;
+
+  /// Null between commands.
+  private CommandDecoder decoder;
+
+  CommandInbox(Session session, Executor loop) {
+    this.session = session;
+    this.loop = loop;
+  }
+
+  void add(byte[] piece) {
+    if (piece.length > 0) {
+      pieces.add(ByteBuffer.wrap(piece));
+      bytes += piece.length + PIECE_BYTES;
+    }
+  }
+
+  /// The memory of what is not decoded yet.
+  long bytes() {
+    return bytes;
+  }
+
+  boolean hasHalfCommand() {
+    return decoder != null;
+  }
+
+  /// The next command; empty if it has not arrived whole.
+  Optional<ReceivedCommand> next() throws FramingException {
+    while (!pieces.isEmpty()) {
+      if (decoder == null) {
+        decoder = newDecoder();
+      }
+      Optional<ReceivedCommand> command = decoder.read(pieces.getFirst());
+      if (!pieces.getFirst().hasRemaining()) {
+        bytes -= pieces.remove().capacity() + PIECE_BYTES;
+      }
+      if (command.isPresent()) {
+        decoder = null;
+        if (!command.get().words().isEmpty() || command.get().refusal().isPresent()) {
+          return command;
+        }
+        command.get().release();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Strangers use the budget for what needs no token, so that they take nothing from clients.
+  private CommandDecoder newDecoder() {
+    LimitSettings limits = session.settings().limits();
+    int word = Math.max(LEAST_WORD, limits.valueBytes());
+    int command = Math.max(limits.batchBytes(), word + LEAST_WORD);
+    Budget budget = session.isStranger() ? session.memory().files() : session.memory().uploads();
+    return new CommandDecoder(
+        new CommandDecoder.Allowance(word, command, session.isStranger()),
+        () -> budget.open(session.client()),
+        loop);
+  }
+
+  void clear() {
+    pieces.clear();
+    bytes = 0;
+    if (decoder != null) {
+      decoder.abandon();
+      decoder = null;
+    }
+  }
+}

@@ -1,0 +1,251 @@
+package io.trefoil.resp.server;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.ReplyEncoder;
+import io.trefoil.resp.AllowedCommand;
+import io.trefoil.resp.ErrorReplies;
+import io.trefoil.resp.PlanRun;
+import io.trefoil.resp.ProgramCall;
+import io.trefoil.resp.RespTransaction;
+import io.trefoil.resp.Session;
+import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.runtime.settings.RespSettings;
+import io.trefoil.service.problem.ProblemException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The unanswered commands of one connection. It decides which of them run, and gives their replies
+/// in order.
+///
+/// In program order one operation runs at a time, and neighbours on one key share it. In the order
+/// per key, one runs for each key. A command that runs alone may change the session, so nothing
+/// behind it is even read until it has ended.
+final class CommandPipeline {
+
+  /// No more commands are taken while the open ones have so much memory: some hundred small ones.
+  private static final int WINDOW_BYTES = 32 << 10;
+
+  private static final class Entry {
+    private final ReceivedCommand received;
+
+    /// Null until it is prepared.
+    private CommandWork work;
+
+    /// Null until it has ended.
+    private byte[] reply;
+
+    private boolean isShared;
+
+    Entry(ReceivedCommand received) {
+      this.received = received;
+    }
+
+    CommandWork.OnKey onKey() {
+      return (CommandWork.OnKey) work;
+    }
+  }
+
+  private final Session session;
+  private final PortCommands table;
+  private final Executor loop;
+  private final boolean isPerKey;
+  private final Deque<Entry> open = new ArrayDeque<>(2);
+  private final List<Key> running = new ArrayList<>();
+  private boolean isAloneRunning;
+  private boolean wasReplyLarge;
+  private boolean isClosed;
+  private int underWay;
+  private int bytes;
+  private int uncountedBytes;
+  private long replyBytes;
+
+  /// @param loop runs a step on the connection's thread, and then lets the connection go on
+  CommandPipeline(Session session, PortCommands table, Executor loop) {
+    this.session = session;
+    this.table = table;
+    this.loop = loop;
+    this.isPerKey = session.settings().resp().order() == RespSettings.Order.PER_KEY;
+  }
+
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
+  /// Whether it takes another command now.
+  boolean hasRoom() {
+    Entry last = open.peekLast();
+    return last == null
+        || bytes < WINDOW_BYTES && (last.reply != null || last.work instanceof CommandWork.OnKey);
+  }
+
+  /// The memory of its commands that are too small to count as uploads.
+  int uncountedBytes() {
+    return uncountedBytes;
+  }
+
+  /// The size of the replies that wait for earlier ones.
+  long replyBytes() {
+    return replyBytes;
+  }
+
+  void add(ReceivedCommand received) {
+    var entry = new Entry(received);
+    open.add(entry);
+    bytes += received.bytes();
+    uncountedBytes += received.uncountedBytes();
+    await(
+        () -> table.prepare(session, received),
+        work -> {
+          entry.work = work;
+          entry.isShared =
+              work instanceof CommandWork.OnKey(var command, _)
+                  && !command.isScript()
+                  && received.bytes() < WINDOW_BYTES;
+        },
+        failure -> {
+          RespTransaction.refused(
+              session, received.words().stream().findFirst().orElse(Bytes.EMPTY));
+          end(entry, ErrorReplies.of(failure));
+        });
+  }
+
+  /// Hands over the replies whose turn it is.
+  void drain(ReplyOutbox outbox) {
+    while (!open.isEmpty() && open.getFirst().reply != null) {
+      Entry done = open.remove();
+      bytes -= done.received.bytes();
+      uncountedBytes -= done.received.uncountedBytes();
+      replyBytes -= done.reply.length;
+      outbox.add(done.reply);
+    }
+  }
+
+  /// Begins what may run now.
+  void start() {
+    Entry first = open.peekFirst();
+    if (first != null && first.work instanceof CommandWork.Alone(var run) && !isAloneRunning) {
+      isAloneRunning = true;
+      await(run, reply -> end(first, reply), failure -> end(first, ErrorReplies.of(failure)));
+      return;
+    }
+    for (Entry entry : open) {
+      if (running.size() >= (isPerKey && !wasReplyLarge ? PlanRun.MOST_KEYS : 1)
+          || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES)) {
+        return;
+      }
+      if (entry.reply == null
+          && entry.work instanceof CommandWork.OnKey(var command, _)
+          && !running.contains(command.key())) {
+        run(command.key(), sharing(command.key()));
+      }
+    }
+  }
+
+  /// The commands for the next operation on a key.
+  private List<Entry> sharing(Key key) {
+    List<Entry> group = new ArrayList<>(1);
+    for (Entry entry : open) {
+      if (entry.reply != null) {
+        continue;
+      }
+      if (entry.work instanceof CommandWork.OnKey(var command, _) && command.key().equals(key)) {
+        if (entry.isShared || group.isEmpty()) {
+          group.add(entry);
+        }
+        if (!entry.isShared || group.size() == session.keys().burst()) {
+          break;
+        }
+      } else if (!isPerKey) {
+        break;
+      }
+    }
+    return group;
+  }
+
+  private void run(Key key, List<Entry> group) {
+    List<AllowedCommand> commands = new ArrayList<>(group.size());
+    group.forEach(entry -> commands.add(entry.onKey().command()));
+    running.add(key);
+    await(
+        () -> session.authenticated(() -> new ProgramCall(session, commands).neighbours()),
+        replies -> {
+          running.remove(key);
+          for (int i = 0; i < replies.size(); i++) {
+            end(group.get(i), combine(group.get(i), replies.get(i)));
+          }
+        },
+        failure -> {
+          running.remove(key);
+          failed(group, failure);
+        });
+  }
+
+  private static Reply combine(Entry entry, Reply ofPart) {
+    try {
+      return entry.onKey().plan().combine().apply(List.of(ofPart));
+    } catch (RuntimeException failure) {
+      return ErrorReplies.of(failure);
+    }
+  }
+
+  /// If nothing was done, and one command or their number may be the cause, each runs by itself.
+  private void failed(List<Entry> group, Throwable failure) {
+    boolean isTemporary =
+        failure instanceof ProblemException known && known.problem().kind().isTemporary();
+    if (group.size() > 1 && ErrorReplies.didNothing(failure) && !isTemporary) {
+      group.forEach(entry -> entry.isShared = false);
+    } else {
+      Reply error = ErrorReplies.of(failure);
+      group.forEach(entry -> end(entry, error));
+    }
+  }
+
+  private void end(Entry entry, Reply reply) {
+    entry.reply = ReplyEncoder.encode(reply, session.protocol());
+    entry.received.release();
+    replyBytes += entry.reply.length;
+    wasReplyLarge = entry.reply.length > 4 * WINDOW_BYTES;
+    isAloneRunning = false;
+  }
+
+  /// Work is never cancelled: a command on several keys ends even if its client has left.
+  private <T> void await(Supplier<Uni<T>> work, Consumer<T> then, Consumer<Throwable> otherwise) {
+    Uni<T> begun;
+    try {
+      begun = work.get();
+    } catch (RuntimeException refusal) {
+      begun = Uni.createFrom().failure(refusal);
+    }
+    underWay++;
+    begun.subscribe().with(item -> resume(then, item), failure -> resume(otherwise, failure));
+  }
+
+  private <T> void resume(Consumer<T> step, T result) {
+    loop.execute(
+        () -> {
+          underWay--;
+          step.accept(result);
+          if (isClosed) {
+            close();
+          }
+        });
+  }
+
+  /// Gives back all memory, as soon as nothing is under way.
+  void close() {
+    isClosed = true;
+    if (underWay == 0) {
+      open.forEach(entry -> entry.received.release());
+      open.clear();
+      session.endTransaction();
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.trefoil.resp.server;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.program.Program;
+import io.trefoil.resp.CommandPlan;
+import io.trefoil.resp.KeyCommand;
+import io.trefoil.resp.PortCommand;
+import io.trefoil.resp.RespTransaction;
+import io.trefoil.resp.Session;
+import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.resp.connection.ConnectionCommands;
+import io.trefoil.resp.connection.NotOffered;
+import io.trefoil.resp.connection.ServerCommands;
+import jakarta.inject.Singleton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The table of all commands of the port.
+@Singleton
+public final class PortCommands {
+
+  private final Map<String, PortCommand> byName = new LinkedHashMap<>();
+
+  /// Fills the table. A later command replaces an earlier one of the same name.
+  public PortCommands() {
+    add(Program.COMMANDS.all().stream().map(PortCommands::onOneKey).toList());
+    add(RespTransaction.commands());
+    add(ConnectionCommands.commands());
+    add(new ServerCommands(byName).commands());
+  }
+
+  private void add(List<PortCommand> commands) {
+    commands.forEach(command -> byName.put(command.name(), command));
+  }
+
+  private static PortCommand onOneKey(CommandSpec spec) {
+    return PortCommand.planned(
+        spec.name(),
+        spec.arity(),
+        spec.group(),
+        (_, words) -> Uni.createFrom().item(CommandPlan.of(new KeyCommand(words.get(1), words))));
+  }
+
+  /// All commands.
+  public List<PortCommand> all() {
+    return List.copyOf(byName.values());
+  }
+
+  /// Finds out what a command needs, or queues it in a transaction. Throws or fails if it is
+  /// refused.
+  Uni<CommandWork> prepare(Session session, ReceivedCommand received) {
+    if (received.refusal().isPresent()) {
+      throw received.refusal().get();
+    }
+    List<Bytes> words = received.words();
+    PortCommand command = byName.get(words.getFirst().upper());
+    if (command == null) {
+      throw NotOffered.command(words);
+    }
+    if (!command.accepts(words.size())) {
+      throw CommandException.arity(command.name());
+    }
+    session.begin(command);
+    return ConnectionCommands.OPEN.contains(command.name())
+        ? work(session, command, received)
+        : session.authenticated(() -> work(session, command, received));
+  }
+
+  private static Uni<CommandWork> work(
+      Session session, PortCommand command, ReceivedCommand received) {
+    List<Bytes> words = received.words();
+    if (session.isInMulti() && !command.is(PortCommand.InMulti.NOT_QUEUED)) {
+      Reply queued = session.transaction().queue(command, words, received.bytes());
+      return Uni.createFrom().item(new CommandWork.Alone(() -> Uni.createFrom().item(queued)));
+    }
+    return switch (command.body()) {
+      case PortCommand.Alone(var function, _) ->
+          Uni.createFrom().item(new CommandWork.Alone(() -> function.apply(session, words)));
+      case PortCommand.Planned(var function) ->
+          function.apply(session, words).map(plan -> CommandWork.of(session, plan));
+    };
+  }
+}

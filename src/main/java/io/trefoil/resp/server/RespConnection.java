@@ -1,0 +1,332 @@
+package io.trefoil.resp.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.ReplyEncoder;
+import io.trefoil.resp.Session;
+import io.trefoil.resp.codec.FramingException;
+import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
+import io.vertx.core.impl.ContextInternal;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/// Moves the commands of one connection from its inbox through its pipeline to its outbox.
+///
+/// While the node is behind, nothing more is read. While the client is behind with its replies,
+/// nothing more is begun, but reading goes on within a budget: many clients write a whole pipeline
+/// before they read.
+///
+/// Clients repeat unanswered commands when a connection closes. So a connection that must end first
+/// answers all that is in its pipeline. Only one whose client does not read is dropped.
+final class RespConnection extends ChannelInboundHandlerAdapter {
+
+  private static final Logger LOG = Logger.getLogger(RespConnection.class);
+
+  /// After so many rounds, other connections of the event loop have their turn.
+  private static final int MOST_ROUNDS = 128;
+
+  /// How long a reply waits for later ones, to be sent with them.
+  private static final long FLUSH_MILLIS = 1;
+
+  private final Channel channel;
+  private final ContextInternal context;
+  private final Session session;
+  private final CommandInbox inbox;
+  private final CommandPipeline pipeline;
+  private final ReplyOutbox outbox;
+  private final HeldMemory ahead = new HeldMemory(() -> later(this::endForMemory));
+  private final HeldMemory unread = new HeldMemory(() -> later(this::drop));
+  private final CompletableFuture<Void> answered = new CompletableFuture<>();
+
+  private enum Phase {
+    OPEN,
+    /// No more commands are taken.
+    ENDING,
+    /// All is answered. What still arrives is discarded: closing now could destroy unread replies.
+    ENDED
+  }
+
+  private Phase phase = Phase.OPEN;
+
+  /// The error after the last reply; null for none.
+  private String farewell;
+
+  /// Null unless the client must do something in time.
+  private Future<?> deadline;
+
+  private boolean hasInputEnded;
+  private boolean isMoving;
+  private boolean hasNews;
+  private boolean isFlushDue;
+  private boolean isYielding;
+
+  RespConnection(Channel channel, ContextInternal context, Session session, PortCommands table) {
+    this.channel = channel;
+    this.context = context;
+    this.session = session;
+    this.inbox = new CommandInbox(session, channel.eventLoop());
+    this.pipeline = new CommandPipeline(session, table, this::step);
+    this.outbox = new ReplyOutbox(channel);
+  }
+
+  /// Takes no more commands. The result ends when the others are answered. For any thread.
+  CompletableFuture<Void> stop() {
+    later(() -> end(null));
+    return answered;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext handler) {
+    watchTime();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext handler, Object message) {
+    ByteBuf piece = (ByteBuf) message;
+    if (phase == Phase.OPEN) {
+      inbox.add(ByteBufUtil.getBytes(piece));
+    }
+    piece.release();
+    step(this::limitInbox);
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext handler) {
+    step(() -> {});
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext handler, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      step(() -> hasInputEnded = true);
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
+    LOG.debug("A connection broke", cause);
+    drop();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext handler) {
+    phase = Phase.ENDED;
+    cancelDeadline();
+    inbox.clear();
+    pipeline.close();
+    outbox.clear();
+    ahead.close();
+    unread.close();
+    answered.complete(null);
+    handler.fireChannelInactive();
+  }
+
+  private void later(Runnable change) {
+    channel.eventLoop().execute(() -> step(change));
+  }
+
+  /// Makes a change on the connection's thread, and does all that follows from it.
+  private void step(Runnable change) {
+    if (!channel.eventLoop().inEventLoop()) {
+      later(change);
+      return;
+    }
+    hasNews = true;
+    if (isMoving) {
+      change.run();
+      return;
+    }
+    isMoving = true;
+    ContextInternal outer = context.beginDispatch();
+    try {
+      change.run();
+      move();
+    } catch (RuntimeException defect) {
+      LOG.error("A connection of the Redis protocol failed", defect);
+      drop();
+    } finally {
+      context.endDispatch(outer);
+      isMoving = false;
+    }
+  }
+
+  private void move() {
+    for (int round = 0; hasNews && !isYielding && channel.isActive(); round++) {
+      hasNews = false;
+      pipeline.drain(outbox);
+      if (outbox.bytes() >= ReplyOutbox.PART) {
+        outbox.flush();
+      }
+      if (channel.isWritable()) {
+        decode();
+        pipeline.start();
+      }
+      if (!hasNews) {
+        send();
+      } else if (round == MOST_ROUNDS) {
+        isYielding = true;
+        after(0, () -> isYielding = false);
+      }
+    }
+    if (channel.isActive()) {
+      count();
+      watchTime();
+      channel
+          .config()
+          .setAutoRead(
+              !hasInputEnded
+                  && (inbox.bytes() == 0 || !channel.isWritable() && !session.isStranger()));
+    }
+  }
+
+  private void decode() {
+    try {
+      while (phase == Phase.OPEN && pipeline.hasRoom()) {
+        Optional<ReceivedCommand> next = session.hasQuit() ? Optional.empty() : inbox.next();
+        if (next.isEmpty()) {
+          if (hasInputEnded || session.hasQuit()) {
+            end(null);
+          }
+          return;
+        }
+        if (!session.isStranger()) {
+          cancelDeadline();
+        }
+        pipeline.add(next.get());
+      }
+    } catch (FramingException malformed) {
+      end("ERR " + malformed.getMessage());
+    }
+  }
+
+  private void send() {
+    if (pipeline.isEmpty()) {
+      if (farewell != null) {
+        outbox.add(ReplyEncoder.encode(new Reply.Failure(farewell), session.protocol()));
+        farewell = null;
+      }
+      outbox.flush();
+      if (phase != Phase.OPEN && outbox.bytes() == 0) {
+        hangUp();
+      }
+    } else if (outbox.bytes() > 0 && !isFlushDue && channel.isWritable()) {
+      isFlushDue = true;
+      after(
+          FLUSH_MILLIS,
+          () -> {
+            isFlushDue = false;
+            outbox.flush();
+          });
+    }
+  }
+
+  private void hangUp() {
+    if (phase == Phase.ENDING) {
+      phase = Phase.ENDED;
+      SslHandler tls = channel.pipeline().get(SslHandler.class);
+      (tls == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : tls.closeOutbound())
+          .addListener(
+              _ ->
+                  step(
+                      () -> {
+                        if (channel instanceof DuplexChannel socket) {
+                          socket.shutdownOutput();
+                        }
+                        answered.complete(null);
+                      }));
+    }
+    if (hasInputEnded && answered.isDone()) {
+      drop();
+    }
+  }
+
+  private Budget budget(Budget ofClients) {
+    return session.isStranger() ? session.memory().files() : ofClients;
+  }
+
+  private void count() {
+    ClientMemory memory = session.memory();
+    ahead.set(budget(memory.pipelines()), session, inbox.bytes() + pipeline.uncountedBytes());
+    unread.set(
+        budget(memory.answers()),
+        session,
+        outbox.bytes() + pipeline.replyBytes() + channel.bytesBeforeWritable());
+  }
+
+  /// A client that does not read may send more only while its budget has room.
+  private void limitInbox() {
+    if (phase == Phase.OPEN && !channel.isWritable() && !ahead.hasRoom()) {
+      endForMemory();
+    }
+  }
+
+  private void endForMemory() {
+    end(
+        "ERR This client sent more commands ahead of their replies than this node has memory for. This command and all later ones were not run.");
+  }
+
+  /// An idle client has all the time. One that owes a token, the rest of a command, or the end of
+  /// its connection has not.
+  private void watchTime() {
+    boolean isWaiting = pipeline.isEmpty() || !channel.isWritable();
+    boolean isOwed =
+        phase == Phase.OPEN
+            ? session.isStranger() || inbox.hasHalfCommand() && inbox.bytes() == 0
+            : isWaiting;
+    if (!isOwed) {
+      cancelDeadline();
+    } else if (deadline == null) {
+      deadline = after(ClientMemory.UPLOAD_TIME.toMillis(), this::timedOut);
+    }
+  }
+
+  private void timedOut() {
+    if (phase == Phase.OPEN) {
+      end(
+          "%s did not arrive within %d s."
+              .formatted(
+                  session.isStranger() ? "NOAUTH A valid token" : "ERR The rest of the command",
+                  ClientMemory.UPLOAD_TIME.toSeconds()));
+    } else {
+      drop();
+    }
+  }
+
+  private Future<?> after(long millis, Runnable change) {
+    return channel.eventLoop().schedule(() -> step(change), millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void cancelDeadline() {
+    if (deadline != null) {
+      deadline.cancel(false);
+      deadline = null;
+    }
+  }
+
+  private void end(String error) {
+    if (phase == Phase.OPEN) {
+      phase = Phase.ENDING;
+      farewell = error;
+      inbox.clear();
+      cancelDeadline();
+    }
+  }
+
+  /// Closes the connection without sending what its client has not read.
+  private void drop() {
+    channel.unsafe().close(channel.newPromise());
+  }
+}

@@ -1,0 +1,184 @@
+package io.trefoil.resp.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.quarkus.arc.All;
+import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.tls.CertificateUpdatedEvent;
+import io.quarkus.tls.TlsConfigurationRegistry;
+import io.quarkus.tls.runtime.config.TlsConfig;
+import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
+import io.quarkus.vertx.http.runtime.VertxHttpBuildTimeConfig;
+import io.quarkus.vertx.http.runtime.VertxHttpConfig;
+import io.quarkus.vertx.http.runtime.options.HttpServerOptionsUtils;
+import io.trefoil.resp.Session;
+import io.trefoil.resp.SessionServices;
+import io.trefoil.runtime.observe.ClientConnections;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.impl.VertxInternal;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.impl.NetSocketInternal;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
+
+/// Listens at `trefoil.resp.port`, with the host and on the event loops of HTTP. If HTTP has a
+/// certificate, this port speaks only TLS, with the same options.
+@Singleton
+public class RespPort {
+
+  private static final Logger LOG = Logger.getLogger(RespPort.class);
+
+  /// Servers of Vert.x with the same negative port share one free port. Quarkus uses -1 to -3.
+  private static final int ANY_PORT = -6379;
+
+  /// How long a stopping node waits for clients to take their last replies.
+  private static final long STOP_SECONDS = 3;
+
+  /// A client is behind when the system takes no more, and so much waits here.
+  private static final WriteBufferWaterMark BEHIND = new WriteBufferWaterMark(4 << 10, 8 << 10);
+
+  private final SessionServices services;
+  private final PortCommands table;
+  private final ClientConnections gauge;
+  private final VertxHttpConfig http;
+  private final List<NetServer> servers = new CopyOnWriteArrayList<>();
+  private final Set<RespConnection> connections = ConcurrentHashMap.newKeySet();
+  private final AtomicLong ids = new AtomicLong();
+
+  @Inject
+  RespPort(
+      SessionServices services, PortCommands table, ClientConnections gauge, VertxHttpConfig http) {
+    this.services = services;
+    this.table = table;
+    this.gauge = gauge;
+    this.http = http;
+  }
+
+  /// The port at which it listens; empty if it is off.
+  public OptionalInt port() {
+    return servers.stream().mapToInt(NetServer::actualPort).findAny();
+  }
+
+  /// Runs after the settings are checked and the tokens are read.
+  void start(
+      @Observes @Priority(Integer.MAX_VALUE) StartupEvent event,
+      Vertx vertx,
+      VertxHttpBuildTimeConfig built,
+      TlsConfigurationRegistry certificates,
+      @All List<HttpServerOptionsCustomizer> customizers)
+      throws IOException {
+    OptionalInt port = services.settings().resp().port();
+    if (port.isEmpty()) {
+      return;
+    }
+    HttpServerOptions https =
+        HttpServerOptionsUtils.createSslOptions(
+            built, http, LaunchMode.current(), List.of(), certificates);
+    var options = new NetServerOptions();
+    if (https != null && https.getKeyCertOptions() != null) {
+      customizers.forEach(each -> each.customizeHttpsServer(https));
+      options =
+          new NetServerOptions(https)
+              .setUseAlpn(false)
+              .setUseProxyProtocol(false)
+              .setIdleTimeout(0);
+    }
+    options.setHost(http.host()).setPort(port.getAsInt() == 0 ? ANY_PORT : port.getAsInt());
+    listen((VertxInternal) vertx, options.setTcpKeepAlive(true));
+  }
+
+  private void listen(VertxInternal vertx, NetServerOptions options) {
+    try {
+      for (var loop : vertx.getEventLoopGroup()) {
+        ContextInternal context =
+            vertx.createEventLoopContext(
+                (EventLoop) loop, null, Thread.currentThread().getContextClassLoader());
+        servers.add(
+            context
+                .succeededFuture()
+                .compose(
+                    _ ->
+                        vertx
+                            .createNetServer(options)
+                            .connectHandler(socket -> serve((NetSocketInternal) socket, context))
+                            .exceptionHandler(failure -> LOG.debug("A handshake failed", failure))
+                            .listen())
+                .toCompletionStage()
+                .toCompletableFuture()
+                .join());
+      }
+    } catch (CompletionException failure) {
+      throw new ConfigurationException(
+          "trefoil.resp.port (--resp-port): the node cannot listen at %s:%d: %s"
+              .formatted(options.getHost(), options.getPort(), failure.getCause().getMessage()));
+    }
+    LOG.infof(
+        "The Redis protocol is served at %s:%d%s",
+        options.getHost(), port().orElseThrow(), options.isSsl() ? ", with TLS" : "");
+  }
+
+  private void serve(NetSocketInternal socket, ContextInternal context) {
+    ChannelHandlerContext last = socket.channelHandlerContext();
+    Channel channel = last.channel();
+    if (!channel.isActive()) {
+      return;
+    }
+    channel
+        .config()
+        .setWriteBufferWaterMark(BEHIND)
+        .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    var session = new Session(services, ids.incrementAndGet(), socket.remoteAddress());
+    var connection = new RespConnection(channel, context.duplicate(), session, table);
+    channel.pipeline().addBefore(last.name(), "resp", connection);
+    connections.add(connection);
+    gauge.add(1);
+    channel
+        .closeFuture()
+        .addListener(
+            _ -> {
+              connections.remove(connection);
+              gauge.add(-1);
+            });
+  }
+
+  void reload(@Observes CertificateUpdatedEvent event) {
+    if (!servers.isEmpty()
+        && event.name().equals(http.tlsConfigurationName().orElse(TlsConfig.DEFAULT_NAME))) {
+      servers
+          .getFirst()
+          .updateSSLOptions(event.tlsConfiguration().getSSLOptions().setUseAlpn(false))
+          .onFailure(failure -> LOG.error("The Redis port keeps its old certificate", failure));
+    }
+  }
+
+  /// The node has finished its operations by now, and refuses new ones.
+  void stop(@Observes ShutdownEvent event) {
+    CompletableFuture.allOf(
+            connections.stream().map(RespConnection::stop).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS)
+        .join();
+    servers.forEach(NetServer::close);
+  }
+}
