@@ -385,12 +385,15 @@ public class KeyService {
   }
 
   private static int valueBytes(Admission.Client client, Request request) {
-    return isRead(request) ? client.readBytes() : request.operation().valueBytes();
+    boolean bringsValue = isRead(request) || request.operation() instanceof Operation.Call;
+    return request.operation().valueBytes() + (bringsValue ? client.readBytes() : 0);
   }
 
   private static void observe(Admission.Client client, Outcome outcome) {
     if (outcome instanceof Outcome.Found) {
       client.hasRead(outcome.foundBytes());
+    } else if (outcome.replyBytes() > 0) {
+      client.hasRead(outcome.replyBytes());
     }
   }
 }

@@ -74,9 +74,7 @@ public final class Simulation {
   /// A run of the product's node that has not started.
   public static Simulation of(SimulationSettings settings) {
     return new Simulation(
-        settings,
-        (node, recoveredState, seed) -> new Node(node, recoveredState, settings.rules(), seed),
-        Simulation::isNodeReady);
+        settings, NodeFactory.following(settings.rules()), Simulation::isNodeReady);
   }
 
   private static boolean isNodeReady(Host host) {

@@ -28,6 +28,7 @@ import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
@@ -65,7 +66,7 @@ public final class Cluster {
   }
 
   public Cluster(WorldSettings settings, Set<Rule> rules) {
-    world = new World(settings, (node, recovered, seed) -> new Node(node, recovered, rules, seed));
+    world = new World(settings, NodeFactory.following(rules));
     random = world.streams().stream("test");
     Invariants.watch(world);
     world.observe(

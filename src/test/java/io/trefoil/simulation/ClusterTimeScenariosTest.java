@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -16,6 +15,7 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
@@ -189,10 +189,7 @@ class ClusterTimeScenariosTest {
   }
 
   private static World start(Set<Rule> rules) {
-    var world =
-        new World(
-            WorldSettings.of(Seeds.any(), 3),
-            (settings, recovered, seed) -> new Node(settings, recovered, rules, seed));
+    var world = new World(WorldSettings.of(Seeds.any(), 3), NodeFactory.following(rules));
     world.startAll();
     world.run(Duration.ofSeconds(30));
     return world;

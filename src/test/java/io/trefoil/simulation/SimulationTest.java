@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
+import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.simulation.world.NodeFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +100,7 @@ class SimulationTest {
     NodeFactory nodes =
         (node, recovered, seed) -> {
           started.add(node);
-          return new Node(node, recovered, seed);
+          return new Node(node, recovered, new ProgramInterpreter(), Rule.ALL, seed);
         };
     new Simulation(settings, nodes, _ -> true).world().startSeeds();
 

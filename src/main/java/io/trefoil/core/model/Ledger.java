@@ -19,7 +19,13 @@ public record Ledger(
   /// That of a key that was never changed.
   public static final Ledger EMPTY = forgottenUpTo(0);
 
-  /// About what a result takes on disk and on the wire, and in memory.
+  /// A reply of at most so many bytes always has room.
+  public static final int SHORT_REPLY_BYTES = 64;
+
+  /// A longer reply waits until the receipts hold no more than this with it. So they fit a packet.
+  public static final int MOST_REPLY_BYTES = 3 << 19;
+
+  /// About what a result takes beside its reply: on disk and on the wire, and in memory.
   private static final int RESULT_BYTES = 48;
 
   private static final int RESULT_MEMORY_BYTES = 200;
@@ -60,12 +66,21 @@ public record Ledger(
     return size;
   }
 
+  /// The size of the replies in its receipts.
+  public int replyBytes() {
+    int bytes = 0;
+    for (Receipt receipt : receipts) {
+      bytes += ChangeResult.replyBytes(receipt.results());
+    }
+    return bytes;
+  }
+
   /// Approximate size in bytes, on disk and on the wire.
   public int bytes() {
-    return size() * RESULT_BYTES;
+    return size() * RESULT_BYTES + replyBytes();
   }
 
   int memoryBytes() {
-    return size() * RESULT_MEMORY_BYTES;
+    return size() * RESULT_MEMORY_BYTES + replyBytes();
   }
 }

@@ -16,4 +16,18 @@ public record Receipt(
     long batch,
     long untilMillis,
     List<ChangeResult> results,
-    List<OperationKind> kinds) {}
+    List<OperationKind> kinds) {
+
+  private static final int LARGE_BYTES = 4 << 10;
+
+  /// Whether the replies of these results are worth a round that removes them from the disks.
+  public static boolean areLarge(List<ChangeResult> results) {
+    return ChangeResult.replyBytes(results) > LARGE_BYTES;
+  }
+
+  /// What is left of it once its coordinator has gone on to a later batch: it keeps all earlier
+  /// batches out, and has no results.
+  public Receipt releasedBy(long laterBatch) {
+    return new Receipt(coordinator, laterBatch - 1, untilMillis, List.of(), List.of());
+  }
+}

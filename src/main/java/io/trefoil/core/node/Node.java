@@ -28,6 +28,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
+import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -82,13 +83,15 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   ///
   /// @param settings the operator's settings
   /// @param recoveredState the content of the data directory
+  /// @param interpreter runs the programs of calls
+  /// @param rules [Rule#ALL], except in simulator runs that show what breaks without one
   /// @param seed the seed of all random numbers
-  public Node(NodeSettings settings, RecoveredState recoveredState, long seed) {
-    this(settings, recoveredState, Rule.ALL, seed);
-  }
-
-  /// A node without some rules of the protocols, for simulator runs that show what breaks.
-  public Node(NodeSettings settings, RecoveredState recoveredState, Set<Rule> rules, long seed) {
+  public Node(
+      NodeSettings settings,
+      RecoveredState recoveredState,
+      Interpreter interpreter,
+      Set<Rule> rules,
+      long seed) {
     this.settings = settings;
     this.recoveredState = recoveredState;
     this.cluster = clusterHash(settings.cluster());
@@ -118,7 +121,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             rules,
             chance.of("map"));
     this.directory = new MapDirectory(self, maps, membership);
-    RegisterSettings forRegisters = settings.registers(recoveredState, rules);
+    RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
     this.registers =
         new RegisterMachine(self.id(), directory, clock, chance.of("register"), forRegisters);
     recoveredState.damaged().forEach(registers::damage);

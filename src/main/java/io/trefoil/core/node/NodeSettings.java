@@ -8,6 +8,7 @@ import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
@@ -63,13 +64,15 @@ public record NodeSettings(
   }
 
   /// The settings of the registers.
-  RegisterSettings registers(RecoveredState recoveredState, Set<Rule> rules) {
+  RegisterSettings registers(
+      RecoveredState recoveredState, Interpreter interpreter, Set<Rule> rules) {
     return new RegisterSettings(
         maxOpenOperations,
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
         memory,
         recoveredState.copies(),
+        interpreter,
         rules);
   }
 

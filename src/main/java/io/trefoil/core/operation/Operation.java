@@ -74,6 +74,15 @@ public sealed interface Operation {
   /// What the function of a change returns.
   sealed interface Update {
 
+    /// The size of its reply; 0 if it has none.
+    default int replyBytes() {
+      return switch (this) {
+        case To(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
+        case Keep(var reply) -> reply.bytes().length;
+        case Impossible _ -> 0;
+      };
+    }
+
     /// The key's next record.
     ///
     /// @param value empty to delete the key
@@ -90,7 +99,8 @@ public sealed interface Operation {
   }
 
   /// A change whose function is a program for the node's [Interpreter]. The program decides on the
-  /// expiry, so the request has no time to live.
+  /// expiry, so the request has no time to live. With an Idempotency-Key, its reply must be
+  /// [short][io.trefoil.core.model.Ledger#SHORT_REPLY_BYTES].
   ///
   /// @param program shared and never copied, so nothing may change it
   record Call(Key key, byte[] program, Condition condition) implements Change {

@@ -22,6 +22,15 @@ public sealed interface Outcome {
     };
   }
 
+  /// The size of the reply of a change, in bytes; 0 if there is none.
+  default int replyBytes() {
+    return switch (this) {
+      case Done(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
+      case Unchanged(var reply) -> reply.bytes().length;
+      case Found _, Inspected _, Refused _, Invalid _, NotDone _, Unknown _ -> 0;
+    };
+  }
+
   /// The size of the value that a read found, in bytes; 0 for all other outcomes.
   default int foundBytes() {
     return this instanceof Found(var record, _) ? record.map(Record::valueBytes).orElse(0) : 0;

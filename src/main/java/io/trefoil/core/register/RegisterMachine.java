@@ -118,7 +118,16 @@ public final class RegisterMachine
     this.settler = new SettleBatcher(directory);
     var context =
         new ProposerContext(
-            self, directory, clock, trips, settler, replica, retention, random, rules);
+            self,
+            directory,
+            clock,
+            trips,
+            settler,
+            replica,
+            retention,
+            random,
+            settings.interpreter(),
+            rules);
     this.proposer = new Proposer(context, memory.bytes() / 2);
     this.batcher = new Batcher(self, directory, clock, trips, proposer);
     this.coordinator = new Coordinator(directory, trips, batcher, settings.maxOpenOperations());
@@ -346,6 +355,7 @@ public final class RegisterMachine
       case RegisterAlarm.RepeatDue(RoundId id) -> trips.due(id, turn);
       case RegisterAlarm.BatchDue(long batch) -> batcher.due(batch, turn);
       case RegisterAlarm.PauseEnded(Key key) -> proposer.pauseEnded(key, turn);
+      case RegisterAlarm.SlowLaneDue _ -> proposer.slowLaneDue(turn);
       case RegisterAlarm.SettleDue _ -> settler.flush(turn);
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);

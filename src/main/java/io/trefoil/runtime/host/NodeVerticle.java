@@ -176,7 +176,13 @@ public final class NodeVerticle extends AbstractVerticle {
 
   private void startNode(Store store, RecoveredState recoveredState) {
     var settings = configuration.nodeAt(transport.address());
-    node = new Node(settings, recoveredState, configuration.rules(), random.nextLong());
+    node =
+        new Node(
+            settings,
+            recoveredState,
+            new LoggingInterpreter(),
+            configuration.rules(),
+            random.nextLong());
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport::stats);
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
     watches = new WatchHub(notice -> host.deliver(notice));

@@ -58,6 +58,8 @@ public final class OutcomeProblems {
           unchanged(
               ProblemKind.INTERNAL_ERROR,
               "The node that changes the key could not run the commands; its log says why.");
+      case DISK_FULL -> notDone(new Reason.DiskFull(List.of()));
+      case TIME_UNKNOWN -> notDone(new Reason.TimeUnknown());
       case RESERVED_KEY ->
           unchanged(
               ProblemKind.BAD_KEY,

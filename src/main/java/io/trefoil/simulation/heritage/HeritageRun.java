@@ -1,13 +1,14 @@
 package io.trefoil.simulation.heritage;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Host;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.Violation;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
@@ -38,7 +39,7 @@ public final class HeritageRun {
   private final Script script;
 
   private HeritageRun(HeritageScenario scenario, long seed, Consumer<String> log) {
-    this.world = new World(settings(seed), Node::new);
+    this.world = new World(settings(seed), NodeFactory.following(Rule.ALL));
     Invariants.watch(world);
     var lines = new HeritageLog(log, () -> (int) (world.nanos() / TICK));
     var operations = new RequestedOperations();

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.lab;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -19,6 +20,7 @@ import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +65,7 @@ public final class StoreTrial {
                 MapPolicy.DEFAULT,
                 CopyPolicy.DEFAULT,
                 false),
-            Node::new);
+            NodeFactory.following(Rule.ALL));
     this.random = world.streams().stream("trial");
   }
 

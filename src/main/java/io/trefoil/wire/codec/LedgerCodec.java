@@ -10,7 +10,9 @@ import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.ModelProto.ChangeResult.Kind;
 import java.util.List;
@@ -122,6 +124,8 @@ final class LedgerCodec {
       case PROGRAM_TOO_LARGE -> Kind.KIND_PROGRAM_TOO_LARGE;
       case REPLY_TOO_LARGE -> Kind.KIND_REPLY_TOO_LARGE;
       case PROGRAM_FAILED -> Kind.KIND_PROGRAM_FAILED;
+      case DISK_FULL -> Kind.KIND_DISK_FULL;
+      case TIME_UNKNOWN -> Kind.KIND_TIME_UNKNOWN;
     };
   }
 
@@ -149,8 +153,8 @@ final class LedgerCodec {
       case KIND_WRITTEN ->
           new ChangeResult.Written(
               version(wire, ballot).orElseThrow(() -> because("result")),
-              wire.hasReply() ? Optional.of(ModelCodec.decode(wire.getReply())) : Optional.empty());
-      case KIND_KEPT -> new ChangeResult.Kept(ModelCodec.decode(wire.getReply()));
+              wire.hasReply() ? Optional.of(reply(wire)) : Optional.empty());
+      case KIND_KEPT -> new ChangeResult.Kept(reply(wire));
       case KIND_REFUSED -> new ChangeResult.Refused(version(wire, ballot));
       case KIND_NOT_A_NUMBER -> new ChangeResult.Invalid(Cause.NOT_A_NUMBER);
       case KIND_OVERFLOW -> new ChangeResult.Invalid(Cause.OVERFLOW);
@@ -160,9 +164,15 @@ final class LedgerCodec {
       case KIND_PROGRAM_TOO_LARGE -> new ChangeResult.Invalid(Cause.PROGRAM_TOO_LARGE);
       case KIND_REPLY_TOO_LARGE -> new ChangeResult.Invalid(Cause.REPLY_TOO_LARGE);
       case KIND_PROGRAM_FAILED -> new ChangeResult.Invalid(Cause.PROGRAM_FAILED);
+      case KIND_DISK_FULL -> new ChangeResult.Invalid(Cause.DISK_FULL);
+      case KIND_TIME_UNKNOWN -> new ChangeResult.Invalid(Cause.TIME_UNKNOWN);
       case UNRECOGNIZED -> throw UndecodableException.newer();
       case KIND_UNSPECIFIED -> throw because("result");
     };
+  }
+
+  private static Value reply(ModelProto.ChangeResult wire) throws UndecodableException {
+    return ModelCodec.decode(wire.getReply(), Operation.Call.MOST_BYTES);
   }
 
   private static Optional<Version> version(ModelProto.ChangeResult wire, Ballot ballot)

@@ -161,8 +161,12 @@ public final class ModelCodec {
   }
 
   static Value decode(ModelProto.Value wire) throws UndecodableException {
+    return decode(wire, WireLimits.VALUE_BYTES);
+  }
+
+  static Value decode(ModelProto.Value wire, int mostBytes) throws UndecodableException {
     ByteString octets = wire.getOctets();
-    unless(octets.size() <= WireLimits.VALUE_BYTES, "value");
+    unless(octets.size() <= mostBytes, "value");
     return new Value(
         octets.toByteArray(), wire.hasContentType() ? wire.getContentType() : Value.OCTETS);
   }

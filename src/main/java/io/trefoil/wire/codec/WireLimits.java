@@ -14,8 +14,8 @@ public final class WireLimits {
   /// The longest value, in bytes.
   public static final int VALUE_BYTES = Value.MOST_BYTES;
 
-  /// The longest packet: a value, and room for everything that can be sent with it.
-  public static final int PACKET_BYTES = (2 << 20) + (64 << 10);
+  /// The longest packet: a value, the replies in its ledger, and room for all else.
+  public static final int PACKET_BYTES = 4 << 20;
 
   /// The longest packet that holds only map messages: many times the map of ten thousand nodes.
   public static final int MAP_PACKET_BYTES = 16 << 20;

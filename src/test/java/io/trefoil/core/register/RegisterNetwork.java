@@ -45,6 +45,11 @@ final class RegisterNetwork
   /// How long a write to any disk takes.
   long syncMillis;
 
+  /// Whether all disks count as full.
+  boolean areDisksFull;
+
+  final ToyInterpreter interpreter = new ToyInterpreter();
+
   private final Set<Rule> rules;
   private final long memoryBytes;
   private final List<Site> sites = new ArrayList<>();
@@ -154,6 +159,8 @@ final class RegisterNetwork
     /// Whether its disk fails to read single registers.
     boolean isUnreadable;
 
+    HybridClock clock;
+
     private Site(int node) {
       super(RegisterNetwork.id(node), new Address("node" + node, 1));
     }
@@ -167,8 +174,10 @@ final class RegisterNetwork
               RegisterSettings.DEFAULT_IDEMPOTENCY,
               RegisterMemory.of(memoryBytes),
               List.copyOf(copies.values()),
+              interpreter,
               rules);
-      return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);
+      clock = new HybridClock(id, runs);
+      return new RegisterMachine(id, this, clock, random.split(), settings);
     }
 
     @Override
@@ -294,7 +303,7 @@ final class RegisterNetwork
 
     @Override
     public boolean isFull(NodeId node) {
-      return false;
+      return areDisksFull;
     }
   }
 }

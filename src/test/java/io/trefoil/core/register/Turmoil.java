@@ -333,7 +333,13 @@ final class Turmoil
       var copies = disk.copy().stream().toList();
       var settings =
           new RegisterSettings(
-              100, Duration.ofMillis(1), IDEMPOTENCY, RegisterMemory.DEFAULT, copies, rules);
+              100,
+              Duration.ofMillis(1),
+              IDEMPOTENCY,
+              RegisterMemory.DEFAULT,
+              copies,
+              new ToyInterpreter(),
+              rules);
       return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);
     }
 

@@ -3,13 +3,13 @@ package io.trefoil.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
@@ -18,6 +18,7 @@ import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.world.Fault;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
@@ -35,7 +36,8 @@ class AtRestTest {
 
   @BeforeEach
   void startFourNodes() {
-    world = new World(WorldSettings.of(1, 4).with(new Partitions(4)), Node::new);
+    world =
+        new World(WorldSettings.of(1, 4).with(new Partitions(4)), NodeFactory.following(Rule.ALL));
     world.startAll();
     world.run(Duration.ofSeconds(20));
   }

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.junit;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -20,6 +21,7 @@ import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.Violation;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
@@ -48,7 +50,7 @@ public final class SimulatedCluster {
   private final History history = new History();
 
   private SimulatedCluster(WorldSettings settings) {
-    this.world = new World(settings, Node::new);
+    this.world = new World(settings, NodeFactory.following(Rule.ALL));
     this.random = world.streams().stream("test");
     Invariants.watch(world);
   }

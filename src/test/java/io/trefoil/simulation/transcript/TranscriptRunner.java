@@ -1,5 +1,6 @@
 package io.trefoil.simulation.transcript;
 
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.node.Node;
@@ -13,6 +14,7 @@ import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
+import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +52,7 @@ final class TranscriptRunner {
                 quiet.policy(),
                 quiet.copies(),
                 false),
-            Node::new);
+            NodeFactory.following(Rule.ALL));
     this.names = new Names(world);
     this.words = new Words(names);
     this.recorder = new Recorder(names, words);

@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
@@ -158,13 +159,28 @@ public final class Batcher {
       place++;
     }
     batch.giveBack(place);
-    end(batch, applied.found().map(Record::valueBytes).orElse(0), turn);
+    if (Receipt.areLarge(applied.results())
+        && batch.waiting.stream().noneMatch(OpenOperation::isChange)) {
+      turn.send(
+          directory.peer(from),
+          Submit.release(batch.topic.key(), clock.number(), clock.wallMillis(turn.now())));
+    }
+    int foundBytes = applied.found().map(Record::valueBytes).orElse(0);
+    end(batch, Math.max(foundBytes, ChangeResult.replyBytes(applied.results())), turn);
   }
 
   private void answer(
       OpenOperation change, ChangeResult result, Applied applied, RegisterTurn turn) {
     if (change.request.ack() == Request.Ack.ALL && result instanceof ChangeResult.Written) {
       new AllVotersWait(trips, change, result, applied).ask(turn);
+    } else if (result instanceof ChangeResult.Invalid(var cause) && cause.isTransient()) {
+      List<NodeId> full = trips.live().tooManyFull(trips.voters(change.topic.partition()));
+      change.answer(
+          new Outcome.NotDone(
+              cause == ChangeResult.Cause.DISK_FULL
+                  ? new Outcome.Reason.DiskFull(full)
+                  : new Outcome.Reason.TimeUnknown()),
+          turn);
     } else {
       change.answer(Outcome.of(result, applied.acknowledgements()), turn);
     }

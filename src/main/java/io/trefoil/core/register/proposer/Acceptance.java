@@ -39,7 +39,7 @@ final class Acceptance extends RoundTrip {
 
   @Override
   protected int valueBytes() {
-    return proposal.record().valueBytes();
+    return proposal.payloadBytes();
   }
 
   @Override
@@ -95,7 +95,7 @@ final class Acceptance extends RoundTrip {
   }
 
   private int bytes() {
-    return Submission.BYTES + valueBytes() + proposal.ledger().bytes();
+    return Submission.BYTES + proposal.record().valueBytes() + proposal.ledger().bytes();
   }
 
   private void settle(Holders holders, Collection<NodeId> voters, RegisterTurn turn) {

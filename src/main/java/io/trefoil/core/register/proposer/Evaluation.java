@@ -8,6 +8,7 @@ import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Computes the proposal of a round from the state that it builds on. It sends and stores nothing.
 ///
@@ -48,6 +50,7 @@ final class Evaluation {
   private final RoundTrips trips;
   private final Retention retention;
   private final Set<Rule> rules;
+  private final CallRunner calls;
   private final Now now;
   private final long wallMillis;
   private final Ballot start;
@@ -55,17 +58,26 @@ final class Evaluation {
   private final Map<Long, StoredOutcome> outcomes = new LinkedHashMap<>();
   private final Map<Long, StoredOutcome> inArchive = new LinkedHashMap<>();
 
+  private final List<Submission> postponed = new ArrayList<>();
   private Ballot ballot;
   private Record record;
   private long horizonMillis;
   private long archivedUntilMillis;
   private int room;
+  private int replyRoom = Ledger.MOST_REPLY_BYTES;
 
   /// Where nothing was ever written, the record is a tombstone that is older than all writes: it
   /// must not replace a value that a returning voter still has.
   ///
   /// @param base the state; its promise is the ballot that the steps follow
-  Evaluation(Key key, Register base, ReplicaSet voters, ProposerContext context, Now now) {
+  Evaluation(
+      Key key,
+      Register base,
+      ReplicaSet voters,
+      ProposerContext context,
+      CallRunner calls,
+      Now now) {
+    this.calls = calls;
     this.key = key;
     this.voters = voters;
     this.trips = context.trips();
@@ -120,6 +132,8 @@ final class Evaluation {
     record = record.isExpiredAt(wallMillis) ? record.expired() : record;
     recalled.forEach(each -> keep(each, inArchive));
     dropOldReceipts();
+    submissions.forEach(each -> release(each.coordinator().id(), each.batch().number()));
+    receipts.forEach(each -> replyRoom -= ChangeResult.replyBytes(each.results()));
     submissions.forEach(this::apply);
     for (StoredOutcome each : archived) {
       outcomes.remove(each.idempotency(), each);
@@ -127,6 +141,23 @@ final class Evaluation {
           Math.max(archivedUntilMillis, retention.renewed(each, now).untilMillis());
     }
     return proposal(false);
+  }
+
+  /// A coordinator has gone on to this batch, so it needs no earlier replies.
+  void release(NodeId coordinator, long batch) {
+    receipts.replaceAll(
+        each ->
+            each.coordinator().equals(coordinator)
+                    && each.batch() < batch
+                    && Receipt.areLarge(each.results())
+                ? each.releasedBy(batch)
+                : each);
+  }
+
+  /// The batches whose first change needs more work or room than this round has. They get neither a
+  /// receipt nor an answer.
+  List<Submission> postponed() {
+    return postponed;
   }
 
   private void dropOldReceipts() {
@@ -152,13 +183,20 @@ final class Evaluation {
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
     List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
-      if (room-- <= 0 && !results.isEmpty()
-          || trips.lacksTimeFor(request, now)
-          || !submission.gate().admits(results.size(), now)) {
+      if (room-- <= 0 && !results.isEmpty() || trips.lacksTimeFor(request, now)) {
+        break;
+      }
+      Optional<Supplier<ChangeResult>> change = plan(request, batch);
+      if (change.isEmpty() && results.isEmpty()) {
+        postponed.add(submission);
+        return;
+      }
+      if (change.isEmpty() || !submission.gate().admits(results.size(), now)) {
         break;
       }
       kinds.add(request.operation().kind());
-      results.add(request.idempotency() == 0 ? change(request) : changeOnce(request, batch));
+      results.add(change.get().get());
+      replyRoom -= results.getLast().replyBytes();
     }
     long until = Math.max(batch.untilMillis(), last.map(Receipt::untilMillis).orElse(0L));
     last.ifPresent(receipts::remove);
@@ -171,30 +209,60 @@ final class Evaluation {
             List.copyOf(kinds)));
   }
 
-  private ChangeResult changeOnce(Request request, Submit batch) {
+  /// What a change will do, once it is admitted; empty if it has to wait for a later round.
+  private Optional<Supplier<ChangeResult>> plan(Request request, Submit batch) {
     long idempotency = request.idempotency();
+    if (idempotency == 0) {
+      return plan(request);
+    }
     long fingerprint = Fingerprint.of(request);
     StoredOutcome before = outcomes.getOrDefault(idempotency, inArchive.get(idempotency));
     if (before != null) {
-      return before.fingerprint() == fingerprint
-          ? before.result()
-          : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED);
+      return Optional.of(
+          () ->
+              before.fingerprint() == fingerprint
+                  ? before.result()
+                  : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED));
     }
-    ChangeResult result = change(request);
-    if (result instanceof ChangeResult.Written || rules.contains(Rule.REMEMBER_REFUSALS)) {
-      long until = retention.endMillis(Math.max(wallMillis, batch.sentMillis()));
-      outcomes.put(idempotency, new StoredOutcome(idempotency, fingerprint, until, result));
+    long until = retention.endMillis(Math.max(wallMillis, batch.sentMillis()));
+    return plan(request)
+        .map(
+            change ->
+                () -> remember(new StoredOutcome(idempotency, fingerprint, until, change.get())));
+  }
+
+  private ChangeResult remember(StoredOutcome outcome) {
+    ChangeResult result = outcome.result();
+    boolean isFinal = !(result instanceof ChangeResult.Invalid(var cause) && cause.isTransient());
+    if (result instanceof ChangeResult.Written
+        || isFinal && rules.contains(Rule.REMEMBER_REFUSALS)) {
+      outcomes.put(outcome.idempotency(), outcome);
     }
     return result;
   }
 
-  private ChangeResult change(Request request) {
-    var change = (Operation.BuiltIn) request.operation();
-    long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
+  private Optional<Supplier<ChangeResult>> plan(Request request) {
+    var change = (Operation.Change) request.operation();
     Optional<Record> current = visible();
-    return change.condition().holdsFor(current, wallMillis)
-        ? update(change.apply(current, expiresAtMillis))
-        : new ChangeResult.Refused(current.map(Record::version));
+    if (!change.condition().holdsFor(current, wallMillis)) {
+      return Optional.of(() -> new ChangeResult.Refused(current.map(Record::version)));
+    }
+    long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
+    int mostReplyBytes =
+        request.idempotency() == 0 ? Operation.Call.MOST_BYTES : Ledger.SHORT_REPLY_BYTES;
+    return switch (change) {
+      case Operation.BuiltIn builtIn ->
+          Optional.of(() -> update(builtIn.apply(current, expiresAtMillis)));
+      case Operation.Call call ->
+          calls
+              .run(call, current, mostReplyBytes)
+              .filter(this::hasRoomFor)
+              .map(made -> () -> update(made));
+    };
+  }
+
+  private boolean hasRoomFor(Operation.Update update) {
+    return update.replyBytes() <= Math.max(Ledger.SHORT_REPLY_BYTES, replyRoom);
   }
 
   private ChangeResult update(Operation.Update update) {

@@ -8,6 +8,7 @@ import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Archive;
@@ -33,6 +34,9 @@ final class KeyQueue {
 
   /// A pause grows with each round that is lost in a row, up to so many round trips.
   private static final int LONGEST_PAUSE = 4;
+
+  /// A coordinator waits for the slow lane as for a value of this size: half a second.
+  private static final int SLOW_LANE_BYTES = 512 << 10;
 
   /// A round that makes all voters hold the same.
   ///
@@ -60,12 +64,20 @@ final class KeyQueue {
   /// The last batch of each coordinator. It stays here until it is answered.
   private final Map<NodeId, Submission> batches = new LinkedHashMap<>(4);
 
+  /// The coordinators that have released their replies, and with which number.
+  private Map<NodeId, Long> releases = new LinkedHashMap<>();
+
   private Optional<Repair> repair = Optional.empty();
   private Optional<PaxosRound> round = Optional.empty();
   private Outcome.Reason lastObstacle = new Outcome.Reason.TimedOut();
   private boolean wasRepair;
   private boolean isPaused;
   private boolean isArchiving;
+
+  /// Whether the last round could begin none of the batches. They wait for a turn, or for news.
+  private boolean isStuck;
+
+  private boolean hasTurn;
 
   KeyQueue(Proposer proposer, Key key, int partition) {
     this.proposer = proposer;
@@ -79,9 +91,14 @@ final class KeyQueue {
     if (before == null || before.batch().number() < submission.batch().number()) {
       batches.put(submission.coordinator().id(), submission);
       proposer.batches.take(submission.bytes() - (before == null ? 0 : before.bytes()));
+      isStuck = false;
       next(turn);
     } else {
-      int bytes = round.map(PaxosRound::valueBytes).orElse(0);
+      int bytes =
+          Math.clamp(
+              round.map(PaxosRound::valueBytes).orElse(0),
+              isStuck || hasTurn ? SLOW_LANE_BYTES : 0,
+              Value.MOST_BYTES);
       turn.send(submission.coordinator(), new Delayed(submission.batch().number(), bytes));
     }
   }
@@ -95,6 +112,49 @@ final class KeyQueue {
     }
   }
 
+  void release(NodeId coordinator, long number, RegisterTurn turn) {
+    releases.merge(coordinator, number, Math::max);
+    isStuck = false;
+    next(turn);
+  }
+
+  /// Hands the releases to a round. If that is lost, the replies stay until their time is over.
+  Map<NodeId, Long> takeReleases() {
+    Map<NodeId, Long> taken = releases;
+    releases = new LinkedHashMap<>();
+    return taken;
+  }
+
+  /// The next round may run long programs.
+  ///
+  /// @return whether a client still waits for that
+  boolean giveTurn(RegisterTurn turn) {
+    boolean isWanted = !awaited(turn.now()).isEmpty();
+    hasTurn = isWanted;
+    isStuck = false;
+    next(turn);
+    return isWanted;
+  }
+
+  boolean mayRunLong() {
+    return hasTurn || proposer.slowLane.isOpen();
+  }
+
+  /// A round has run its programs. Batches that it had no work or no room for wait for a turn.
+  ///
+  /// @param postponed those batches
+  void evaluated(long longWork, List<Submission> postponed, RegisterTurn turn) {
+    if (hasTurn || longWork > 0) {
+      proposer.slowLane.spent(longWork, turn);
+    }
+    hasTurn = false;
+    if (!postponed.isEmpty()) {
+      isStuck = postponed.containsAll(batches.values());
+      lastObstacle = new Outcome.Reason.Overloaded();
+      proposer.slowLane.join(this, turn);
+    }
+  }
+
   Outcome.Reason obstacle() {
     return round.flatMap(PaxosRound::obstacle).orElse(lastObstacle);
   }
@@ -105,12 +165,14 @@ final class KeyQueue {
     }
     repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline, turn.now()));
     List<Submission> waiting = awaited(turn.now());
-    wasRepair = repair.isPresent() && (waiting.isEmpty() || !wasRepair);
+    wasRepair = repair.isPresent() && (waiting.isEmpty() || isStuck || !wasRepair);
     if (wasRepair) {
       begin(List.of(), repair, repair.get().deadline, turn);
     } else if (!waiting.isEmpty()) {
-      begin(waiting, Optional.empty(), lastDeadline(waiting), turn);
-    } else if (!archived.isEmpty() && losses == 0) {
+      if (!isStuck) {
+        begin(waiting, Optional.empty(), lastDeadline(waiting), turn);
+      }
+    } else if (!(archived.isEmpty() && releases.isEmpty()) && losses == 0) {
       begin(List.of(), Optional.empty(), Proposer.ownDeadline(turn), turn);
     } else if (!isArchiving) {
       proposer.idle(key);

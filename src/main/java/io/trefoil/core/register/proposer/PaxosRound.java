@@ -23,6 +23,7 @@ import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.quorum.Tally;
 import io.trefoil.core.ring.ReplicaSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -118,7 +119,7 @@ final class PaxosRound {
     }
     base = own;
     boolean continues = !queue.proposer.takeEndOfTerm(topic.key()) && mayContinue(own);
-    valueBytes = own.record().map(Record::valueBytes).orElse(0);
+    valueBytes = own.record().map(Record::valueBytes).orElse(0) + own.ledger().replyBytes();
     // Each promise brings the value.
     heldBytes = (long) own.memoryBytes() * (continues ? 1 : voters().all().size());
     queue.proposer.values.take(heldBytes);
@@ -183,11 +184,17 @@ final class PaxosRound {
       prepare(turn);
       return;
     }
-    evaluation = new Evaluation(topic.key(), base, voters(), context, turn.now());
+    var calls = new CallRunner(context, voters(), queue.mayRunLong(), turn.now());
+    evaluation = new Evaluation(topic.key(), base, voters(), context, calls, turn.now());
     Proposal proposal =
         repair.isPresent()
             ? evaluation.repair(repair.get().restored())
-            : evaluation.apply(submissions, recalled, archived);
+            : apply(recalled, calls, turn);
+    if (continues && isInVain(proposal)) {
+      queue.proposer.values.giveBack(heldBytes);
+      queue.resume(turn);
+      return;
+    }
     if (continues
         && has(Rule.ACCEPT_OWN_STEP_FIRST)
         && !context.replica().acceptNext(location(), base.accepted(), proposal, turn)) {
@@ -195,8 +202,22 @@ final class PaxosRound {
       return;
     }
     queue.proposed = proposal.ballot();
-    valueBytes = Math.max(valueBytes, proposal.record().valueBytes());
+    valueBytes = Math.max(valueBytes, proposal.payloadBytes());
     ask(new Acceptance(queue, this, topic, proposal), turn);
+  }
+
+  private Proposal apply(List<StoredOutcome> recalled, CallRunner calls, RegisterTurn turn) {
+    queue.takeReleases().forEach(evaluation::release);
+    Proposal proposal = evaluation.apply(submissions, recalled, archived);
+    queue.evaluated(calls.longWork(), evaluation.postponed(), turn);
+    return proposal;
+  }
+
+  /// Whether there is nobody to answer, and nothing to store.
+  private boolean isInVain(Proposal proposal) {
+    return evaluation.postponed().size() == submissions.size()
+        && archived.isEmpty()
+        && proposal.ledger().equals(base.ledger());
   }
 
   /// A value is ended only after a prepare: voters refuse that of a clock that is far ahead (!).
@@ -206,14 +227,16 @@ final class PaxosRound {
   }
 
   void chosen(Proposal proposal, int acknowledgements, RegisterTurn turn) {
-    for (Submission each : submissions) {
+    List<Submission> served = new ArrayList<>(submissions);
+    served.removeAll(evaluation.postponed());
+    for (Submission each : served) {
       evaluation
           .answer(each, acknowledgements)
           .ifPresent(answer -> turn.send(each.coordinator(), answer));
     }
     queue.proposer.values.giveBack(heldBytes);
     queue.chosen(proposal.ledger(), repair.isPresent() ? List.of() : archived, turn);
-    queue.won(submissions, repair, turn);
+    queue.won(served, repair, turn);
   }
 
   /// A ballot from a clock far ahead is ignored while the other live voters are a quorum: they

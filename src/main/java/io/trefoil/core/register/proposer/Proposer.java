@@ -46,6 +46,8 @@ public final class Proposer {
   /// For values that are still sent to voters that are slower than a quorum.
   final Allowance lingering;
 
+  final SlowLane slowLane = new SlowLane();
+
   private final Map<Key, KeyQueue> queues = new LinkedHashMap<>();
 
   /// The last keys of which some voter has refused this node's term. Their next round prepares.
@@ -74,6 +76,10 @@ public final class Proposer {
   /// @param waitedMillis how long the message may have waited while this process stood still. Just
   ///   after such a pause, the clock may not show it yet
   public void submitted(Peer from, Submit batch, long waitedMillis, RegisterTurn turn) {
+    if (batch.isRelease()) {
+      queueOf(batch.key()).ifPresent(queue -> queue.release(from.id(), batch.number(), turn));
+      return;
+    }
     Now arrival = turn.now();
     long underWay = Math.max(0, context.clock().wallMillis(arrival) - batch.sentMillis());
     long lost =
@@ -189,6 +195,16 @@ public final class Proposer {
     queueOf(key).ifPresent(queue -> queue.add(new KeyQueue.Repair(newer, ownDeadline(turn)), turn));
   }
 
+  /// Has a round drop the receipts of a key whose time is over.
+  public void dropOldReceipts(Key key, RegisterTurn turn) {
+    queueOf(key).ifPresent(queue -> queue.release(NodeId.NONE, 0, turn));
+  }
+
+  /// The alarm of the [SlowLane].
+  public void slowLaneDue(RegisterTurn turn) {
+    slowLane.due(turn);
+  }
+
   /// The pause of a key is over.
   public void pauseEnded(Key key, RegisterTurn turn) {
     Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.resume(turn));
@@ -207,7 +223,7 @@ public final class Proposer {
   }
 
   void idle(Key key) {
-    queues.remove(key);
+    slowLane.leave(queues.remove(key));
   }
 
   void endTerm(Key key) {

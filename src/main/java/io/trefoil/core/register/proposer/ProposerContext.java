@@ -3,6 +3,7 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.quorum.SettleBatcher;
@@ -24,4 +25,5 @@ public record ProposerContext(
     Replica replica,
     Retention retention,
     RandomGenerator random,
+    Interpreter interpreter,
     Set<Rule> rules) {}

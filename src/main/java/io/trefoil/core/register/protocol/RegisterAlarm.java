@@ -14,6 +14,9 @@ public sealed interface RegisterAlarm {
   /// A proposer that lost a round on this key tries again.
   record PauseEnded(Key key) implements RegisterAlarm {}
 
+  /// Programs that run long begin a rest, or have their next turn.
+  record SlowLaneDue() implements RegisterAlarm {}
+
   /// Time to tell the replicas which ballots every voter holds.
   record SettleDue() implements RegisterAlarm {}
 

@@ -68,6 +68,18 @@ public sealed interface RegisterMessage {
       boolean hasReads)
       implements RegisterMessage {
 
+    /// An empty batch. It says that the replies in the sender's receipt have arrived, and gets no
+    /// answer.
+    public static Submit release(Key key, long number, long sentMillis) {
+      return new Submit(
+          key, number, sentMillis, Request.DEFAULT_TIMEOUT_MILLIS, 0, List.of(), false);
+    }
+
+    /// Whether it is a [#release].
+    public boolean isRelease() {
+      return !hasChanges() && !hasReads;
+    }
+
     /// Whether the batch has changes, be it only in an earlier message.
     public boolean hasChanges() {
       return untilMillis != 0;
@@ -99,7 +111,7 @@ public sealed interface RegisterMessage {
 
   /// Answers a repeated [Submit] for now: the proposer works on it.
   ///
-  /// @param valueBytes the size of the key's value. A large one takes longer
+  /// @param valueBytes it takes about as long as a value of this size needs to travel
   record Delayed(long batch, int valueBytes) implements RegisterMessage {}
 
   /// Tells a replica which voters hold these ballots.

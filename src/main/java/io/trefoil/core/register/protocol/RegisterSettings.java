@@ -1,6 +1,7 @@
 package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.operation.Interpreter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.Set;
 /// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
 /// @param memory how much is kept in memory
 /// @param copies the partitions of which the disk holds a copy
+/// @param interpreter runs the programs of calls
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
     int maxOpenOperations,
@@ -21,6 +23,7 @@ public record RegisterSettings(
     Duration idempotency,
     RegisterMemory memory,
     List<PartitionCopy> copies,
+    Interpreter interpreter,
     Set<Rule> rules) {
 
   /// How many operations are kept open unless an operator says otherwise.

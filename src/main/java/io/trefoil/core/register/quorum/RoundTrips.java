@@ -104,9 +104,12 @@ public final class RoundTrips {
 
   /// Whether a request sets an expiry, and this node cannot tell the time for it (!).
   public boolean lacksTimeFor(Request request, Now now) {
-    return request.ttlMillis() != 0
-        && !clock.knowsTime(now)
-        && rules.contains(Rule.EXPIRE_BY_AGREED_TIME);
+    return request.ttlMillis() != 0 && lacksTime(now);
+  }
+
+  /// Whether this node cannot tell the time.
+  public boolean lacksTime(Now now) {
+    return !clock.knowsTime(now) && rules.contains(Rule.EXPIRE_BY_AGREED_TIME);
   }
 
   private Optional<RoundTrip> find(RoundId id) {

@@ -6,6 +6,7 @@ import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.proposer.Proposer;
@@ -14,9 +15,9 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedSet;
+import java.util.Map;
 
 /// Removes orphans: registers without a value that would otherwise stay for ever. These are
 /// - tombstones of an earlier epoch,
@@ -25,6 +26,8 @@ import java.util.SequencedSet;
 /// - promises for keys that were never written.
 ///
 /// Each is written again as a tombstone, and then collected like any other.
+///
+/// Large replies that their coordinator never released are orphans, too. A round drops them.
 ///
 /// Orphans are found when a copy is read from end to end: after each change of the voters, and with
 /// each scrub. All voters hold a tombstone, so only the first of them rewrites it. A promise is
@@ -45,7 +48,9 @@ public final class OrphanSweeper {
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Proposer proposer;
-  private final SequencedSet<Key> found = new LinkedHashSet<>();
+
+  /// The keys, and whether each has a value.
+  private final Map<Key, Boolean> found = new LinkedHashMap<>();
 
   public OrphanSweeper(
       NodeId self, ClusterDirectory directory, HybridClock clock, Proposer proposer) {
@@ -65,7 +70,7 @@ public final class OrphanSweeper {
                 registers.stream()
                     .filter(stored -> isOrphan(stored, set, now))
                     .limit(CAPACITY - found.size())
-                    .forEach(stored -> found.add(stored.key())));
+                    .forEach(stored -> found.put(stored.key(), hasValue(stored.register()))));
   }
 
   private boolean isOrphan(StoredRegister stored, ReplicaSet set, Now now) {
@@ -73,10 +78,22 @@ public final class OrphanSweeper {
     if (register.record().isEmpty()) {
       return isOld(register.promised(), now);
     }
-    return register.record().get().value().isEmpty()
-        && !ArchiveRow.isRow(stored.key())
+    if (hasValue(register)) {
+      return set.all().getFirst().equals(self)
+          && register.ledger().receipts().stream().anyMatch(each -> isOrphan(each, now));
+    }
+    return !ArchiveRow.isRow(stored.key())
         && set.all().getFirst().equals(self)
         && (register.accepted().epoch() != set.epoch() || isOld(register.accepted(), now));
+  }
+
+  private boolean isOrphan(Receipt receipt, Now now) {
+    return clock.wallMillis(now) - receipt.untilMillis() > OLD.toMillis()
+        && Receipt.areLarge(receipt.results());
+  }
+
+  private static boolean hasValue(Register register) {
+    return register.record().filter(record -> record.value().isPresent()).isPresent();
   }
 
   private boolean isOld(Ballot ballot, Now now) {
@@ -85,11 +102,16 @@ public final class OrphanSweeper {
 
   /// Rewrites the next ones.
   public void due(RegisterTurn turn) {
-    Iterator<Key> next = found.iterator();
+    Iterator<Key> next = found.keySet().iterator();
     for (int written = 0; written < AT_ONCE && next.hasNext(); written++) {
       Key key = next.next();
+      boolean hasValue = found.get(key);
       next.remove();
-      proposer.rewrite(key, turn);
+      if (hasValue) {
+        proposer.dropOldReceipts(key, turn);
+      } else {
+        proposer.rewrite(key, turn);
+      }
     }
   }
 }

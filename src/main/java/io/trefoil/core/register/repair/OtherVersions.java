@@ -2,6 +2,7 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
@@ -40,7 +41,11 @@ public final class OtherVersions {
     Request put =
         Request.of(
             new Operation.Put(each.value().place(), record.value().orElseThrow(), condition));
-    long left = Math.max(1, record.expiresAtMillis() - clock.wallMillis(turn.now()));
+    long left =
+        Math.clamp(
+            record.expiresAtMillis() - clock.wallMillis(turn.now()),
+            1,
+            HybridTimestamp.LAST_MILLIS);
     coordinator.run(
         record.expiresAtMillis() == 0 ? put : put.expiringAfter(left),
         (outcome, later) -> written(each, outcome, later),

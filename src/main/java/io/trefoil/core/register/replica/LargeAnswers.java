@@ -5,6 +5,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
@@ -33,6 +34,7 @@ final class LargeAnswers {
   /// @param record the one in the answer
   void send(Peer to, Answer answer, Optional<Record> record, RegisterTurn turn) {
     int bytes = record.isPresent() ? record.get().valueBytes() : 0;
+    bytes += answer instanceof RegisterMessage.Promised promise ? promise.ledger().replyBytes() : 0;
     long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();
     if (transferNanos < AnswerTimes.LEAST_NANOS
         || isDue(new Question(to.id(), answer.roundId()), transferNanos, turn.nanos())) {

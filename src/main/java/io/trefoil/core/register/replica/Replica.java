@@ -6,7 +6,6 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Ledger;
@@ -137,7 +136,7 @@ public final class Replica {
       case Archive outcomes -> archive.store(from.peer(), outcomes, turn);
       case Recall recall -> archive.recall(from.peer(), recall, turn);
       case Ask _ when entry.isEmpty() -> {
-        int bytes = ask instanceof Accept accept ? accept.proposal().record().valueBytes() : 0;
+        int bytes = ask instanceof Accept accept ? accept.proposal().payloadBytes() : 0;
         store.load(
             location.partition(), location.key(), bytes, later -> asked(from, ask, later), turn);
       }
@@ -308,7 +307,7 @@ public final class Replica {
   private boolean isNeeded(Record record, Now now) {
     return record.value().isPresent()
         && (record.expiresAtMillis() == 0
-            || clock.wallMillis(now) < record.expiresAtMillis() + EXPIRY_GRACE.toMillis());
+            || clock.wallMillis(now) - EXPIRY_GRACE.toMillis() < record.expiresAtMillis());
   }
 
   private void collect(Entry entry, Ballot ballot, RegisterTurn turn) {
@@ -401,7 +400,7 @@ public final class Replica {
     }
     Ledger known = entry.latest.ledger();
     retention.learn(entry.key, known, proposal.ledger(), turn.now());
-    pending.add(entry.partition, entry.key, proposal.ballot(), record.valueBytes(), turn.now());
+    pending.add(entry.partition, entry.key, proposal.ballot(), proposal.payloadBytes(), turn.now());
     store.persist(
         entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);
     store.resize(entry);
@@ -427,7 +426,7 @@ public final class Replica {
     Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
     long nanos = turn.nanos() - sinceNanos;
     for (int i = 0; i < receipt.kinds().size(); i++) {
-      boolean isDone = receipt.results().get(i) instanceof ChangeResult.Written;
+      boolean isDone = receipt.results().get(i).isSuccess();
       turn.announce(
           new Event.ReplicaServed(
               receipt.kinds().get(i), entry.key, entry.partition, isDone, written, nanos));
