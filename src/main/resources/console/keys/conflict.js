@@ -24,7 +24,7 @@ export function conflictView({ theirs, mine, base }) {
     ${facts(theirs)} ${guard([theirs, mine], () => difference(theirs.bytes, mine))}
     <details>
       <summary>The whole stored value</summary>
-      <value-view .bytes=${theirs.bytes}></value-view>
+      <value-view .bytes=${theirs.bytes} .type=${theirs.type}></value-view>
     </details>`;
 }
 

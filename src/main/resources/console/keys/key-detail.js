@@ -86,7 +86,7 @@ class KeyDetail extends View {
         ${this.#ringLink()}
       </div>
       ${facts(value)}
-      <value-view .bytes=${value.bytes}></value-view>
+      <value-view .bytes=${value.bytes} .type=${value.type}></value-view>
       <small class="muted">ETag <code>${value.etag}</code></small>`;
   }
 

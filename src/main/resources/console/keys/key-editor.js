@@ -4,6 +4,7 @@ import { bytes } from "../shared/format.js";
 import { notice } from "../shared/parts.js";
 import { View } from "../shared/view.js";
 import { isJson } from "./bytes.js";
+import { kindOf, rowsOf } from "./collection.js";
 import { conflictView } from "./conflict.js";
 import { expiryField } from "./expiry-field.js";
 import { keyName, splitForInput } from "./names.js";
@@ -174,6 +175,9 @@ class KeyEditor extends View {
   }
 
   async #write(draft) {
+    const kind = kindOf(draft.type);
+    // This throws if Redis clients could not read the collection.
+    if (kind) rowsOf(kind, draft.bytes());
     try {
       await save(draft);
       this.#end("written");

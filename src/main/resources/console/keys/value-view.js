@@ -1,25 +1,37 @@
 import { html } from "lit";
-import { count } from "../shared/format.js";
+import { count, plural } from "../shared/format.js";
 import { icon } from "../shared/icons.js";
+import { notice } from "../shared/parts.js";
 import { View } from "../shared/view.js";
 import { hexDump, indentJson, isJson, toText } from "./bytes.js";
+import { collectionTable, kindOf, rowsOf } from "./collection.js";
 
 /** How much is shown at a time, so that a mebibyte does not freeze the page. */
-const PART = { characters: 65_536, tokens: 8192, bytes: 8192 };
+const PART = { characters: 65_536, tokens: 8192, bytes: 8192, rows: 200 };
 const narrow = matchMedia("(width < 720px)");
 
-/** Shows `bytes` as text, formatted JSON or hex. The media type has no say: nothing is run. */
+/**
+ * Shows `bytes` as text, formatted JSON or hex; also as a table, if the media `type` is that of a
+ * collection. Nothing is run, whatever the type.
+ */
 class ValueView extends View {
-  static properties = { bytes: {}, wanted: { state: true }, index: { state: true } };
+  static properties = { bytes: {}, type: {}, wanted: { state: true }, index: { state: true } };
 
   /** For each form that fits the bytes, the best first: what cuts them into parts. */
   #forms;
   #form;
   #parts;
+  /** Of a collection: its kind and size, or its flaw. */
+  #heading;
 
   willUpdate(changed) {
-    if (changed.has("bytes")) this.#forms = formsOf(this.bytes);
-    if (changed.has("bytes") || changed.has("wanted")) {
+    const isNew = changed.has("bytes") || changed.has("type");
+    if (isNew) {
+      const { heading, ...table } = asCollection(kindOf(this.type), this.bytes);
+      this.#heading = heading;
+      this.#forms = { ...table, ...formsOf(this.bytes) };
+    }
+    if (isNew || changed.has("wanted")) {
       this.#form = this.#forms[this.wanted] ? this.wanted : Object.keys(this.#forms)[0];
       this.#parts = this.#forms[this.#form]();
     }
@@ -27,19 +39,27 @@ class ValueView extends View {
   }
 
   updated(changed) {
-    if (changed.has("index") || changed.has("wanted")) this.querySelector("pre")?.scrollTo(0, 0);
+    if (changed.has("index") || changed.has("wanted")) this.querySelector(".value")?.scrollTo(0, 0);
   }
 
   render() {
-    if (!this.bytes.length) return html`<p class="value muted">The value is empty.</p>`;
+    if (!this.bytes.length)
+      return html`${this.#heading}
+        <p class="value muted">The value is empty.</p>`;
     const content = this.#parts[this.index]();
-    return html`<div class="list-head">
+    const forms = [...(this.#heading ? ["Table"] : []), "Text", "JSON", "Hex"];
+    return html`${this.#heading}
+      <div class="list-head">
         <div class="segmented" role="group" aria-label="Show as">
-          ${["Text", "JSON", "Hex"].map((form) => html`<button type="button" aria-pressed=${form === this.#form} ?disabled=${!this.#forms[form]} @click=${() => (this.wanted = form)}>${form}</button>`)}
+          ${forms.map((form) => html`<button type="button" aria-pressed=${form === this.#form} ?disabled=${!this.#forms[form]} @click=${() => (this.wanted = form)}>${form}</button>`)}
         </div>
         ${this.#parts.length > 1 ? this.#pager(this.#parts.length) : null}
       </div>
-      <pre class="value" data-form=${this.#form} tabindex="0">${content}</pre>`;
+      ${
+        this.#form === "Table"
+          ? html`<div class="value collection" tabindex="0">${content}</div>`
+          : html`<pre class="value" data-form=${this.#form} tabindex="0">${content}</pre>`
+      }`;
   }
 
   #pager(parts) {
@@ -53,6 +73,19 @@ class ValueView extends View {
         ${icon("right")}
       </button>
     </div>`;
+  }
+}
+
+function asCollection(kind, bytes) {
+  if (!kind) return {};
+  try {
+    const rows = rowsOf(kind, bytes);
+    return {
+      heading: html`<h3>A ${kind.name} with ${plural(rows.length, kind.unit)}</h3>`,
+      Table: () => cut(rows, PART.rows, (part) => collectionTable(kind, part)),
+    };
+  } catch (error) {
+    return { heading: notice("warning", `${error.message} Redis clients get an error.`) };
   }
 }
 

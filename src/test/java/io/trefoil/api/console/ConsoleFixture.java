@@ -10,6 +10,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.ScreenshotCaret;
 import io.restassured.RestAssured;
+import io.restassured.config.EncoderConfig;
 import io.restassured.specification.RequestSpecification;
 import io.trefoil.Chromium;
 import io.trefoil.WaitLimit;
@@ -119,7 +120,7 @@ final class ConsoleFixture implements AutoCloseable {
             () ->
                 api()
                     .queryParam("key", key)
-                    .contentType(type)
+                    .config(RestAssured.config().encoderConfig(EncoderConfig.encoderConfig().appendDefaultContentCharsetToContentTypeIfUndefined(false))).contentType(type)
                     .body(value.getBytes(UTF_8))
                     .put("/v1/kv"),
             answer -> answer.statusCode() / 100 == 2);

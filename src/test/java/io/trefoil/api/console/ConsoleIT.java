@@ -101,6 +101,11 @@ class ConsoleIT {
   }
 
   @Test
+  void collectionsAreTablesAndStayWellFormed() {
+    CollectionViewSteps.collectionsAreTablesAndStayWellFormed(console);
+  }
+
+  @Test
   void aMebibyteGoesUpAndComesDown() throws IOException {
     KeysSteps.aMebibyteGoesUpAndComesDown(console);
   }

@@ -156,16 +156,16 @@ final class KeysSteps {
         }""");
   }
 
-  private static void press(Page page, String name) {
+  static void press(Page page, String name) {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true))
         .click();
   }
 
-  private static String routeOf(String key) {
+  static String routeOf(String key) {
     return "#/keys?key=" + URLEncoder.encode(key, UTF_8);
   }
 
-  private static Response stored(ConsoleFixture console, String key) {
+  static Response stored(ConsoleFixture console, String key) {
     return await()
         .until(
             () -> console.api().queryParam("key", key).get("/v1/kv"),
