@@ -16,7 +16,7 @@ public enum KeyType {
   private static final List<KeyType> COLLECTIONS = List.of(HASH, LIST, SET, ZSET);
 
   private final String label = name().toLowerCase(Locale.ROOT);
-  private final String contentType = "application/vnd.trefoil." + label;
+  private final String contentType = "application/vnd.trefoil." + label + "+json";
 
   /// The type of a value with this content type.
   public static KeyType of(String contentType) {

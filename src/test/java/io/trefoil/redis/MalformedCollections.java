@@ -31,6 +31,10 @@ public final class MalformedCollections {
         hash [["a","b"],["a","c"]]
         zset [["a","NaN"]]
         zset [["a","1"],["a","2"]]
-        """.lines().map(line -> line.split(" ", 2)).map(parts -> new Flawed(parts[0], parts[1])).toList();
+        """
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .map(parts -> new Flawed(parts[0], parts[1]))
+        .toList();
   }
 }

@@ -11,6 +11,10 @@ import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.command.ExpiryCommands;
 import io.trefoil.redis.command.GenericCommands;
+import io.trefoil.redis.command.HashCommands;
+import io.trefoil.redis.command.ListCommands;
+import io.trefoil.redis.command.SetCommands;
+import io.trefoil.redis.command.SortedSetCommands;
 import io.trefoil.redis.command.StringCommands;
 import io.trefoil.wire.proto.RedisProto;
 import java.util.ArrayList;
@@ -31,7 +35,15 @@ public record Program(
 
   /// All commands that a program can have.
   public static final CommandTable COMMANDS =
-      new CommandTable(List.of(StringCommands.ALL, GenericCommands.ALL, ExpiryCommands.ALL));
+      new CommandTable(
+          List.of(
+              StringCommands.ALL,
+              GenericCommands.ALL,
+              ExpiryCommands.ALL,
+              HashCommands.ALL,
+              ListCommands.ALL,
+              SetCommands.ALL,
+              SortedSetCommands.ALL));
 
   /// The most bytes of all replies of a program that may write, which travel between nodes: the
   /// largest value and a little more.

@@ -12,8 +12,10 @@ import io.trefoil.redis.MalformedCollections;
 
 /// How the console shows and edits the collections of Redis clients.
 final class CollectionViewSteps {
-  private static final String HASH = """
-      [["user","<b>ada</b>"],["cart",{"base64":"rO0ABQ=="}],["two\\nlines",""],["note","%s"]]""".formatted("ab".repeat(5000));
+  private static final String HASH =
+      """
+      [["user","<b>ada</b>"],["cart",{"base64":"rO0ABQ=="}],["two\\nlines",""],["note","%s"]]"""
+          .formatted("ab".repeat(5000));
 
   private CollectionViewSteps() {}
 
@@ -39,7 +41,11 @@ final class CollectionViewSteps {
 
     show(console, page, "hash", HASH);
     String start = "ab".repeat(150) + " … 10,000 bytes in all";
-    assertThat(cells).hasText(new String[] {"user", "<b>ada</b>", "cart", "hex ac ed 00 05", "twoLFlines", "empty", "note", start});
+    assertThat(cells)
+        .hasText(
+            new String[] {
+              "user", "<b>ada</b>", "cart", "hex ac ed 00 05", "twoLFlines", "empty", "note", start
+            });
     console.check(page, "keys-hash");
     console.checkDarkPhone(page, "keys-hash");
     onlyAWellFormedEditIsSaved(console, page);

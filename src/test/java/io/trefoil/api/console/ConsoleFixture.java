@@ -120,7 +120,12 @@ final class ConsoleFixture implements AutoCloseable {
             () ->
                 api()
                     .queryParam("key", key)
-                    .config(RestAssured.config().encoderConfig(EncoderConfig.encoderConfig().appendDefaultContentCharsetToContentTypeIfUndefined(false))).contentType(type)
+                    .config(
+                        RestAssured.config()
+                            .encoderConfig(
+                                EncoderConfig.encoderConfig()
+                                    .appendDefaultContentCharsetToContentTypeIfUndefined(false)))
+                    .contentType(type)
                     .body(value.getBytes(UTF_8))
                     .put("/v1/kv"),
             answer -> answer.statusCode() / 100 == 2);
