@@ -45,6 +45,15 @@ public final class ErrorReplies {
     };
   }
 
+  /// The failure of a command whose earlier steps may have written.
+  ///
+  /// @param state a sentence that says what they may have left
+  public static ProblemException partlyDone(String state, Throwable cause) {
+    String why = of(cause).text().split(" ", 2)[1];
+    return new ProblemException(
+        Problem.of(ProblemKind.OUTCOME_UNKNOWN, state + " The step that failed: " + why));
+  }
+
   /// Whether a failure is a problem of this kind.
   public static boolean is(Throwable failure, ProblemKind kind) {
     return failure instanceof ProblemException known && known.problem().kind() == kind;

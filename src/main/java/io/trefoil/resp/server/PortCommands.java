@@ -15,6 +15,7 @@ import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.resp.connection.ConnectionCommands;
 import io.trefoil.resp.connection.NotOffered;
 import io.trefoil.resp.connection.ServerCommands;
+import io.trefoil.resp.keyspace.KeyspaceCommands;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class PortCommands {
   /// Fills the table. A later command replaces an earlier one of the same name.
   public PortCommands() {
     add(Program.COMMANDS.all().stream().map(PortCommands::onOneKey).toList());
+    add(KeyspaceCommands.commands());
     add(RespTransaction.commands());
     add(ConnectionCommands.commands());
     add(new ServerCommands(byName).commands());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -39,5 +40,32 @@ class RespIT {
   @Test
   void theClientOfQuarkusWorks() {
     cluster.fromEmpty(new LibrarySteps(cluster)::quarkus);
+  }
+
+  @Test
+  void commandsOnSeveralKeysWorkKeyByKey() {
+    cluster.fromEmpty(new KeyspaceSteps(cluster)::severalKeys);
+  }
+
+  @Test
+  void aMissingRightForOneKeyLeavesAllUnchanged() {
+    cluster.fromEmpty(new KeyspaceSteps(cluster)::prefixes);
+  }
+
+  @Test
+  void aReaderScansThroughAllNodesAndNobodySeesItsCursors() {
+    cluster.fromEmpty(new KeyspaceSteps(cluster)::scan);
+  }
+
+  @Test
+  void backupsHaveEscapedKeysAndLongExpiries(@TempDir Path folder) {
+    cluster.fromEmpty(() -> new KeyspaceSteps(cluster).backup(folder));
+  }
+
+  /// The last one, because it leaves a node dead.
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void killedNodesLoseNoIncrementAndGiveNoLockTwice() throws Exception {
+    new FailoverSteps(cluster).run();
   }
 }
