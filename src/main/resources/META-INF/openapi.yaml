@@ -1531,6 +1531,9 @@ components:
         base64: {type: string, description: 'The new value, as base64, in place of `value`.'}
         contentType: {type: string, description: The media type of the value.}
         ttl: {type: string, description: 'How long the value lives, as in `Trefoil-TTL`.'}
+        timeLeft:
+          type: string
+          description: For PUT of a copy, in place of `ttl`. It may be above `trefoil.limits.ttl`.
         add: {type: integer, format: int64, description: 'With POST, the number to add.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
         ifMatch: {type: string, description: '`*`, or the version that the key must have.'}

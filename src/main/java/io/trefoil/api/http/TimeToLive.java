@@ -22,8 +22,7 @@ public final class TimeToLive {
   /// @param most the longest time that is allowed
   /// @throws ProblemException if the text is malformed, or the time too short or too long
   public static long parseMillis(String name, String text, Duration most) {
-    Matcher form = FORM.matcher(text);
-    long millis = form.matches() ? Long.parseLong(form.group(1)) * unitMillis(form.group(2)) : 0;
+    long millis = millisOrZero(text);
     if (millis < LEAST.toMillis() || millis > most.toMillis()) {
       throw ProblemException.badRequest(
           ("%s is '%s'; it must be %d ms to %d s (trefoil.limits.ttl), as a whole number with ms,"
@@ -33,11 +32,27 @@ public final class TimeToLive {
     return millis;
   }
 
+  /// The same without a longest time.
+  public static long parseMillis(String name, String text) {
+    long millis = millisOrZero(text);
+    if (millis < LEAST.toMillis()) {
+      throw ProblemException.badRequest(
+          "%s is '%s'; it must be at least %d ms, as up to 11 digits with ms, s, m, h or d."
+              .formatted(name, text, LEAST.toMillis()));
+    }
+    return millis;
+  }
+
   /// As [#parseMillis], but the text may also be `never`, which is 0.
   public static long parseMillisOrNever(String name, String text, Duration most) {
     return text.equals("never")
         ? 0
         : parseMillis(name + ", which may also be 'never',", text, most);
+  }
+
+  private static long millisOrZero(String text) {
+    Matcher form = FORM.matcher(text);
+    return form.matches() ? Long.parseLong(form.group(1)) * unitMillis(form.group(2)) : 0;
   }
 
   private static long unitMillis(String unit) {

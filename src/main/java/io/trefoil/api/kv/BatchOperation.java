@@ -35,6 +35,7 @@ record BatchOperation(Method method, Condition condition, Request request) {
   private static final String IF_MATCH = "ifMatch";
   private static final String IF_NONE_MATCH = "ifNoneMatch";
   private static final String TTL = "ttl";
+  private static final String TIME_LEFT = "timeLeft";
   private static final String ADD = "add";
   private static final String EXPIRE = "expire";
   private static final String IDEMPOTENCY_KEY = "idempotencyKey";
@@ -61,6 +62,7 @@ record BatchOperation(Method method, Condition condition, Request request) {
           ValueJson.BASE64,
           ValueJson.CONTENT_TYPE,
           TTL,
+          TIME_LEFT,
           IDEMPOTENCY_KEY,
           IF_MATCH,
           IF_NONE_MATCH);
@@ -124,6 +126,14 @@ record BatchOperation(Method method, Condition condition, Request request) {
   }
 
   private static long ttlOf(JsonBody fields, Duration most) {
+    Optional<String> left = fields.optionalText(TIME_LEFT);
+    if (left.isPresent()) {
+      if (fields.optionalText(TTL).isPresent()) {
+        throw ProblemException.badRequest(
+            "The operation takes only one of the fields ttl and timeLeft.");
+      }
+      return TimeToLive.parseMillis("The field timeLeft", left.get());
+    }
     Optional<String> expire = fields.optionalText(EXPIRE);
     if (expire.isPresent()) {
       return TimeToLive.parseMillisOrNever("The field expire", expire.get(), most);

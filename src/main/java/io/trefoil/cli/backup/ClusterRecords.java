@@ -191,7 +191,7 @@ public final class ClusterRecords {
             .put("contentType", saved.contentType());
     return saved.expiresAtMillis() == 0
         ? operation
-        : operation.put("ttl", TimeLeft.until(saved.expiresAtMillis()));
+        : operation.put("timeLeft", TimeLeft.until(saved.expiresAtMillis()));
   }
 
   private List<KeyResult> run(List<ObjectNode> operations) {

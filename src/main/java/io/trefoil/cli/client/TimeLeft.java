@@ -1,21 +1,29 @@
 package io.trefoil.cli.client;
 
+import java.time.Duration;
+
 /// Copies keep the moment when they expire, but a node takes only a time to live.
 public final class TimeLeft {
 
-  /// A store takes no shorter `ttl`.
+  /// A store takes no shorter time.
   public static final long LEAST_MILLIS = 100;
 
-  /// From here on a `ttl` is written in seconds.
-  private static final long LONG_MILLIS = 10_000_000_000L;
+  /// The largest number that a node takes before a unit.
+  private static final long LARGEST = 99_999_999_999L;
 
   private TimeLeft() {}
 
-  /// The time until a moment, as `ttl` of an operation.
+  /// The time until a moment, as `timeLeft` of an operation.
   ///
   /// @param millis the moment, in milliseconds since 1970
   public static String until(long millis) {
     long left = Math.max(LEAST_MILLIS, millis - System.currentTimeMillis());
-    return left < LONG_MILLIS ? left + "ms" : left / 1000 + "s";
+    if (left <= LARGEST) {
+      return left + "ms";
+    }
+    Duration time = Duration.ofMillis(left);
+    return time.toSeconds() <= LARGEST
+        ? time.toSeconds() + "s"
+        : Math.min(time.toDays(), LARGEST) + "d";
   }
 }

@@ -56,8 +56,9 @@ public final class RecordSteps {
               .expires()
               .map(Instant::toEpochMilli)
               .map(TimeLeft::until)
-              .or(() -> ttl)
-              .ifPresent(time -> operation.put("ttl", time));
+              .ifPresentOrElse(
+                  left -> operation.put("timeLeft", left),
+                  () -> ttl.ifPresent(time -> operation.put("ttl", time)));
           return operation;
         },
         (_, result) ->

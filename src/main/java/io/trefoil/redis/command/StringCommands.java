@@ -93,12 +93,12 @@ public final class StringCommands {
 
   private static Reply getAndExpire(Slot slot, Arguments arguments) {
     StringOptions options = new StringOptions(arguments, StringOptions.OF_GETEX);
+    Optional<Long> time = options.time(slot);
     Optional<Bytes> value = slot.string();
     if (options.persists()) {
       slot.persist();
-    } else if (value.isPresent()) {
-      options.time(slot).ifPresent(slot::expireAt);
     }
+    time.ifPresent(slot::expireAt);
     return Reply.of(value);
   }
 

@@ -88,6 +88,16 @@ class BatchTest extends ApiTest {
     assertEquals(2, node.requests().size());
   }
 
+  @Test
+  void onlyACopyMayOutliveTheLongestTimeToLive() {
+    batch(
+            operation("PUT", "a").put("value", "1").put("timeLeft", "366d"),
+            operation("PUT", "a").put("value", "1").put("ttl", "366d"),
+            operation("PUT", "a").put("value", "1").put("timeLeft", "0s"),
+            operation("PUT", "a").put("value", "1").put("timeLeft", "1d").put("ttl", "1d"))
+        .body("outcomes.status", contains(204, 400, 400, 400));
+  }
+
   /// It becomes a header of later answers.
   @ParameterizedTest
   @ValueSource(strings = {"text/caf\u00e9", "text/plain\r\nSet-Cookie: a", "LONG"})

@@ -33,6 +33,11 @@ class RespIT {
   }
 
   @Test
+  void aBackupRestoresAnyExpiry(@TempDir Path folder) {
+    cluster.fromEmpty(() -> new LongExpirySteps(cluster).restore(folder));
+  }
+
+  @Test
   void lettuceWorks() {
     cluster.fromEmpty(new LibrarySteps(cluster)::lettuce);
   }

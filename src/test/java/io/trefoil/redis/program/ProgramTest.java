@@ -50,7 +50,8 @@ class ProgramTest {
       SET k a PX 9223372036854775807; EXISTS k | -ERR invalid expire time in 'set' command :0
       SET k a EX 1 KEEPTTL; SET k a NX XX | -ERR syntax error -ERR syntax error
       INCR k; INCRBY k 9223372036854775807 | :1 -ERR increment or decrement would overflow
-      MSET k a k | -ERR wrong number of arguments for 'mset' command
+      GETEX k EX 0 | -ERR invalid expire time in 'getex' command
+          MSET k a k | -ERR wrong number of arguments for 'mset' command
       DEL k other | -CROSSSLOT only commands on one key are atomic together
       """)
   void commandsReplyInOrder(String commands, String replies) {
