@@ -91,7 +91,7 @@ class KeyServiceTest {
     assertEquals(READS, answers.size());
   }
 
-  private static TrefoilSettings defaults() {
+  static TrefoilSettings defaults() {
     return new SmallRyeConfigBuilder()
         .addDefaultInterceptors()
         .withConverter(Duration.class, 200, new DurationConverter())

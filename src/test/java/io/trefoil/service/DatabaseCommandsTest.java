@@ -1,0 +1,178 @@
+package io.trefoil.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Metrics;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.WaitLimit;
+import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Reply;
+import io.trefoil.resp.ErrorReplies;
+import io.trefoil.resp.PlanRun;
+import io.trefoil.resp.PortCommand;
+import io.trefoil.resp.Session;
+import io.trefoil.resp.SessionServices;
+import io.trefoil.resp.keyspace.KeyspaceCommands;
+import io.trefoil.runtime.ScriptedFacades;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.view.KeysView;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The commands on all keys of a database, with the real service and a node that fails on demand.
+class DatabaseCommandsTest {
+
+  private static final Outcome.Reason NO_QUORUM = new Outcome.Reason.NoQuorum(List.of());
+  private static final Record RECORD =
+      Record.of(
+          new Version(new Ballot(1, HybridTimestamp.ofMillis(1), new NodeId(1), 0)),
+          Value.of(new byte[0]));
+
+  private final Vertx vertx = Vertx.vertx();
+  private final List<Meter> meters = Metrics.globalRegistry.getMeters();
+  private final ClientMemory memory = ClientMemory.of(256 << 20, System::nanoTime);
+  private final NavigableSet<Key> keys = new ConcurrentSkipListSet<>();
+  private final AtomicInteger pagesLeft = new AtomicInteger(Integer.MAX_VALUE);
+  private Function<Key, Outcome> write = this::delete;
+  private Session session;
+
+  @BeforeEach
+  void connect() {
+    TrefoilSettings settings = KeyServiceTest.defaults();
+    var node =
+        ScriptedFacades.listing(vertx, this::page, each -> write.apply(each.operation().key()));
+    var log = new AccessLog();
+    var service = new KeyService(node, vertx, memory, settings);
+    var tokens = new Authenticator(settings, log);
+    var services = new SessionServices(service, memory, settings, tokens, null, log);
+    session = new Session(services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"));
+  }
+
+  @AfterEach
+  void close() {
+    vertx.close();
+    Metrics.globalRegistry.getMeters().stream()
+        .filter(meter -> !meters.contains(meter))
+        .forEach(Metrics.globalRegistry::remove);
+    assertEquals(0, memory.answers().used() + memory.reads().used());
+  }
+
+  @Test
+  void byDefaultTheKeysOfHttpClientsAreNotFlushed() {
+    fill(0, 3);
+    assertError("FLUSHDB", "ERR .*trefoil.resp.flush-all.*");
+    assertError("RENAME 1 new", "CROSSSLOT .*several-keys.*");
+    assertError("MSET a 1 b 2", "CROSSSLOT .*several-keys.*");
+    fill(10, 2);
+    fill(1, 600);
+    assertError("FLUSHALL ASYNC", "ERR .*trefoil.resp.flush-all.*");
+    assertError("FLUSHDB SYNC ASYNC", "ERR syntax error");
+    assertEquals(605, keys.size());
+
+    assertEquals(Reply.OK, run("FLUSHDB async"));
+    assertEquals(5, keys.size());
+  }
+
+  @Test
+  void aListingThatBreaksOffIsAnError() {
+    fill(1, 5_000);
+    for (String command : List.of("KEYS *", "DBSIZE", "FLUSHDB")) {
+      pagesLeft.set(1);
+      assertError(command, (command.equals("FLUSHDB") ? "UNKNOWN" : "TRYAGAIN") + " .*replicas.*");
+    }
+    assertError("SCAN 0", "TRYAGAIN .*");
+    assertError("FLUSHDB", "TRYAGAIN .*");
+  }
+
+  @Test
+  void aFailedWriteIsUnknownOnlyIfKeysMayBeGone() {
+    fill(1, 300);
+    write = _ -> new Outcome.NotDone(NO_QUORUM);
+    assertError("FLUSHDB", "TRYAGAIN .*");
+    write = _ -> new Outcome.Unknown(NO_QUORUM);
+    assertError("FLUSHDB", "UNKNOWN .*");
+    assertError("SCAN 0", "TRYAGAIN .*");
+    write = key -> key.equals(keys.first()) ? new Outcome.NotDone(NO_QUORUM) : delete(key);
+    assertError("FLUSHDB", "UNKNOWN .*");
+  }
+
+  @Test
+  void manyKeysAreNeitherHeldAtOnceNorReadWithoutNeed() {
+    fill(0, 3);
+    fill(1, 130_000);
+    assertEquals(Reply.of(130_000), run("DBSIZE"));
+    assertError("KEYS *", "ERR too many keys .* use SCAN");
+
+    pagesLeft.set(1);
+    assertEquals(Reply.array(Reply.of("99999")), run("KEYS 99999*"));
+    pagesLeft.set(3);
+    session.select(0);
+    assertEquals(Reply.of(3), run("DBSIZE"));
+  }
+
+  private void fill(int database, int count) {
+    session.select(database);
+    IntStream.range(0, count).forEach(i -> keys.add(session.stored(Bytes.of(i))));
+  }
+
+  private void assertError(String line, String pattern) {
+    String error = ErrorReplies.of(assertThrows(RuntimeException.class, () -> run(line))).text();
+    assertTrue(error.matches(pattern), line + ": " + error);
+  }
+
+  private Reply run(String line) {
+    List<Bytes> words = Stream.of(line.split(" ")).map(Bytes::of).toList();
+    var named =
+        KeyspaceCommands.commands().stream().filter(each -> words.getFirst().is(each.name()));
+    Uni<Reply> reply =
+        switch (named.findFirst().orElseThrow().body()) {
+          case PortCommand.Alone alone -> alone.function().apply(session, words);
+          case PortCommand.Planned planned ->
+              planned.function().apply(session, words).chain(plan -> PlanRun.of(session, plan));
+        };
+    return reply.await().atMost(WaitLimit.LONGEST);
+  }
+
+  private Outcome delete(Key key) {
+    keys.remove(key);
+    return new Outcome.Done(RECORD.version(), 2);
+  }
+
+  private KeysView page(Selection.ByKey asked) {
+    if (pagesLeft.decrementAndGet() < 0) {
+      return KeysView.failed(1, NO_QUORUM);
+    }
+    List<ListedKey> page =
+        asked.after().map(key -> keys.tailSet(key, false)).orElse(keys).stream()
+            .filter(key -> key.text().startsWith(asked.scope().level().prefix()))
+            .limit(asked.most())
+            .map(key -> ListedKey.of(key, RECORD))
+            .toList();
+    Optional<Key> next = page.stream().skip(asked.most() - 1).map(ListedKey::key).findFirst();
+    return new KeysView(1, Optional.empty(), page, next);
+  }
+}
