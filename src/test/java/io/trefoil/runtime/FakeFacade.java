@@ -20,6 +20,7 @@ import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
+import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
@@ -350,7 +351,13 @@ public class FakeFacade extends NodeFacade {
   private Outcome apply(Request request) {
     Optional<Record> current = Optional.ofNullable(records.get(request.operation().key()));
     return switch (request.operation()) {
-      case Get _ -> new Found(current);
+      case Get _ -> new Found(current, MILLIS);
+      case Operation.Call call when call.condition().holdsFor(current, MILLIS) ->
+          store(
+              call.key(),
+              new ProgramInterpreter()
+                  .run(call.program(), current, MILLIS, Long.MAX_VALUE)
+                  .update());
       case Operation.Change change when change.condition().holdsFor(current, MILLIS) ->
           store(
               change.key(),
@@ -368,7 +375,7 @@ public class FakeFacade extends NodeFacade {
       case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
         if (value.isEmpty()) {
           records.remove(key);
-          yield new Done(draw(), 3);
+          yield new Done(draw(), 3, reply);
         }
         records.put(key, new Record(draw(), value, expiresAtMillis));
         yield new Done(records.get(key).version(), 2, reply);

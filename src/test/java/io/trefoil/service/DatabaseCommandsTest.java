@@ -32,6 +32,7 @@ import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -62,7 +63,7 @@ class DatabaseCommandsTest {
 
   @BeforeEach
   void connect() {
-    TrefoilSettings settings = KeyServiceTest.defaults();
+    TrefoilSettings settings = TestServices.settings(Map.of());
     var node =
         ScriptedFacades.listing(vertx, this::page, each -> write.apply(each.operation().key()));
     var log = new AccessLog();

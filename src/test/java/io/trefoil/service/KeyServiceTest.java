@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
-import io.quarkus.runtime.configuration.DurationConverter;
-import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Consistency;
@@ -15,11 +13,11 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.ScriptedFacades;
 import io.trefoil.runtime.access.ClientRights;
-import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -83,20 +81,15 @@ class KeyServiceTest {
             .toList();
     var caller = new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, null, () -> true, null);
 
-    new KeyService(node, vertx, ClientMemory.of(256 << 20, System::nanoTime), defaults())
+    new KeyService(
+            node,
+            vertx,
+            ClientMemory.of(256 << 20, System::nanoTime),
+            TestServices.settings(Map.of()))
         .batch(caller, items, () -> Uni.createFrom().voidItem())
         .await()
         .atMost(Duration.ofMinutes(2));
 
     assertEquals(READS, answers.size());
-  }
-
-  static TrefoilSettings defaults() {
-    return new SmallRyeConfigBuilder()
-        .addDefaultInterceptors()
-        .withConverter(Duration.class, 200, new DurationConverter())
-        .withMapping(TrefoilSettings.class)
-        .build()
-        .getConfigMapping(TrefoilSettings.class);
   }
 }

@@ -109,7 +109,7 @@ public class RespPort {
     listen((VertxInternal) vertx, options.setTcpKeepAlive(true));
   }
 
-  private void listen(VertxInternal vertx, NetServerOptions options) {
+  void listen(VertxInternal vertx, NetServerOptions options) {
     try {
       for (var loop : vertx.getEventLoopGroup()) {
         ContextInternal context =
@@ -175,10 +175,12 @@ public class RespPort {
 
   /// The node has finished its operations by now, and refuses new ones.
   void stop(@Observes ShutdownEvent event) {
-    CompletableFuture.allOf(
-            connections.stream().map(RespConnection::stop).toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS)
-        .join();
+    endConnections().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS).join();
     servers.forEach(NetServer::close);
+  }
+
+  CompletableFuture<Void> endConnections() {
+    return CompletableFuture.allOf(
+        connections.stream().map(RespConnection::stop).toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.RunningCluster;
+import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.access.TokenTable;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -115,6 +116,14 @@ class GreedyClientIT {
     attack(head + " ".repeat(MIB - 1), 60, false, "uploads");
   }
 
+  @Test
+  void theSameHoldsForTheRedisProtocol() throws Exception {
+    String reads = RawResp.encode("AUTH shop" + "; GET orders/large".repeat(40));
+    attack(reads, 60, trustingTheNode(), cluster.respPort(1), "unread-answers");
+    String write = RawResp.encode("AUTH shop; SET orders/stalled " + "x".repeat(MIB));
+    attack(write.substring(0, MIB), 60, trustingTheNode(), cluster.respPort(1), "uploads");
+  }
+
   /// The limit is 100 a second. A busy machine only makes it take longer.
   @ParameterizedTest
   @CsvSource({
@@ -163,6 +172,11 @@ class GreedyClientIT {
   private void attack(String request, int perSecond, boolean tls, String limit) throws Exception {
     SocketFactory sockets = tls ? trustingTheNode() : SocketFactory.getDefault();
     int port = tls ? tlsPort : URI.create(cluster.endpoints(1)).getPort();
+    attack(request, perSecond, sockets, port, limit);
+  }
+
+  private void attack(String request, int perSecond, SocketFactory sockets, int port, String limit)
+      throws Exception {
     double before = refusals(limit);
     try (var attacker = Executors.newSingleThreadScheduledExecutor()) {
       var sent =

@@ -16,7 +16,9 @@ import io.smallrye.jwt.build.JwtClaimsBuilder;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.api.access.ClientProtocol.Action;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.FakeFacade;
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /// A node that takes the tokens (JWT) of an identity provider, by the provider's public key.
@@ -102,6 +105,38 @@ class IdentityProviderTest extends ApiTest {
     assertStatus(403, "GET", "/v1/kv?delimiter=/", shop);
     assertStatus(403, "POST", "/v1/cluster/members/node-b:decommission", shop);
     assertStatus(403, "GET", "/v1/kv/k", token(Duration.ofHours(1), "cook"));
+  }
+
+  @Test
+  void bothProtocolsTakeTheSameTokens() throws Exception {
+    String shop = token(Duration.ofHours(1), "writer:orders/");
+    ClientProtocol.assertBoth("served", shop, Action.WRITE, "orders/1");
+    ClientProtocol.assertBoth("403", shop, Action.WRITE, "k");
+    ClientProtocol.assertBoth("served", "guest", Action.READ, "k");
+    Map<String, String> refused =
+        Map.of(
+            "it has expired", token(Duration.ofHours(-1), "writer"),
+            "its signature", token(newKeys().getPrivate(), Duration.ofHours(1), "writer"),
+            "its audience", claims().upn("shop").audience("other").sign(privateKey()),
+            "this node does not know it", "opaque");
+    for (var each : refused.entrySet()) {
+      ClientProtocol.assertBoth(
+          "401 The token is not valid: " + each.getKey(), each.getValue(), Action.READ, "k");
+    }
+  }
+
+  @Test
+  void aTokenExpiresOnAnOpenConnection() throws Exception {
+    try (var client = new RawResp(ClientProtocol.respPort())) {
+      var patiently = Awaitility.await().atMost(WaitLimit.LONGEST);
+      patiently.until(
+          () ->
+              client
+                  .ask("AUTH " + token(Duration.ofSeconds(2), "reader") + "; GET k")
+                  .equals("+OK; nil"));
+      patiently.untilAsserted(() -> client.expect("GET k", "-NOAUTH *it has expired*"));
+      client.expect("AUTH " + token(Duration.ofHours(1), "reader") + "; GET k", "+OK; nil");
+    }
   }
 
   @Test
@@ -215,6 +250,7 @@ class IdentityProviderTest extends ApiTest {
       settings.put("quarkus.oidc.token.required-claims.team", "shop");
       settings.put(
           "quarkus.oidc.public-key", Base64.getEncoder().encodeToString(publicKey().getEncoded()));
+      settings.put("trefoil.resp.port", "0");
       return settings;
     }
 

@@ -12,7 +12,12 @@ import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.FakeFacade;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,6 +32,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +51,8 @@ class TlsTest extends ApiTest {
   private static final Path IDENTITY = FOLDER.resolve("client.pem");
 
   private static final String PASSWORD = "secret";
+
+  @Inject Vertx vertx;
 
   private final TestConsole captured = new TestConsole();
 
@@ -65,6 +74,41 @@ class TlsTest extends ApiTest {
     all.addAll(List.of("-e", address(), "--ca", "" + CERTIFICATE, "--cert", "" + identity));
     all.add(WaitLimit.OPTION);
     return captured.run(all.toArray(String[]::new));
+  }
+
+  /// The replies of the Redis port.
+  ///
+  /// @param identity null for none
+  private String resp(Path identity, String commands) throws Exception {
+    KeyManager[] own =
+        identity == null
+            ? null
+            : new PemKeyCertOptions()
+                .setCertPath("" + identity)
+                .setKeyPath("" + identity)
+                .getKeyManagerFactory(vertx)
+                .getKeyManagers();
+    var trusted = new PemTrustOptions().addCertPath("" + CERTIFICATE).getTrustManagerFactory(vertx);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(own, trusted.getTrustManagers(), null);
+    try (var client =
+        new RawResp(tls.getSocketFactory().createSocket("localhost", ClientProtocol.respPort()))) {
+      return client.ask(commands);
+    } catch (IOException _) {
+      return RawResp.CLOSED;
+    }
+  }
+
+  @Test
+  void theRedisPortHasTheSameRules() throws Exception {
+    String large = "x".repeat(1 << 20);
+    assertTrue(
+        ("+OK; " + large + "; +OK; " + RawResp.CLOSED)
+            .equals(resp(IDENTITY, "SET k " + large + "; GET k; QUIT; PING")));
+    assertEquals(RawResp.CLOSED, resp(null, "PING"));
+    try (var plain = new RawResp(ClientProtocol.respPort())) {
+      assertEquals(RawResp.CLOSED, plain.ask("PING"));
+    }
   }
 
   @Test
@@ -103,13 +147,15 @@ class TlsTest extends ApiTest {
 
   /// The new certificate is that of clients, too. The old one no longer counts.
   @Test
-  void changedFilesCountWithoutARestart() throws IOException {
+  void changedFilesCountWithoutARestart() throws Exception {
     assertEquals(0, run("put", "k", "v"), captured.err());
     Path old = FOLDER.resolve("old.pem");
     Files.copy(IDENTITY, old, StandardCopyOption.REPLACE_EXISTING);
     WithTls.makeCertificate();
     await().atMost(WaitLimit.LONGEST).until(() -> run("get", "k") == 0);
     assertEquals(3, runAs(old, "get", "k"), captured.err());
+    await().atMost(WaitLimit.LONGEST).until(() -> resp(IDENTITY, "GET k").equals("v"));
+    assertEquals(RawResp.CLOSED, resp(old, "GET k"));
   }
 
   /// A fake node with a certificate for localhost.
@@ -129,6 +175,7 @@ class TlsTest extends ApiTest {
       settings.put("trefoil.security.client-certificates", "required");
       settings.put("quarkus.http.insecure-requests", "disabled");
       settings.put("quarkus.http.test-ssl-port", "0");
+      settings.put("trefoil.resp.port", "0");
       return settings;
     }
 

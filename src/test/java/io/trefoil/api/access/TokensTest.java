@@ -51,9 +51,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestProfile(TokensTest.WithTokens.class)
 class TokensTest extends ApiTest {
 
-  private static final Path FILE = Path.of("target/test-nodes/tokens");
+  static final Path FILE = Path.of("target/test-nodes/tokens");
 
-  private static final String LINES =
+  static final String LINES =
       line("reader", "reader")
           + line("writer", "writer")
           + line("greedy", "reader")
@@ -61,11 +61,11 @@ class TokensTest extends ApiTest {
           + line("operator", "operator")
           + line("shop", "writer:orders/,reader:products/");
 
-  private static String line(String name, String roles) {
+  static String line(String name, String roles) {
     return name + " " + roles + " " + TokenTable.hash(name) + "\n";
   }
 
-  private static RequestSpecification as(String token) {
+  static RequestSpecification as(String token) {
     return request().header("Authorization", "Bearer " + token);
   }
 
@@ -326,20 +326,6 @@ class TokensTest extends ApiTest {
     }
   }
 
-  /// The batch takes what its client may do in ten seconds.
-  @Test
-  void aClientThatAsksTooFastIsRefusedAndOthersAreNot() {
-    String reads =
-        String.join(",", Collections.nCopies(1_000, "{\"method\":\"GET\",\"key\":\"k\"}"));
-    Awaitility.await()
-        .until(
-            () -> {
-              as("greedy").body("{\"operations\":[" + reads + "]}").post("/v1/kv:batch");
-              return as("greedy").get("/v1/kv/k").asString().contains("operations-per-second");
-            });
-    as("reader").get("/v1/kv/k").then().statusCode(404);
-  }
-
   @Test
   void aFloodOfRequestsForMetricsIsRefused() {
     URI metrics = URI.create("http://localhost:" + RestAssured.port + "/q/metrics");
@@ -426,6 +412,7 @@ class TokensTest extends ApiTest {
       settings.put("trefoil.security.tokens", FILE.toString());
       settings.put("trefoil.limits.operations-per-second", "100");
       settings.put("trefoil.health-port", Integer.toString(Ports.free(1, 1)));
+      settings.put("trefoil.resp.port", "0");
       return settings;
     }
 

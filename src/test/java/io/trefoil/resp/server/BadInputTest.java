@@ -1,0 +1,125 @@
+package io.trefoil.resp.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.trefoil.resp.RawResp;
+import io.trefoil.resp.Session;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class BadInputTest extends TestPort {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "*1\r\n$99999999999\r\n",
+        "POST / HTTP/1.1\r\n\r\n",
+        "GET /v1/kv/a HTTP/1.1\r\n",
+        "host: x\r\n"
+      })
+  void commandsBeforeGarbageAreAnsweredAndThoseBehindItAreNotRun(String garbage)
+      throws IOException {
+    RawResp client = start();
+    client.send("INCR a\r\n" + garbage + "INCR a\r\n".repeat(50_000));
+    assertEquals(":1", client.read());
+    assertTrue(client.read().startsWith("-ERR Protocol error: "));
+    assertEquals(RawResp.CLOSED, client.read());
+    connect().expect("GET a", "1");
+  }
+
+  @Test
+  void whatIsTooLargeFailsAlone() throws IOException {
+    RawResp client = start("limits.value-bytes=4");
+    client.expect(
+        "SET a 1234; PING; SET a 12345; SET a " + LARGE + "; GET a",
+        "+OK; +PONG; -ERR *; -ERR *value-bytes*; 1234");
+    client.expect("GET " + "k".repeat(513) + "; PING", "-ERR The key has 513 bytes*; +PONG");
+    client.expect("DEL" + " a".repeat(200_000) + "; GET a", "-ERR *batch-bytes*; 1234");
+  }
+
+  @Test
+  void aClientThatNeverReadsIsToldWhereItsCommandsEnded() throws IOException {
+    RawResp client = start();
+    String commands = RawResp.encode("INCR n; ECHO " + LARGE);
+    for (int i = 0; i < 120; i++) {
+      client.send(commands);
+    }
+    assertTrue(services.memory().answers().used() < 3 * MIB);
+    String count = "";
+    String reply = client.read();
+    for (; reply.startsWith(":") || reply.equals(LARGE); reply = client.read()) {
+      count = reply.equals(LARGE) ? count : reply.substring(1);
+    }
+    assertTrue(reply.endsWith("all later ones were not run."), reply);
+    connect().expect("GET n", count);
+  }
+
+  @Test
+  void aReplyOfManyLargeValuesIsRefusedBeforeItFillsTheHeap() throws IOException {
+    RawResp client = start();
+    var keys = new StringBuilder();
+    for (int i = 0; i < 40; i++) {
+      client.expect("SET k" + i + " " + LARGE, "+OK");
+      keys.append(" k" + i);
+    }
+    client.expect("MGET" + keys + "; PING", "-TRYAGAIN *unread-answers*; +PONG");
+  }
+
+  @Test
+  void aHalfCommandHasThirtySecondsAndAnIdleClientAllTheTime() throws IOException {
+    start();
+    EmbeddedChannel channel = embedded();
+    assertEquals("+PONG\r\n", sendAndWait(channel, "PING\r\n", 100_000));
+    assertEquals("", sendAndWait(channel, "*2\r\n$4\r\nEC", 20));
+    assertEquals(
+        "-ERR The rest of the command did not arrive within 30 s.\r\n",
+        sendAndWait(channel, "H", 11));
+    assertEquals("", sendAndWait(channel, "O\r\n$0\r\n\r\n", 31));
+    assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void aStrangerCannotKeepItsConnection() throws IOException {
+    start("security.tokens=src/test/resources/guest.tokens");
+    assertEquals("+OK\r\n", sendAndWait(embedded(), "AUTH guest\r\n", 100));
+    EmbeddedChannel channel = embedded();
+    assertEquals("+RESET\r\n", sendAndWait(channel, "RESET\r\n", 20));
+    assertTrue(sendAndWait(channel, "RESET\r\n", 11).contains("-NOAUTH A valid token did not"));
+  }
+
+  private EmbeddedChannel embedded() {
+    var channel = new EmbeddedChannel();
+    channel.freezeTime();
+    var session = new Session(services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"));
+    channel
+        .pipeline()
+        .addLast(
+            new RespConnection(
+                channel, vertx.createEventLoopContext(), session, new PortCommands()));
+    return channel;
+  }
+
+  private static String sendAndWait(EmbeddedChannel channel, String bytes, int seconds) {
+    channel.writeInbound(Unpooled.copiedBuffer(bytes, UTF_8));
+    channel.advanceTimeBy(seconds, TimeUnit.SECONDS);
+    channel.runPendingTasks();
+    var replies = new StringBuilder();
+    for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+      replies.append(part.toString(UTF_8));
+      part.release();
+    }
+    return replies.toString();
+  }
+}

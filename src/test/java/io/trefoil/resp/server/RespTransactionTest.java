@@ -1,0 +1,127 @@
+package io.trefoil.resp.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.resp.RawResp;
+import io.trefoil.service.problem.ProblemException;
+import java.io.IOException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RespTransactionTest extends TestPort {
+
+  private static final String SPLIT = "resp.several-keys=split";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    MULTI; EXEC                                        | +OK; []
+    EXEC; DISCARD                                      | -ERR EXEC without*; -ERR DISCARD without*
+    MULTI; INCR a; DISCARD; GET a                      | +OK; +QUEUED; +OK; nil
+    MULTI; MULTI; WATCH a; INCR a; EXEC                | +OK; -ERR *nested; -ERR WATCH *; [:1]
+    MULTI; SET a x; INCR a; PING a b; EXEC; GET a      | *; [+OK, -ERR *, -ERR *]; x
+    MULTI; INCR a; GET; EXEC; GET a                    | *; -EXECABORT *; nil
+    MULTI; INCR a; PUBLISH a b; EXEC; GET a            | *; -EXECABORT *; nil
+    MULTI; SELECT 1; INCR a; EXEC; GET a               | *; -EXECABORT *; nil
+    MULTI; INCR a; RESET; GET a                        | *; +RESET; nil
+    MULTI; INCR a; INCR b; EXEC; GET a                 | *; -CROSSSLOT *several-keys=split*; nil
+    MULTI; INCR a; MSET a 1 b 1; EXEC; GET a           | *; -CROSSSLOT *; nil
+    MULTI; INCR a; DBSIZE; EXEC; GET a                 | *; -CROSSSLOT *; nil
+    WATCH a; MULTI; INCR a; UNWATCH; EXEC              | *; [:1, +OK]
+    WATCH a; SET a 1; MULTI; SET a 2; EXEC; GET a      | *; nil; 1
+    WATCH a; SET a 1; WATCH a; MULTI; INCR a; EXEC     | *; nil
+    WATCH a; SET a 1; UNWATCH; MULTI; INCR a; EXEC     | *; [:2]
+    WATCH a; SET a 1; MULTI; EXEC; MULTI; EXEC         | *; nil; +OK; []
+    SET a 1; WATCH a; MULTI; GET a; EXEC               | *; [1]
+    SET a 1; WATCH a; SET a 1; MULTI; GET a; EXEC      | *; nil
+    SET a 1; WATCH a; DEL a; MULTI; INCR a; EXEC       | *; nil
+    WATCH a b; MULTI; PING; EXEC                       | *; [+PONG]
+    WATCH a b; INCR b; MULTI; PING; EXEC               | *; nil
+    """)
+  void transactionsAnswerAsDocumented(String commands, String replies) throws IOException {
+    start().expect(commands, replies);
+  }
+
+  @Test
+  void oneKeyIsOneOperation() throws IOException {
+    start()
+        .expect(
+            "MULTI; MSET a 1; PING; INCR a; MGET a a; DEL a a; EXEC",
+            "*; [+OK, +PONG, :2, [2, 2], :1]");
+    assertEquals("Call a", operations());
+  }
+
+  @Test
+  void splitKeysAreWrittenOnceInTheOrderOfTheirLastCommands() throws IOException {
+    start(SPLIT)
+        .expect("MULTI; MSET a 1 b 2; EXPIRE b 9; PING; DEL c a; EXEC", "*; [+OK, :1, +PONG, :1]");
+    assertEquals("Call b, Call c, Call a", operations());
+  }
+
+  @Test
+  void aCommandOnSeveralKeysKeepsItsPlace() throws IOException {
+    start(SPLIT).expect("MULTI; INCR a; RENAME a b; INCR a; INCR b; EXEC", "*; [:1, +OK, :1, :2]");
+  }
+
+  @Test
+  void aLongTransactionNeedsNoDeepStack() throws IOException {
+    start().expect("MULTI;" + "INCR a; PING;".repeat(5_000) + "EXEC", "*:5000, +PONG]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WATCH b; MULTI",
+        "WATCH a b; MULTI",
+        "WATCH a; MULTI; INCR b",
+        "WATCH a; SELECT 1; MULTI"
+      })
+  void watchNeverGuardsAnotherKey(String start) throws IOException {
+    start(SPLIT).expect(start + "; INCR a; EXEC; GET a", "*; -CROSSSLOT WATCH *; nil");
+  }
+
+  @Test
+  void aTransactionDoesNotRunWithoutItsWatch() throws IOException {
+    node.next(NOT_DONE);
+    start().expect("WATCH a; MULTI; INCR a; EXEC; GET a", "-TRYAGAIN *; -EXECABORT *; nil");
+  }
+
+  @Test
+  void aFailureAfterAWriteIsUnknownAndEndsTheTransaction() throws IOException {
+    RawResp client = start(SPLIT);
+    String commands = "MULTI; INCR a; INCR slow; INCR c; EXEC";
+    node.next(NOT_DONE);
+    client.expect(commands, "*; -TRYAGAIN *");
+    client.send(RawResp.encode(commands));
+    await(node.reached::isDone);
+    node.next(NOT_DONE);
+    node.gate.complete(null);
+    assertTrue(client.read(5).getLast().startsWith("-UNKNOWN A part may have been written"));
+    client.expect("GET a; GET c", "1; nil");
+  }
+
+  @Test
+  void aTransactionThatIsTooLargeDoesNothing() throws IOException {
+    RawResp client = start();
+    client.expect(
+        "MULTI;" + ("SET a " + LARGE + ";").repeat(9) + "EXEC", "*batch-bytes*; -EXECABORT *");
+    client.expect("MULTI; INCR a; SET a x" + LARGE + "; EXEC", "*value-bytes*; -EXECABORT *");
+    assertEquals("", operations());
+  }
+
+  @Test
+  void anOpenTransactionGivesWayToOtherClients() throws IOException {
+    RawResp client = start();
+    client.expect("MULTI; SET a " + LARGE, "+OK; +QUEUED");
+    Awaitility.await()
+        .ignoreException(ProblemException.class)
+        .untilAsserted(() -> services.memory().uploads().take("other", 32 * MIB).close());
+    client.expect("EXEC; GET a", "-EXECABORT *memory.; nil");
+  }
+}

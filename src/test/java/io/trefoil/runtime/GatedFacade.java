@@ -1,0 +1,34 @@
+package io.trefoil.runtime;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletableFuture;
+
+/// A fake node that answers in a later turn, as a real one does. A test can hold up the key `slow`.
+public final class GatedFacade extends FakeFacade {
+
+  /// Ends when an operation on that key has arrived.
+  public final CompletableFuture<Void> reached = new CompletableFuture<>();
+
+  /// Operations on that key wait until the test ends this.
+  public final CompletableFuture<Void> gate = new CompletableFuture<>();
+
+  /// A node without keys.
+  public GatedFacade(Vertx vertx) {
+    super(vertx, null);
+  }
+
+  @Override
+  public Uni<Outcome> execute(Request request) {
+    var loop = Vertx.currentContext();
+    Uni<Void> turn = Uni.createFrom().voidItem();
+    if (request.operation().key().text().equals("slow")) {
+      reached.complete(null);
+      turn = Uni.createFrom().completionStage(gate);
+    }
+    return turn.emitOn(task -> loop.runOnContext(_ -> task.run()))
+        .chain(() -> super.execute(request));
+  }
+}

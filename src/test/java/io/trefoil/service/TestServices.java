@@ -1,0 +1,38 @@
+package io.trefoil.service;
+
+import io.quarkus.runtime.configuration.DurationConverter;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import io.trefoil.resp.SessionServices;
+import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Map;
+
+/// The services of a node, without Quarkus.
+public final class TestServices {
+
+  private TestServices() {}
+
+  /// The default settings, with some changed.
+  public static TrefoilSettings settings(Map<String, String> changed) {
+    return new SmallRyeConfigBuilder()
+        .addDefaultInterceptors()
+        .withSources(new PropertiesConfigSource(changed, "test", 500))
+        .withConverter(Duration.class, 200, new DurationConverter())
+        .withMapping(TrefoilSettings.class)
+        .build()
+        .getConfigMapping(TrefoilSettings.class);
+  }
+
+  /// Those of a node with 256 MiB of heap, and without an identity provider.
+  public static SessionServices of(Vertx vertx, NodeFacade node, TrefoilSettings settings) {
+    var memory = ClientMemory.of(256 << 20, System::nanoTime);
+    var log = new AccessLog();
+    var tokens = new Authenticator(settings, log);
+    tokens.start(null, vertx);
+    return new SessionServices(
+        new KeyService(node, vertx, memory, settings), memory, settings, tokens, null, log);
+  }
+}
