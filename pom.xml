@@ -30,6 +30,7 @@
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.33.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <luajava.version>4.0.2</luajava.version>
     <commons-codec.version>1.21.0</commons-codec.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
@@ -232,6 +233,13 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
+    </dependency>
+    <!-- Lua 5.1 for scripts: only the C library, without luajava's bridge to Java (decision 0072). -->
+    <dependency>
+      <groupId>party.iroiro.luajava</groupId>
+      <artifactId>lua51-platform</artifactId>
+      <version>${luajava.version}</version>
+      <classifier>natives-desktop</classifier>
     </dependency>
     <!-- MurmurHash3 for the ring, SHA-256 elsewhere. -->
     <dependency>

@@ -1,0 +1,95 @@
+package io.trefoil.lua;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import org.graalvm.nativeimage.c.function.CFunctionPointer;
+import org.graalvm.nativeimage.c.function.InvokeCFunctionPointer;
+import org.graalvm.word.WordFactory;
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+/// Calls C functions by their address.
+///
+/// Integers and pointers lie in registers, and a function ignores those that it does not take. So
+/// one shape serves all functions without a `double`. A result of type `int` must be cast.
+///
+/// A native executable interprets the handles of `java.lang.foreign`, so it uses GraalVM's
+/// function pointers. Its builder sees that the handles are never reached.
+@SuppressWarnings("restricted")
+final class CFunctions {
+
+  private static final boolean IS_EXECUTABLE =
+      System.getProperty("org.graalvm.nativeimage.imagecode") != null;
+
+  private CFunctions() {}
+
+  static FunctionDescriptor shape() {
+    return FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
+  }
+
+  static long call(long function, long a, long b, long c, long d) {
+    try {
+      return IS_EXECUTABLE
+          ? Pointers.call(function, a, b, c, d)
+          : (long) Handles.CALL.invokeExact(MemorySegment.ofAddress(function), a, b, c, d);
+    } catch (Throwable failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  /// For functions that take or return a `double`, which has a register of its own.
+  static double callWithDouble(long function, long a, long b, double number) {
+    try {
+      return IS_EXECUTABLE
+          ? Pointers.callWithDouble(function, a, b, number)
+          : (double) Handles.WITH_DOUBLE.invokeExact(MemorySegment.ofAddress(function), a, b, number);
+    } catch (Throwable failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  /// The address of a function of the system's C library.
+  static long ofSystem(String name) {
+    return Linker.nativeLinker().defaultLookup().findOrThrow(name).address();
+  }
+
+  /// An address at which C can call a method that has the [#shape].
+  static long of(MethodHandle method) {
+    return Linker.nativeLinker().upcallStub(method, shape(), Arena.global()).address();
+  }
+
+  private static final class Handles {
+    static final MethodHandle CALL = link(shape());
+    static final MethodHandle WITH_DOUBLE =
+        link(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_LONG, JAVA_LONG, JAVA_DOUBLE));
+
+    private static MethodHandle link(FunctionDescriptor shape) {
+      return IS_EXECUTABLE ? null : Linker.nativeLinker().downcallHandle(shape);
+    }
+  }
+
+  private static final class Pointers {
+    interface Plain extends CFunctionPointer {
+      @InvokeCFunctionPointer
+      long call(long a, long b, long c, long d);
+    }
+
+    interface WithDouble extends CFunctionPointer {
+      @InvokeCFunctionPointer
+      double call(long a, long b, double number);
+    }
+
+    static long call(long function, long a, long b, long c, long d) {
+      Plain pointer = WordFactory.pointer(function);
+      return pointer.call(a, b, c, d);
+    }
+
+    static double callWithDouble(long function, long a, long b, double number) {
+      WithDouble pointer = WordFactory.pointer(function);
+      return pointer.call(a, b, number);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.trefoil.lua;
+
+
+/// An error of a function that a script has called. The script can catch it.
+public final class LuaError extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  private final transient Object value;
+
+  /// @param value what is raised in Lua: a text or a table
+  public LuaError(Object value) {
+    super(null, null, false, false);
+    this.value = value;
+  }
+
+  Object value() {
+    return value;
+  }
+}

@@ -1,0 +1,65 @@
+package io.trefoil.lua;
+
+import java.lang.management.ManagementFactory;
+import java.util.function.Supplier;
+
+/// Counts the work of one script. A step is an instruction of Lua, or other work that takes about
+/// as long. The same script on the same data takes the same steps.
+///
+/// A hostile script can make single instructions slow in ways that Lua does not report: it compares
+/// long strings, or chooses keys that collide. As a last resort the processor's time in Lua is
+/// limited too. Time in which the thread does not run is not counted.
+public final class StepMeter {
+
+  /// The most steps of a script.
+  public static final long MOST_STEPS = 1_000_000;
+
+  private static final long MOST_MILLIS = 100;
+  private static final long SLICE_NANOS = 1_000_000;
+
+  private long steps;
+  private long sliceBegan = System.nanoTime();
+  private long processorNanos = -1;
+  private long spentNanos;
+
+  /// The steps so far.
+  public long steps() {
+    return steps;
+  }
+
+  /// Counts steps.
+  ///
+  /// @throws ScriptStopped if they are too many
+  public void charge(long more) {
+    steps += Math.clamp(more, 0, MOST_STEPS + 1 - steps);
+    if (steps > MOST_STEPS) {
+      throw new ScriptStopped("ERR The script passed its limit of " + MOST_STEPS + " steps.");
+    }
+  }
+
+  /// Counts steps in Lua's C code, and their time.
+  void chargeTimed(long more) {
+    charge(more);
+    long slice = System.nanoTime() - sliceBegan;
+    if (slice > SLICE_NANOS) {
+      long now = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      spentNanos += processorNanos < 0 ? SLICE_NANOS : Math.min(slice, now - processorNanos);
+      processorNanos = now;
+      sliceBegan = System.nanoTime();
+      if (spentNanos > MOST_MILLIS * 1_000_000) {
+        throw new ScriptStopped(
+            "ERR The script passed its limit of " + MOST_MILLIS + " ms of processor time.");
+      }
+    }
+  }
+
+  /// Does work in Java, which counts its own steps, and is slow while its classes are loaded.
+  <T> T untimed(Supplier<T> work) {
+    long began = System.nanoTime();
+    try {
+      return work.get();
+    } finally {
+      sliceBegan += System.nanoTime() - began;
+    }
+  }
+}
