@@ -1807,7 +1807,7 @@ components:
             type: object
             required: [role, prefix]
             properties:
-              role: {type: string, enum: [reader, writer, operator], description: Each includes those before it.}
+              role: {type: string, enum: [reader, writer, scripter, operator], description: A writer also reads. An operator has all roles.}
               prefix: {type: string, description: The keys that the role is for; empty for all.}
         expires: {type: [string, 'null'], description: When the token ends (RFC 3339); null if it names no end.}
     Ring:

@@ -168,7 +168,7 @@ class KeyList extends View {
 }
 
 function grantedFolders() {
-  const prefixes = new Set(session.value.grants.map((grant) => grant.prefix));
+  const prefixes = new Set(keyGrants().map((grant) => grant.prefix));
   return { entries: [...prefixes].sort().map((key) => ({ key, isFolder: true })) };
 }
 

@@ -60,7 +60,7 @@ class KeysPage extends View {
 
 /** The nearest prefix under which the user may write; undefined if there is none. */
 function startOfNewKey(prefix) {
-  const granted = session.value?.grants.map((grant) => grant.prefix ?? "") ?? [];
+  const granted = keyGrants().map((grant) => grant.prefix ?? "");
   return [folderOf(prefix), prefix, ...granted].find((each) => may("writer", each));
 }
 

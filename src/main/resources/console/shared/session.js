@@ -45,9 +45,14 @@ class Session extends Store {
 
 export const session = new Session();
 
+/** The user's grants that give access to keys. That of a scripter gives none. */
+export function keyGrants() {
+  return (session.value?.grants ?? []).filter((grant) => ROLES.includes(grant.role));
+}
+
 /** Whether the user has at least a role for a key or prefix; without one, for all keys. */
 export function may(role, key = "") {
-  return (session.value?.grants ?? []).some(
+  return keyGrants().some(
     (grant) =>
       ROLES.indexOf(grant.role) >= ROLES.indexOf(role) && key.startsWith(grant.prefix ?? ""),
   );

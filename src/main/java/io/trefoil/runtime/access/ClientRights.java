@@ -13,13 +13,13 @@ public record ClientRights(String name, List<Grant> grants, List<String> mistake
 
   /// Also with capitals, or with the slash that Keycloak puts before the name of a group.
   private static final Pattern MEANT_FOR_THE_STORE =
-      Pattern.compile("(?is)[/ ]?(reader|writer|operator)([:/, ].*)?");
+      Pattern.compile("(?is)[/ ]?(reader|writer|scripter|operator)([:/, ].*)?");
 
   /// Everything: those of a client on the machine of a node without tokens.
   public static final ClientRights ALL =
       new ClientRights("anyone", List.of(new Grant(Role.OPERATOR, "")));
 
-  /// Those of a client from another machine on a node without tokens: it gives no orders.
+  /// Those of a client from another machine on a node without tokens: no orders, no scripts.
   public static final ClientRights WITHOUT_TOKEN =
       new ClientRights("", List.of(new Grant(Role.WRITER, "")));
 

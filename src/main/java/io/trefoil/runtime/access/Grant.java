@@ -11,13 +11,13 @@ import java.util.Arrays;
 /// @param prefix empty for all keys
 public record Grant(Role role, String prefix) {
 
-  /// Refuses a prefix for operators: their orders are about the whole cluster. Also refuses one
+  /// Refuses a prefix for operators and scripters, whose rights are not about keys. Also refuses one
   /// such as `t`, which would include each [OtherVersion] by accident, and so values of all keys.
   ///
   /// @throws IllegalArgumentException with a message that says so
   public Grant {
-    if (role == Role.OPERATOR && !prefix.isEmpty()) {
-      throw new IllegalArgumentException("the role operator has no prefix");
+    if ((role == Role.OPERATOR || role == Role.SCRIPTER) && !prefix.isEmpty()) {
+      throw new IllegalArgumentException("the role " + role.label() + " has no prefix");
     }
     if (!prefix.isEmpty()
         && !prefix.equals(OtherVersion.PREFIX)
@@ -41,7 +41,7 @@ public record Grant(Role role, String prefix) {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "'" + label + "' is no role; the roles are reader, writer and operator"));
+                        "'" + label + "' is no role; the roles are reader, writer, scripter and operator"));
     if (colon == text.length() - 1) {
       throw new IllegalArgumentException(
           "'" + text + "' has no prefix; without the colon it is for all keys");

@@ -2,12 +2,15 @@ package io.trefoil.runtime.access;
 
 import java.util.Locale;
 
-/// What a client may do. Each role includes those before it.
+/// What a client may do. A writer is also a reader, and an operator has all roles.
 public enum Role {
   /// Reads keys and the view of the cluster.
   READER,
   /// Writes keys.
   WRITER,
+
+  /// Runs Lua scripts, on the keys that its other roles allow. Lua is C code in the node's process.
+  SCRIPTER,
   /// Gives orders to members and to the council, and reads whole partitions for a backup.
   OPERATOR;
 
@@ -17,6 +20,6 @@ public enum Role {
   }
 
   boolean includes(Role other) {
-    return compareTo(other) >= 0;
+    return this == other || this == OPERATOR || (this == WRITER && other == READER);
   }
 }

@@ -39,6 +39,7 @@ class TokenTableTest {
         "shop reader abc,        it must have a name",
         "shop guest HASH,        'guest' is no role",
         "shop operator:a HASH,   the role operator has no prefix",
+        "shop scripter:a HASH,   the role scripter has no prefix",
         "shop reader:t HASH,     the prefix 't' includes trefoil/other-versions/",
         "shop reader: HASH more, it must have a name"
       })
@@ -46,6 +47,16 @@ class TokenTableTest {
     List<String> lines = List.of("# comment", line.replace("HASH", HASH));
     var thrown = assertThrows(IllegalArgumentException.class, () -> TokenTable.parse(lines));
     assertTrue(thrown.getMessage().startsWith("line 2: " + error), thrown.getMessage());
+  }
+
+  @Test
+  void scriptsAreARightOfTheirOwnThatGivesNoKeys() {
+    Need scripts = Need.of(Role.SCRIPTER);
+    ClientRights rights = ClientRights.ofRoles("shop", List.of("writer:a", "scripter"));
+    assertTrue(rights.allow(scripts));
+    assertFalse(rights.allow(Need.of(Role.READER, "b")));
+    assertFalse(ClientRights.WITHOUT_TOKEN.allow(scripts));
+    assertTrue(ClientRights.ALL.allow(scripts));
   }
 
   @Test
