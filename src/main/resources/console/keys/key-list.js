@@ -4,7 +4,7 @@ import { bytes, percent, plural } from "../shared/format.js";
 import { icon } from "../shared/icons.js";
 import { empty, loaded, notice } from "../shared/parts.js";
 import { href } from "../shared/route.js";
-import { may, session } from "../shared/session.js";
+import { keyGrants, may } from "../shared/session.js";
 import { View } from "../shared/view.js";
 import { Live } from "./live.js";
 import { folderOf, keyHref, keyName, splitForInput } from "./names.js";

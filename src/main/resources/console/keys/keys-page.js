@@ -3,7 +3,7 @@ import { keyed } from "lit/directives/keyed.js";
 import { icon } from "../shared/icons.js";
 import { empty, notice } from "../shared/parts.js";
 import { href, route } from "../shared/route.js";
-import { may, session } from "../shared/session.js";
+import { keyGrants, may, session } from "../shared/session.js";
 import { View } from "../shared/view.js";
 import { Draft, drafts, keepDraftsOf } from "./draft.js";
 import "./key-detail.js";

@@ -9,17 +9,9 @@ import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeForeignAccess;
 import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
 
-/// Puts Lua into the native executable: the library for its platform, the sandbox's source, and the
-/// functions that Lua calls back.
+/// Puts Lua into the native executable: the library for its platform, and the sandbox's source.
+/// `reachability-metadata.json` names the functions that Lua calls back.
 public final class LuaLibraryFeature implements Feature {
-
-  @Override
-  public void duringSetup(DuringSetupAccess access) {
-    for (MethodHandle callback : Sandbox.callbacks()) {
-      RuntimeForeignAccess.registerForDirectUpcall(callback, CFunctions.shape());
-RuntimeReflection.register(MethodHandles.reflectAs(Method.class, callback));
-    }
-  }
 
   @Override
   public void beforeAnalysis(BeforeAnalysisAccess access) {

@@ -79,7 +79,7 @@ public final class Sandbox {
 
   private Sandbox() {}
 
-  /// Runs a script.
+  /// Runs a script of at most [#MOST_SOURCE_BYTES].
   ///
   /// @param globals a table with the fields `KEYS` and `ARGV`
   /// @throws ScriptStopped if it passes a bound, the host stops it, or Lua cannot be loaded
@@ -119,15 +119,12 @@ public final class Sandbox {
     lua.call(Api.PUSHCCLOSURE, callbacks[2]);
     lua.call(Api.PUSHLIGHTUSERDATA, 0);
     if (!isCompiled || (int) lua.call(Api.PCALL, 2, 1, 0) != 0) {
-      throw new IllegalStateException(lua.popAll(new StepMeter()).toString());
+      throw new IllegalStateException(lua.popAll(new StepMeter(StepMeter.MOST_STEPS)).toString());
     }
     fresh = heap.snapshot();
   }
 
   private Ending compileThen(String source, StepMeter meter, Supplier<Ending> next) {
-    if (source.length() > MOST_SOURCE_BYTES) {
-      throw new ScriptStopped("ERR A script has at most " + MOST_SOURCE_BYTES + " bytes.");
-    }
     meter.charge(STEPS_PER_RUN + (long) STEPS_PER_SOURCE_BYTE * source.length());
     this.meter = meter;
     heap.restore(fresh);
@@ -184,7 +181,7 @@ lua.push(source.indexOf('\n') < 0, meter);
   }
 
   /// The allocator, the hook and the host's function, each with [CFunctions#shape].
-  static List<MethodHandle> callbacks() {
+  private static List<MethodHandle> callbacks() {
     MethodType type = MethodType.methodType(long.class, long.class, long.class, long.class, long.class);
     try {
       return List.of(

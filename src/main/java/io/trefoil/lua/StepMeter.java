@@ -14,26 +14,35 @@ public final class StepMeter {
   /// The most steps of a script.
   public static final long MOST_STEPS = 1_000_000;
 
-  private static final long MOST_MILLIS = 100;
+  private static final long MOST_NANOS_PER_STEP = 100;
   private static final long SLICE_NANOS = 1_000_000;
 
+  /// Less time than this is never counted, so that honest scripts are judged by steps alone.
+  private static final long FREE_NANOS = 20_000_000;
+
+  private final long most;
   private long steps;
   private long sliceBegan = System.nanoTime();
   private long processorNanos = -1;
   private long spentNanos;
 
-  /// The steps so far.
+  /// A meter for so many steps, and at most [#MOST_STEPS].
+  public StepMeter(long most) {
+    this.most = Math.clamp(most, 0, MOST_STEPS);
+  }
+
+  /// The steps so far; or the same share of [#MOST_STEPS] as it has used of its time, if more.
   public long steps() {
-    return steps;
+    return Math.max(steps, spentNanos < FREE_NANOS ? 0 : spentNanos / MOST_NANOS_PER_STEP);
   }
 
   /// Counts steps.
   ///
   /// @throws ScriptStopped if they are too many
   public void charge(long more) {
-    steps += Math.clamp(more, 0, MOST_STEPS + 1 - steps);
-    if (steps > MOST_STEPS) {
-      throw new ScriptStopped("ERR The script passed its limit of " + MOST_STEPS + " steps.");
+    steps += Math.clamp(more, 0, most + 1 - steps);
+    if (steps > most) {
+      throw new ScriptStopped("ERR The script passed its limit of " + most + " steps.");
     }
   }
 
@@ -46,9 +55,9 @@ public final class StepMeter {
       spentNanos += processorNanos < 0 ? SLICE_NANOS : Math.min(slice, now - processorNanos);
       processorNanos = now;
       sliceBegan = System.nanoTime();
-      if (spentNanos > MOST_MILLIS * 1_000_000) {
+      if (steps() > most) {
         throw new ScriptStopped(
-            "ERR The script passed its limit of " + MOST_MILLIS + " ms of processor time.");
+            "ERR The script passed its limit of processor time.");
       }
     }
   }

@@ -32,6 +32,10 @@ class ByNameTest {
           "cli.lock.SignalRelay.handle -> Constructor.newInstance",
           "cli.lock.SignalRelay.handle -> Method.invoke",
           "cli.lock.SignalRelay.handle -> Proxy.newProxyInstance",
+          "lua.Sandbox.callbacks -> MethodHandles.lookup",
+          "lua.Sandbox.callbacks -> Lookup.findStatic",
+          // Registered by LuaLibraryFeature.
+          "lua.LuaLibrary.packaged -> Class.getResourceAsStream",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.host;
 
+import io.trefoil.lua.LuaLibrary;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
@@ -113,6 +114,7 @@ public final class NodeVerticle extends AbstractVerticle {
   }
 
   private Store openStore() throws IOException {
+    LuaLibrary.prefer(configuration.dataDir());
     Store store =
         switch (configuration.engine()) {
           case MEMORY -> {

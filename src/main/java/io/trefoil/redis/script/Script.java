@@ -1,0 +1,83 @@
+package io.trefoil.redis.script;
+
+import io.trefoil.lua.Sandbox;
+import io.trefoil.lua.ScriptStopped;
+import io.trefoil.lua.StepMeter;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/// The text of a script.
+///
+/// @param body as the client sent it
+/// @param mayWrite false if its first line has the flag `no-writes`
+public record Script(Bytes body, boolean mayWrite) {
+
+  private static final String NO_WRITES = "no-writes";
+
+  /// The others are about states that a node does not have, or about several keys.
+  private static final List<String> FLAGS =
+      List.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
+
+  /// Reads a first line such as `#!lua flags=no-writes`, if there is one.
+  ///
+  /// @throws CommandException if that line is wrong, or the script is too long
+  public static Script of(Bytes body) {
+    if (body.length() > Sandbox.MOST_SOURCE_BYTES) {
+      throw new CommandException("ERR A script has at most " + Sandbox.MOST_SOURCE_BYTES + " bytes.");
+    }
+    String text = LuaReplies.string(body);
+    return new Script(body, !text.startsWith("#!") || !flags(text).contains(NO_WRITES));
+  }
+
+  private static List<String> flags(String text) {
+    if (!text.contains("\n")) {
+      throw new CommandException("ERR Invalid script shebang");
+    }
+    List<String> words = List.of(text.substring(0, text.indexOf('\n')).split("\\s+"));
+    if (!words.getFirst().equals("#!lua")) {
+      throw new CommandException("ERR Unexpected engine in script shebang: " + words.getFirst());
+    }
+    List<String> flags = new ArrayList<>();
+    for (String option : words.subList(1, words.size())) {
+      if (!option.startsWith("flags=")) {
+        throw new CommandException("ERR Unknown lua shebang option: " + option);
+      }
+      flags.addAll(List.of(option.substring("flags=".length()).split(",")));
+    }
+    for (String flag : flags) {
+      if (!flag.isEmpty() && !FLAGS.contains(flag)) {
+        throw new CommandException("ERR Unexpected flag in script shebang: " + flag);
+      }
+    }
+    return flags;
+  }
+
+  /// Its name: the SHA-1 hash, in 40 small hexadecimal digits.
+  public String sha() {
+    return DigestUtils.sha1Hex(body.array());
+  }
+
+  /// Throws a [CommandException] unless it can be compiled.
+  public void requireWellFormed() {
+    try {
+      if (Sandbox.compile(source(), new StepMeter(StepMeter.MOST_STEPS)) instanceof Sandbox.Malformed wrong) {
+        throw refusal(wrong);
+      }
+    } catch (ScriptStopped stopped) {
+      throw new CommandException(stopped.getMessage());
+    }
+  }
+
+  static CommandException refusal(Sandbox.Malformed wrong) {
+    return new CommandException(
+        "ERR Error compiling script (new function): " + LuaReplies.line(wrong.message()));
+  }
+
+  String source() {
+    String text = LuaReplies.string(body);
+    return text.startsWith("#!") ? text.substring(text.indexOf('\n')) : text;
+  }
+}

@@ -1,0 +1,49 @@
+package io.trefoil.redis.script;
+
+import io.trefoil.redis.Arguments;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandGroup;
+import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.Slot;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// EVAL and EVAL_RO.
+public final class ScriptCommands {
+
+  /// Both commands.
+  public static final List<CommandSpec> ALL =
+      List.of(
+          CommandGroup.SCRIPT.writes("EVAL", -3, (slot, arguments) -> eval(slot, arguments, true)),
+          CommandGroup.SCRIPT.reads("EVAL_RO", -3, (slot, arguments) -> eval(slot, arguments, false)));
+
+  static final String ONE_KEY = "CROSSSLOT A script can use only one key, which must be in KEYS.";
+
+  private ScriptCommands() {}
+
+  /// Takes the number of keys, and the keys. They are none, or all the same.
+  ///
+  /// @throws CommandException otherwise
+  public static List<Bytes> takeKeys(Arguments arguments) {
+    long count = arguments.nextLong();
+    if (count < 0) {
+      throw new CommandException("ERR Number of keys can't be negative");
+    }
+    if (count > arguments.remaining()) {
+      throw new CommandException("ERR Number of keys can't be greater than number of args");
+    }
+    List<Bytes> keys = Stream.generate(arguments::next).limit(count).toList();
+    if (!keys.stream().allMatch(key -> key.equals(keys.getFirst()))) {
+      throw new CommandException(ONE_KEY + " Nothing was written.");
+    }
+    return keys;
+  }
+
+  private static Reply eval(Slot slot, Arguments arguments, boolean mayWrite) {
+    Script script = Script.of(arguments.next());
+    return new ScriptRun(slot, takeKeys(arguments), mayWrite && script.mayWrite())
+        .run(script, arguments.rest());
+  }
+}

@@ -1,0 +1,176 @@
+package io.trefoil.redis.script;
+
+import io.trefoil.lua.LuaError;
+import io.trefoil.lua.LuaFunctions;
+import io.trefoil.lua.LuaTable;
+import io.trefoil.lua.Sandbox;
+import io.trefoil.lua.ScriptStopped;
+import io.trefoil.lua.StepMeter;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandGroup;
+import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.Numbers;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.Slot;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/// One script on one key. As in Redis, an error keeps what was written before it. A script that is
+/// stopped, by a bound or for a second key, writes nothing.
+final class ScriptRun implements Sandbox.Host {
+
+  /// In the unit of [Slot#charge].
+  private static final long WORK_PER_STEP = 30;
+
+  private static final long STEPS_PER_FRACTION = 50;
+
+  private final Slot slot;
+  private final List<Bytes> keys;
+  private final boolean mayWrite;
+  private final StepMeter meter;
+  private final LuaFunctions functions;
+  private LuaReplies replies = new LuaReplies(false);
+
+  /// The steps that commands have charged to the slot themselves.
+  private long stepsOfCommands;
+
+  ScriptRun(Slot slot, List<Bytes> keys, boolean mayWrite) {
+    this.slot = slot;
+    this.keys = keys;
+    this.mayWrite = mayWrite;
+    this.meter = new StepMeter(slot.workLeft() / WORK_PER_STEP);
+    this.functions = new LuaFunctions(meter, slot.random());
+  }
+
+  Reply run(Script script, List<Bytes> arguments) {
+    Map<String, LuaTable> globals = new LinkedHashMap<>();
+    globals.put("KEYS", LuaTable.of(keys.stream().map(LuaReplies::string).toList()));
+    globals.put("ARGV", LuaTable.of(arguments.stream().map(LuaReplies::string).toList()));
+    Slot.State before = slot.state();
+    try {
+      return switch (Sandbox.run(script.source(), new LuaTable(List.of(), globals), this, meter)) {
+        case Sandbox.Returned(Object value) -> replies.toReply(value);
+        case Sandbox.Raised(String message, String line) ->
+            new Reply.Failure(
+                "%s script: %s, on @user_script:%s.".formatted(LuaReplies.line(message), script.sha(), line));
+        case Sandbox.Malformed wrong -> Script.refusal(wrong).reply();
+      };
+    } catch (ScriptStopped stopped) {
+      slot.restore(before);
+      return new Reply.Failure(stopped.getMessage() + " Nothing was written.");
+    } finally {
+      slot.charge(WORK_PER_STEP * Math.max(0, meter.steps() - stepsOfCommands));
+    }
+  }
+
+  @Override
+  public Object call(String function, List<Object> arguments) {
+    return switch (function) {
+      case "call", "pcall" -> {
+        Reply reply = command(arguments);
+        if (reply instanceof Reply.Failure && function.equals("call")) {
+          throw new LuaError(replies.toLua(reply));
+        }
+        yield replies.toLua(reply);
+      }
+      case "error_reply", "status_reply" -> {
+        if (arguments.size() != 1 || !(arguments.getFirst() instanceof String text)) {
+          yield error("wrong number or type of arguments");
+        }
+        yield function.equals("status_reply") ? LuaTable.of("ok", text) : errorReply(text);
+      }
+      case "setresp" -> {
+        if (!arguments.equals(List.of(2.0)) && !arguments.equals(List.of(3.0))) {
+          throw new LuaError(error("RESP version must be 2 or 3."));
+        }
+        replies = new LuaReplies(arguments.contains(3.0));
+        yield null;
+      }
+      case "sha1hex" -> DigestUtils.sha1Hex(LuaReplies.bytes((String) arguments.getFirst()).array());
+      default -> functions.call(function, arguments);
+    };
+  }
+
+  /// The first of several words is taken for the error's code.
+  private static LuaTable errorReply(String text) {
+    String plain = text.startsWith("-") ? text.substring(1) : text;
+    return plain.contains(" ") ? LuaTable.of("err", plain) : error(plain);
+  }
+
+  private static LuaTable error(String text) {
+    return LuaTable.of("err", "ERR " + text);
+  }
+
+  private Reply command(List<Object> arguments) {
+    try {
+      if (arguments.isEmpty()) {
+        throw new CommandException("ERR Please specify at least one argument for this call");
+      }
+      List<Bytes> words = arguments.stream().map(this::word).toList();
+      return switch (words.getFirst().upper()) {
+        case "TIME" -> {
+          requireArity(words.size() == 1);
+          long now = slot.nowMillis();
+          yield Reply.bulks(List.of(Bytes.of(now / 1000), Bytes.of(now % 1000 * 1000)));
+        }
+        case "PING" -> {
+          requireArity(words.size() <= 2);
+          yield words.size() == 1 ? new Reply.Status("PONG") : Reply.of(words.getLast());
+        }
+        case "ECHO" -> {
+          requireArity(words.size() == 2);
+          yield Reply.of(words.getLast());
+        }
+        default -> onKey(words);
+      };
+    } catch (CommandException refused) {
+      return refused.reply();
+    }
+  }
+
+  private Bytes word(Object argument) {
+    return switch (argument) {
+      case String text -> LuaReplies.bytes(text);
+      case Double whole when whole == Math.rint(whole) && Math.abs(whole) <= 0x1p62 -> Bytes.of(whole.longValue());
+      case Double number -> {
+        meter.charge(STEPS_PER_FRACTION);
+        yield Bytes.of(Numbers.format(number));
+      }
+      case null, default -> throw new CommandException("ERR Command arguments must be strings or integers");
+    };
+  }
+
+  private Reply onKey(List<Bytes> words) {
+    CommandSpec command = offered(words.getFirst());
+    requireArity(command.accepts(words.size()));
+    if (command.writes() && !mayWrite) {
+      throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
+    }
+    if (keys.isEmpty() || !command.keys(words).stream().allMatch(slot.key()::equals)) {
+      throw new ScriptStopped(ScriptCommands.ONE_KEY);
+    }
+    long left = slot.workLeft();
+    Reply reply = command.run(slot, words);
+    long steps = (left - slot.workLeft()) / WORK_PER_STEP;
+    stepsOfCommands += steps;
+    meter.charge(steps);
+    return reply;
+  }
+
+  /// Redis may know the command, and would have gone on. So the script must not stay half done.
+  private CommandSpec offered(Bytes name) {
+    return slot.context().commands().find(name)
+        .filter(command -> command.group() != CommandGroup.SCRIPT)
+        .orElseThrow(() -> new ScriptStopped(
+            "ERR Unknown command called from script: '%.40s' is not offered in scripts here.".formatted(name.text())));
+  }
+
+  private static void requireArity(boolean isRight) {
+    if (!isRight) {
+      throw new CommandException("ERR Wrong number of args calling command from script");
+    }
+  }
+}
