@@ -52,11 +52,12 @@ class PackageRulesTest {
       core.watch         : core.model core.operation core.machine core.clock core.ring core.register
       core.node          : core
       wire               : core
-      redis              : core.model core.operation wire.proto
+      lua                :
+      redis              : core.model core.operation wire.proto lua
       storage            : files core
       transport          : core.model core.node wire
       simulation         : core wire redis
-      runtime            : files core wire redis storage transport
+      runtime            : files core wire lua redis storage transport
       service            : core.model core.operation runtime
       api                : core.model core.operation runtime service
       resp               : core.model core.operation redis runtime service

@@ -1,5 +1,6 @@
 package io.trefoil.redis.program;
 
+import io.trefoil.redis.script.ScriptCommands;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Record;
@@ -39,7 +40,7 @@ public record Program(
           List.of(
               StringCommands.ALL,
               GenericCommands.ALL,
-              ExpiryCommands.ALL,
+              ExpiryCommands.ALL, ScriptCommands.ALL,
               HashCommands.ALL,
               ListCommands.ALL,
               SetCommands.ALL,

@@ -134,7 +134,7 @@ final class ScriptRun implements Sandbox.Host {
   private Bytes word(Object argument) {
     return switch (argument) {
       case String text -> LuaReplies.bytes(text);
-      case Double whole when whole == Math.rint(whole) && Math.abs(whole) <= 0x1p62 -> Bytes.of(whole.longValue());
+      case Double whole when whole == whole.intValue() -> Bytes.of(whole.longValue());
       case Double number -> {
         meter.charge(STEPS_PER_FRACTION);
         yield Bytes.of(Numbers.format(number));
