@@ -1,0 +1,122 @@
+package io.trefoil.resp.scripting;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.HiddenKeys;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.Slot;
+import io.trefoil.redis.script.Script;
+import io.trefoil.resp.PlanRun;
+import io.trefoil.resp.Session;
+import io.trefoil.service.problem.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+import io.trefoil.redis.program.Program;
+
+/// The scripts of the cluster, in hidden registers. A script's hash chooses one of a fixed number
+/// of lists, and a full list drops its oldest script. Only bodies are stored, and whoever reads one
+/// computes its hash, so no body can stand under another's name.
+///
+/// A node remembers the lists. It trusts a script in them for a second, and longer if the register
+/// cannot be read. At worst it runs a script that was flushed. It is safe for threads.
+final class ScriptStore {
+
+  private static final int LISTS = 64;
+
+  /// So many of the longest scripts fit into a value, also if every byte must be escaped.
+  private static final int PER_LIST = 10;
+
+  private static final long TRUSTED_NANOS = 1_000_000_000;
+  private static final Bytes LIST = Bytes.of("scripts");
+
+  private record Seen(Map<String, Script> bySha, long atNanos) {}
+
+  private final Map<Key, Seen> seen = new java.util.concurrent.ConcurrentHashMap<>();
+
+  /// The script with a hash, from memory if possible.
+  Uni<Optional<Script>> find(Session session, String sha) {
+    Key key = listOf(sha);
+    Seen last = seen.get(key);
+    if (last == null || !last.bySha.containsKey(sha)) {
+      return read(session, sha);
+    }
+    Optional<Script> known = Optional.of(last.bySha.get(sha));
+    long now = System.nanoTime();
+    return now - last.atNanos > TRUSTED_NANOS && seen.replace(key, last, new Seen(last.bySha, now))
+        ? read(session, sha).onFailure(ProblemException.class).recoverWithItem(known)
+        : Uni.createFrom().item(known);
+  }
+
+  /// The script with a hash, from its register.
+  Uni<Optional<Script>> read(Session session, String sha) {
+    Key key = listOf(sha);
+    long began = System.nanoTime();
+    return execute(session, new Operation.Get(key, Consistency.LINEARIZABLE))
+        .map(
+            outcome -> {
+              var found = new Seen(scripts((Outcome.Found) outcome), began);
+              seen.merge(key, found, (old, _) -> old.atNanos - began > 0 ? old : found);
+              return Optional.ofNullable(found.bySha.get(sha));
+            });
+  }
+
+  private static Map<String, Script> scripts(Outcome.Found found) {
+    var context = new Slot.Context(LIST, 2, 0, Value.MOST_BYTES, Program.COMMANDS);
+    var slot = new Slot(context, found.record(), found.wallMillis(), Long.MAX_VALUE);
+    List<Bytes> range = List.of(Bytes.of("LRANGE"), LIST, Bytes.of(0), Bytes.of(-1));
+    var bodies = (Reply.Array) Program.COMMANDS.find(range.getFirst()).orElseThrow().run(slot, range);
+    return bodies.items().stream()
+        .map(body -> Script.of(((Reply.Bulk) body).bytes()))
+        .collect(Collectors.toMap(Script::sha, script -> script));
+  }
+
+  /// Stores a script.
+  ///
+  /// @throws CommandException if it cannot be compiled
+  Uni<?> add(Session session, Script script) {
+    script.requireWellFormed();
+    List<List<Bytes>> commands =
+        List.of(
+            List.of(Bytes.of("LREM"), LIST, Bytes.of(0), script.body()),
+            List.of(Bytes.of("LTRIM"), LIST, Bytes.of(0), Bytes.of(PER_LIST - 2)),
+            List.of(Bytes.of("LPUSH"), LIST, script.body()));
+    byte[] program = new Program(LIST, commands, 2, 0, Value.MOST_BYTES).encode();
+    return execute(session, new Operation.Call(listOf(script.sha()), program, new Condition.Always()));
+  }
+
+  /// Removes all scripts.
+  Uni<Void> flush(Session session) {
+    return Multi.createFrom().range(0, LISTS).map(ScriptStore::list)
+        .onItem()
+        .transformToUni(
+            key -> execute(session, new Operation.Delete(key, new Condition.Present()))
+                .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
+        .merge(PlanRun.MOST_KEYS)
+        .onItem().ignoreAsUni();
+  }
+
+  private static Key listOf(String sha) {
+    return list(Math.floorMod(sha.hashCode(), LISTS));
+  }
+
+  private static Key list(int number) {
+    return HiddenKeys.of("scripts/" + number);
+  }
+
+  /// All of these operations can be repeated, so none has an unknown outcome for the client.
+  static Uni<Outcome> execute(Session session, Operation operation) {
+    return Uni.createFrom()
+        .deferred(() -> session.keys().executeHidden(session.caller(), session.request(operation)))
+        .map(outcome -> Session.definite(outcome, false));
+  }
+}

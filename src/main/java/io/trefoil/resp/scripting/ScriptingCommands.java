@@ -1,0 +1,148 @@
+package io.trefoil.resp.scripting;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.HiddenKeys;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.Arguments;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandGroup;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.script.Script;
+import io.trefoil.redis.script.ScriptCommands;
+import io.trefoil.resp.CommandPlan;
+import io.trefoil.resp.KeyCommand;
+import io.trefoil.resp.PortCommand;
+import io.trefoil.resp.Session;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.trefoil.service.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+import io.trefoil.redis.program.Program;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
+
+/// EVAL, EVALSHA and SCRIPT. Scripts are stored and found while plans are made, which happens in
+/// the order of the commands, also in a pipeline or a transaction.
+public final class ScriptingCommands {
+
+  private static final Bytes EVAL = Bytes.of("EVAL");
+  private static final Bytes EVAL_RO = Bytes.of("EVAL_RO");
+
+  private final ScriptStore store = new ScriptStore();
+
+  /// The commands. All need the role `scripter`.
+  public List<PortCommand> commands() {
+    return List.of(
+        command("EVAL", -3, (session, words) -> eval(session, words, true)),
+        command("EVAL_RO", -3, (session, words) -> eval(session, words, false)),
+        command("EVALSHA", -3, (session, words) -> evalSha(session, words, true)),
+        command("EVALSHA_RO", -3, (session, words) -> evalSha(session, words, false)),
+        command("SCRIPT", -2, (session, words) -> script(session, words).map(CommandPlan::of)));
+  }
+
+  private static PortCommand command(
+      String name, int arity, BiFunction<Session, List<Bytes>, Uni<CommandPlan>> function) {
+    return PortCommand.planned(
+        name,
+        arity,
+        CommandGroup.SCRIPT,
+        (session, words) -> {
+          session.caller().require(Need.of(Role.SCRIPTER));
+          return function.apply(session, words);
+        });
+  }
+
+  /// The script also runs if it cannot be stored now.
+  private Uni<CommandPlan> eval(Session session, List<Bytes> words, boolean mayWrite) {
+    Script script = Script.of(words.get(1));
+    return store
+        .find(session, script.sha())
+        .call(found -> addIfMissing(session, script, found))
+        .onFailure(ProblemException.class)
+        .recoverWithNull()
+        .chain(() -> plan(session, script, words, mayWrite));
+  }
+
+  private Uni<?> addIfMissing(Session session, Script script, Optional<Script> found) {
+    return found.isPresent() ? Uni.createFrom().voidItem() : store.add(session, script);
+  }
+
+  private Uni<CommandPlan> evalSha(Session session, List<Bytes> words, boolean mayWrite) {
+    return store
+        .find(session, sha(words.get(1)))
+        .map(found -> found.orElseThrow(() -> new CommandException("NOSCRIPT No matching script. Please use EVAL.")))
+        .chain(script -> plan(session, script, words, mayWrite));
+  }
+
+  private static Uni<CommandPlan> plan(Session session, Script script, List<Bytes> asked, boolean mayWrite) {
+    List<Bytes> keys = ScriptCommands.takeKeys(new Arguments(asked, 2));
+    List<Bytes> words = new ArrayList<>(asked);
+    words.set(0, mayWrite && script.mayWrite() ? EVAL : EVAL_RO);
+    words.set(1, script.body());
+    return keys.isEmpty()
+        ? withoutKey(session, words).map(CommandPlan::of)
+        : Uni.createFrom().item(CommandPlan.of(new KeyCommand(keys.getFirst(), words)));
+  }
+
+  /// It runs on a register that stays empty, to get the cluster's time and the limits of all calls.
+  private static Uni<Reply> withoutKey(Session session, List<Bytes> words) {
+    long seed = ThreadLocalRandom.current().nextLong();
+    var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
+    var call = new Operation.Call(HiddenKeys.of("scripts/none"), program.encode(), new Condition.Always());
+    return ScriptStore.execute(session, call)
+        .map(outcome -> program.unpack(((Outcome.Unchanged) outcome).reply().bytes()).getFirst());
+  }
+
+  private Uni<Reply> script(Session session, List<Bytes> words) {
+    List<Bytes> rest = words.subList(2, words.size());
+    return switch (words.get(1).upper()) {
+      case "LOAD" -> load(session, rest);
+      case "EXISTS" -> exists(session, rest);
+      case "FLUSH" -> flush(session, rest);
+      case "KILL" -> throw new CommandException("NOTBUSY No scripts in execution right now.");
+      default -> throw new CommandException(
+          "ERR unknown subcommand '%.40s'. Only SCRIPT LOAD, EXISTS and FLUSH are offered.".formatted(words.get(1).text()));
+    };
+  }
+
+  private Uni<Reply> load(Session session, List<Bytes> arguments) {
+    if (arguments.size() != 1) {
+      throw CommandException.arity("script|load");
+    }
+    Script script = Script.of(arguments.getFirst());
+    return store.read(session, script.sha())
+        .call(found -> addIfMissing(session, script, found))
+        .replaceWith(Reply.of(script.sha()));
+  }
+
+  private Uni<Reply> exists(Session session, List<Bytes> hashes) {
+    if (hashes.isEmpty()) {
+      throw CommandException.arity("script|exists");
+    }
+    return Multi.createFrom().iterable(hashes)
+        .onItem().transformToUniAndConcatenate(hash -> store.read(session, sha(hash)))
+        .map(found -> Reply.of(found.isPresent()))
+        .collect().asList().map(Reply.Array::new);
+  }
+
+  /// It concerns all clients, so one with a prefix may not do it.
+  private Uni<Reply> flush(Session session, List<Bytes> options) {
+    if (options.size() > 1 || !options.stream().allMatch(each -> each.is("SYNC") || each.is("ASYNC"))) {
+      throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+    }
+    session.caller().require(Need.of(Role.WRITER, ""));
+    return store.flush(session).replaceWith(Reply.OK);
+  }
+
+  private static String sha(Bytes word) {
+    return word.text().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,2 @@
+/// The commands for scripts, and the registers in which all nodes find a script by its hash.
+package io.trefoil.resp.scripting;
