@@ -255,7 +255,8 @@ local function replacement(with, whole, ...)
   local parts = { [0] = whole, ... }
   charge(#text(with, 3, "gsub"))
   return (string.gsub(with, "%%(.)", function(letter)
-    return not tonumber(letter) and letter or parts[tonumber(letter)] or error("invalid capture index")
+    if not tonumber(letter) then return letter end
+    return parts[tonumber(letter)] or error("invalid capture index")
   end))
 end
 
@@ -336,7 +337,9 @@ end
 
 function redis.sha1hex(...)
   if select("#", ...) ~= 1 then error { err = "ERR wrong number of arguments" } end
-  return java("sha1hex", text(... or "", 1, "sha1hex"))
+  local subject = text(... or "", 1, "sha1hex")
+  charge(100 + #subject / 2)
+  return java("sha1hex", subject)
 end
 
 -- Only the effect of a script is ever replicated.

@@ -1,5 +1,8 @@
 package io.trefoil.lua;
 
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -8,21 +11,19 @@ import java.lang.invoke.MethodHandle;
 import org.graalvm.nativeimage.c.function.CFunctionPointer;
 import org.graalvm.nativeimage.c.function.InvokeCFunctionPointer;
 import org.graalvm.word.WordFactory;
-import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 /// Calls C functions by their address.
 ///
 /// Integers and pointers lie in registers, and a function ignores those that it does not take. So
 /// one shape serves all functions without a `double`. A result of type `int` must be cast.
 ///
-/// A native executable interprets the handles of `java.lang.foreign`, so it uses GraalVM's
-/// function pointers. Its builder sees that the handles are never reached.
+/// A native executable interprets the handles of `java.lang.foreign`, so it uses GraalVM's function
+/// pointers.
 @SuppressWarnings("restricted")
 final class CFunctions {
 
-  private static final boolean IS_EXECUTABLE =
-      System.getProperty("org.graalvm.nativeimage.imagecode") != null;
+  /// Set by [LuaLibraryFeature] while an executable is built.
+  static boolean isExecutable;
 
   private CFunctions() {}
 
@@ -32,7 +33,7 @@ final class CFunctions {
 
   static long call(long function, long a, long b, long c, long d) {
     try {
-      return IS_EXECUTABLE
+      return isExecutable
           ? Pointers.call(function, a, b, c, d)
           : (long) Handles.CALL.invokeExact(MemorySegment.ofAddress(function), a, b, c, d);
     } catch (Throwable failure) {
@@ -43,9 +44,10 @@ final class CFunctions {
   /// For functions that take or return a `double`, which has a register of its own.
   static double callWithDouble(long function, long a, long b, double number) {
     try {
-      return IS_EXECUTABLE
+      return isExecutable
           ? Pointers.callWithDouble(function, a, b, number)
-          : (double) Handles.WITH_DOUBLE.invokeExact(MemorySegment.ofAddress(function), a, b, number);
+          : (double)
+              Handles.WITH_DOUBLE.invokeExact(MemorySegment.ofAddress(function), a, b, number);
     } catch (Throwable failure) {
       throw new IllegalStateException(failure);
     }
@@ -67,7 +69,7 @@ final class CFunctions {
         link(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_LONG, JAVA_LONG, JAVA_DOUBLE));
 
     private static MethodHandle link(FunctionDescriptor shape) {
-      return IS_EXECUTABLE ? null : Linker.nativeLinker().downcallHandle(shape);
+      return isExecutable ? null : Linker.nativeLinker().downcallHandle(shape);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.trefoil.lua;
 
-
 /// An error of a function that a script has called. The script can catch it.
 public final class LuaError extends RuntimeException {
 

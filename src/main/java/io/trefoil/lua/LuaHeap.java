@@ -1,9 +1,10 @@
 package io.trefoil.lua;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /// All memory of one Lua state. Blocks are handed out one after the other, and never freed. So a
 /// copy of the first bytes is the whole state, and to put it back undoes all that a script did.

@@ -1,5 +1,8 @@
 package io.trefoil.lua;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -18,8 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /// `cjson.encode` and `cjson.decode`, with the defaults of Lua CJSON. Bytes above 127 pass as they
 /// are, also if they are not UTF-8.
@@ -66,7 +67,8 @@ final class LuaJson {
       case Double number -> out.writeNumber(print(number));
       case String text -> out.writeString(counted(text));
       case LuaTable table -> writeTable(table, out);
-      case OpaqueValue.FUNCTION -> throw new LuaError("Cannot serialise function: type not supported");
+      case OpaqueValue.FUNCTION ->
+          throw new LuaError("Cannot serialise function: type not supported");
       case null, default -> out.writeNull();
     }
   }
@@ -87,7 +89,8 @@ final class LuaJson {
           switch (entry.getKey()) {
             case String name -> counted(name);
             case Double number -> print(number);
-            default -> throw new LuaError("Cannot serialise table: table key must be a number or string");
+            default ->
+                throw new LuaError("Cannot serialise table: table key must be a number or string");
           });
       write(entry.getValue(), out);
     }
@@ -139,7 +142,8 @@ final class LuaJson {
       return value;
     } catch (JsonProcessingException malformed) {
       meter.charge(20 * STEPS_PER_CALL);
-      throw new LuaError("Expected value but found invalid token: " + malformed.getOriginalMessage());
+      throw new LuaError(
+          "Expected value but found invalid token: " + malformed.getOriginalMessage());
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
@@ -176,14 +180,16 @@ final class LuaJson {
 
   private static String bytes(String parsed) {
     StringBuilder bytes = new StringBuilder(parsed.length());
-    parsed.codePoints().forEach(
-        point -> {
-          if (point < 128 || (point & ~127) == RAW + 128) {
-            bytes.append((char) (point & 255));
-          } else {
-            bytes.append(new String(Character.toString(point).getBytes(UTF_8), ISO_8859_1));
-          }
-        });
+    parsed
+        .codePoints()
+        .forEach(
+            point -> {
+              if (point < 128 || (point & ~127) == RAW + 128) {
+                bytes.append((char) (point & 255));
+              } else {
+                bytes.append(new String(Character.toString(point).getBytes(UTF_8), ISO_8859_1));
+              }
+            });
     return bytes.toString();
   }
 

@@ -54,7 +54,8 @@ public final class LuaLibrary {
     }
     throw new ScriptStopped(
         "ERR A node cannot load Lua. It needs a folder in which it may write and execute a file: "
-            + String.join("; ", failures) + ".");
+            + String.join("; ", failures)
+            + ".");
   }
 
   static byte[] packaged(String name) {

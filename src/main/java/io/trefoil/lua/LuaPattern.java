@@ -54,7 +54,8 @@ final class LuaPattern {
       meter.charge(10L * (1 + groups));
       List<Object> match = new ArrayList<>(List.of(matcher.start() + 1.0, (double) matcher.end()));
       for (int group = 1; group <= groups; group++) {
-        match.add(positions.get(group) ? (Object) (matcher.start(group) + 1.0) : matcher.group(group));
+        match.add(
+            positions.get(group) ? (Object) (matcher.start(group) + 1.0) : matcher.group(group));
       }
       found.add(LuaTable.of(match));
     }
@@ -105,7 +106,8 @@ final class LuaPattern {
       text.append("-\\x").append(HexFormat.of().toHexDigits((byte) (end - 1)));
       from = bytes.nextSetBit(end);
     }
-    return text + (skip('*') ? "]*" : skip('+') ? "]+" : skip('?') ? "]?" : skip('-') ? "]*?" : "]");
+    return text
+        + (skip('*') ? "]*" : skip('+') ? "]+" : skip('?') ? "]?" : skip('-') ? "]*?" : "]");
   }
 
   private BitSet set() {

@@ -13,9 +13,30 @@ final class LuaState {
 
   /// The functions, without `lua_`.
   enum Api {
-    CHECKSTACK, CPCALL, CREATETABLE, ERROR, GC, GETTOP, NEWSTATE, NEXT, OBJLEN, PCALL, PUSHBOOLEAN,
-    PUSHCCLOSURE, PUSHLIGHTUSERDATA, PUSHLSTRING, PUSHNIL, PUSHNUMBER, RAWSET, RAWSETI, SETHOOK,
-    SETTOP, TOBOOLEAN, TOLSTRING, TONUMBER, TYPE
+    CHECKSTACK,
+    CPCALL,
+    CREATETABLE,
+    ERROR,
+    GC,
+    GETTOP,
+    NEWSTATE,
+    NEXT,
+    OBJLEN,
+    PCALL,
+    PUSHBOOLEAN,
+    PUSHCCLOSURE,
+    PUSHLIGHTUSERDATA,
+    PUSHLSTRING,
+    PUSHNIL,
+    PUSHNUMBER,
+    RAWSET,
+    RAWSETI,
+    SETHOOK,
+    SETTOP,
+    TOBOOLEAN,
+    TOLSTRING,
+    TONUMBER,
+    TYPE
   }
 
   /// How deep tables may be nested when they pass between Lua and Java.

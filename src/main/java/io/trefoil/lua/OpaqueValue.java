@@ -1,6 +1,5 @@
 package io.trefoil.lua;
 
-
 /// A Lua value of which Java knows only the kind.
 public enum OpaqueValue {
   /// Any function.

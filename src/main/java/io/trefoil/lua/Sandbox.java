@@ -1,21 +1,20 @@
 package io.trefoil.lua;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.trefoil.lua.LuaState.Api;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.function.Supplier;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
-import io.trefoil.lua.LuaState.Api;
 
 /// Runs scripts. Each thread has a state of its own, which is made for its first script. Every
 /// script finds that state byte for byte as `sandbox.lua` has left it.
 ///
 /// Lua raises an error by a jump, which must never pass a frame of Java, and an exception must
 /// never leave a callback. Either would end the process. Therefore:
-///
 /// - Outside of `lua_pcall` and the compiler, Java calls only what fails for no reason but memory.
 ///   Such a call always gets its memory; [LuaState] checks the bounds before it.
 /// - A callback that stops the script makes `lua_error` the hook of every instruction, and returns.
@@ -144,7 +143,7 @@ public final class Sandbox {
   private Ending execute(String source, LuaTable globals, Host host) {
     this.host = host;
     lua.push(globals, meter);
-lua.push(source.indexOf('\n') < 0, meter);
+    lua.push(source.indexOf('\n') < 0, meter);
     boolean hasEnded = protectedCall(() -> (int) lua.call(Api.PCALL, 3, 2, 0) == 0);
     List<Object> results = lua.popAll(meter);
     if (!hasEnded) {
@@ -182,7 +181,8 @@ lua.push(source.indexOf('\n') < 0, meter);
 
   /// The allocator, the hook and the host's function, each with [CFunctions#shape].
   private static List<MethodHandle> callbacks() {
-    MethodType type = MethodType.methodType(long.class, long.class, long.class, long.class, long.class);
+    MethodType type =
+        MethodType.methodType(long.class, long.class, long.class, long.class, long.class);
     try {
       return List.of(
           MethodHandles.lookup().findStatic(Sandbox.class, "onAllocation", type),

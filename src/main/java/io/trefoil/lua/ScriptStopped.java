@@ -1,6 +1,5 @@
 package io.trefoil.lua;
 
-
 /// Ends a script. The script cannot catch it.
 public final class ScriptStopped extends RuntimeException {
 

@@ -56,8 +56,7 @@ public final class StepMeter {
       processorNanos = now;
       sliceBegan = System.nanoTime();
       if (steps() > most) {
-        throw new ScriptStopped(
-            "ERR The script passed its limit of processor time.");
+        throw new ScriptStopped("ERR The script passed its limit of processor time.");
       }
     }
   }

@@ -27,6 +27,8 @@ public final class Numbers {
       Pattern.compile("(?i)[+-]?0x([\\da-f]++\\.?+[\\da-f]*+|\\.[\\da-f]++)(p[+-]?\\d++)?");
   private static final Pattern INFINITE = Pattern.compile("(?i)[+-]?inf(inity)?");
 
+  private static final Pattern LONG_EXPONENT = Pattern.compile("[eEpP][+-]?\\d{3}");
+
   private Numbers() {}
 
   /// A whole number of 64 bits in its one spelling: no `+1`, `01`, `-0` or spaces.
@@ -79,6 +81,14 @@ public final class Numbers {
   /// Whether [#addFloats] can read it.
   public static boolean isFloat(Bytes bytes) {
     return isInfinite(bytes) || parseFinite(bytes).isPresent();
+  }
+
+  /// The work for one operand of [#addFloats], as for [Slot#charge]. It grows with the square of
+  /// the digits, of which a long exponent stands for thousands.
+  public static long floatWork(Bytes number) {
+    boolean isLong = number.length() > LONGEST_FLOAT || LONG_EXPONENT.matcher(number.text()).find();
+    long digits = isLong ? LONGEST_FLOAT : number.length();
+    return 2_000 + 100 * digits + digits * digits / 16;
   }
 
   /// The sum with at most 17 decimal places. It is computed in decimal, so 0.1 plus 0.2 is `0.3`.

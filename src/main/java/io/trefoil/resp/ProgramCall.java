@@ -1,6 +1,7 @@
 package io.trefoil.resp;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
@@ -11,6 +12,9 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -68,6 +72,15 @@ public final class ProgramCall {
     if (isPlainSet()) {
       Value value = Value.of(words.getFirst().getLast().array());
       return execute(new Operation.Put(key, value, condition), _ -> WRITTEN);
+    }
+    if (hasScript) {
+      session.caller().require(Need.of(Role.SCRIPTER));
+    }
+    // EVALSHA has become much longer than what its client sent, and has memory for.
+    if (hasScript
+        && words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum()
+            > Operation.Call.MOST_BYTES) {
+      throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
     }
     Program program = program(words.size());
     return execute(

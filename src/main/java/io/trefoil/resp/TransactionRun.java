@@ -61,7 +61,7 @@ final class TransactionRun {
               .deferred(() -> function.apply(session, next.words()))
               .onFailure(TransactionRun::failsAlone)
               .recoverWithItem(error -> CommandPlan.of(ErrorReplies.of(error)))
-              .invoke(plan -> replies.add(run.add(plan)));
+              .invoke(plan -> replies.add(run.add(counted(plan))));
       case PortCommand.Alone alone -> {
         int place = replies.size();
         replies.add(null);
@@ -70,6 +70,13 @@ final class TransactionRun {
         yield Uni.createFrom().voidItem();
       }
     };
+  }
+
+  /// A plan without parts has its reply already. That of a script can be large.
+  private CommandPlan counted(CommandPlan plan) {
+    return plan.parts().isEmpty()
+        ? CommandPlan.of(run.keep(plan.combine().apply(List.of())))
+        : plan;
   }
 
   /// As in Redis, a command's own error leaves the others in effect.

@@ -43,7 +43,7 @@ public final class TokenCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       description =
           "What the token allows: reader, writer, scripter (Lua at the Redis port) or operator."
- + " reader and writer can have a prefix"
+              + " reader and writer can have a prefix"
               + " of keys, as in writer:orders/. Can be given several times.")
   private List<String> roles;
 

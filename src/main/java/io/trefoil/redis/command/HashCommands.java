@@ -86,6 +86,7 @@ public final class HashCommands {
   private static Reply addFloat(Slot slot, Arguments arguments) {
     Bytes field = arguments.next();
     Bytes amount = arguments.next();
+    slot.charge(Numbers.floatWork(amount));
     if (!Numbers.isFloat(amount)) {
       throw new CommandException(Numbers.NOT_A_FLOAT);
     }
@@ -94,6 +95,7 @@ public final class HashCommands {
     }
     FieldMap hash = FieldMap.in(slot);
     Bytes old = hash.get(field).orElse(Bytes.of(0));
+    slot.charge(Numbers.floatWork(old));
     if (!Numbers.isFloat(old)) {
       throw new CommandException("ERR hash value is not a float");
     }

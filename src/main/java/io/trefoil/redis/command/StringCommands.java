@@ -174,7 +174,10 @@ public final class StringCommands {
   }
 
   private static Reply addFloat(Slot slot, Arguments arguments) {
-    Bytes sum = Numbers.addFloats(slot.string().orElse(Bytes.of(0)), arguments.next());
+    Bytes old = slot.string().orElse(Bytes.of(0));
+    Bytes amount = arguments.next();
+    slot.charge(Numbers.floatWork(old) + Numbers.floatWork(amount));
+    Bytes sum = Numbers.addFloats(old, amount);
     slot.store(new Value(sum.array(), NUMBER_TYPE));
     return Reply.of(sum);
   }

@@ -1,6 +1,5 @@
 package io.trefoil.redis.program;
 
-import io.trefoil.redis.script.ScriptCommands;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Record;
@@ -17,6 +16,7 @@ import io.trefoil.redis.command.ListCommands;
 import io.trefoil.redis.command.SetCommands;
 import io.trefoil.redis.command.SortedSetCommands;
 import io.trefoil.redis.command.StringCommands;
+import io.trefoil.redis.script.ScriptCommands;
 import io.trefoil.wire.proto.RedisProto;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,8 @@ public record Program(
           List.of(
               StringCommands.ALL,
               GenericCommands.ALL,
-              ExpiryCommands.ALL, ScriptCommands.ALL,
+              ExpiryCommands.ALL,
+              ScriptCommands.ALL,
               HashCommands.ALL,
               ListCommands.ALL,
               SetCommands.ALL,

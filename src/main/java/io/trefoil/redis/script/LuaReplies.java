@@ -1,17 +1,18 @@
 package io.trefoil.redis.script;
 
-import java.util.AbstractList;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.trefoil.lua.LuaTable;
 import io.trefoil.lua.ScriptStopped;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Numbers;
 import io.trefoil.redis.Reply;
+import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /// Converts between replies and Lua's values, as Redis does.
 ///
@@ -37,7 +38,8 @@ record LuaReplies(boolean isResp3) {
       case Reply.Failure(String text) -> LuaTable.of("err", string(Bytes.of(text)));
       case Reply.Int(long number) -> (double) number;
       case Reply.Bulk(Bytes bytes) -> string(bytes);
-      case Reply.Real(double number) -> isResp3 ? LuaTable.of("double", number) : Numbers.format(number);
+      case Reply.Real(double number) ->
+          isResp3 ? LuaTable.of("double", number) : Numbers.format(number);
       case Reply.Null _, Reply.NullArray _ -> isResp3 ? null : Boolean.FALSE;
       case Reply.Array(var items) -> list(items);
       case Reply.SetOf(var items) -> isResp3 ? LuaTable.of("set", keyed(items, 1)) : list(items);
@@ -66,7 +68,9 @@ record LuaReplies(boolean isResp3) {
 
   private LuaTable pairs(List<? extends Reply> items) {
     return LuaTable.of(
-        IntStream.range(0, items.size() / 2).mapToObj(i -> list(items.subList(2 * i, 2 * i + 2))).toList());
+        IntStream.range(0, items.size() / 2)
+            .mapToObj(i -> list(items.subList(2 * i, 2 * i + 2)))
+            .toList());
   }
 
   /// @param step 1 for the members of a set, 2 for keys with their values
@@ -81,7 +85,8 @@ record LuaReplies(boolean isResp3) {
   Reply toReply(Object value) {
     return switch (value) {
       case String text -> Reply.of(bytes(text));
-      case Double number -> Reply.of(Math.abs(number) < 0x1p63 ? number.longValue() : Long.MIN_VALUE);
+      case Double number ->
+          Reply.of(Math.abs(number) < 0x1p63 ? number.longValue() : Long.MIN_VALUE);
       case Boolean truth -> isResp3 ? new Reply.Bool(truth) : truth ? Reply.of(1) : Reply.NULL;
       case LuaTable table -> ofTable(table);
       case null, default -> Reply.NULL;
@@ -100,10 +105,12 @@ record LuaReplies(boolean isResp3) {
       return new Reply.Real(number);
     }
     if (fields.containsKey("big_number") || fields.containsKey("verbatim_string")) {
-      throw new ScriptStopped("ERR big_number and verbatim_string are not offered in scripts here.");
+      throw new ScriptStopped(
+          "ERR big_number and verbatim_string are not offered in scripts here.");
     }
     if (fields.get("map") instanceof LuaTable map) {
-      return new Reply.MapOf(all(map.entries().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
+      return new Reply.MapOf(
+          all(map.entries().stream().flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
     }
     return fields.get("set") instanceof LuaTable set
         ? new Reply.SetOf(all(set.entries().stream().map(Map.Entry::getKey)))

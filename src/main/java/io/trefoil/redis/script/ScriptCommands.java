@@ -17,7 +17,8 @@ public final class ScriptCommands {
   public static final List<CommandSpec> ALL =
       List.of(
           CommandGroup.SCRIPT.writes("EVAL", -3, (slot, arguments) -> eval(slot, arguments, true)),
-          CommandGroup.SCRIPT.reads("EVAL_RO", -3, (slot, arguments) -> eval(slot, arguments, false)));
+          CommandGroup.SCRIPT.reads(
+              "EVAL_RO", -3, (slot, arguments) -> eval(slot, arguments, false)));
 
   static final String ONE_KEY = "CROSSSLOT A script can use only one key, which must be in KEYS.";
 
@@ -42,7 +43,7 @@ public final class ScriptCommands {
   }
 
   private static Reply eval(Slot slot, Arguments arguments, boolean mayWrite) {
-    Script script = Script.of(arguments.next());
+    LuaScript script = LuaScript.of(arguments.next());
     return new ScriptRun(slot, takeKeys(arguments), mayWrite && script.mayWrite())
         .run(script, arguments.rest());
   }

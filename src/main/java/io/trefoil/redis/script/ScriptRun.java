@@ -25,7 +25,8 @@ final class ScriptRun implements Sandbox.Host {
   /// In the unit of [Slot#charge].
   private static final long WORK_PER_STEP = 30;
 
-  private static final long STEPS_PER_FRACTION = 50;
+  private static final long STEPS_PER_NUMBER = 20;
+  private static final long STEPS_PER_COMMAND = 100;
 
   private final Slot slot;
   private final List<Bytes> keys;
@@ -45,7 +46,7 @@ final class ScriptRun implements Sandbox.Host {
     this.functions = new LuaFunctions(meter, slot.random());
   }
 
-  Reply run(Script script, List<Bytes> arguments) {
+  Reply run(LuaScript script, List<Bytes> arguments) {
     Map<String, LuaTable> globals = new LinkedHashMap<>();
     globals.put("KEYS", LuaTable.of(keys.stream().map(LuaReplies::string).toList()));
     globals.put("ARGV", LuaTable.of(arguments.stream().map(LuaReplies::string).toList()));
@@ -55,8 +56,9 @@ final class ScriptRun implements Sandbox.Host {
         case Sandbox.Returned(Object value) -> replies.toReply(value);
         case Sandbox.Raised(String message, String line) ->
             new Reply.Failure(
-                "%s script: %s, on @user_script:%s.".formatted(LuaReplies.line(message), script.sha(), line));
-        case Sandbox.Malformed wrong -> Script.refusal(wrong).reply();
+                "%s script: %s, on @user_script:%s."
+                    .formatted(LuaReplies.line(message), script.sha(), line));
+        case Sandbox.Malformed wrong -> LuaScript.refusal(wrong).reply();
       };
     } catch (ScriptStopped stopped) {
       slot.restore(before);
@@ -70,6 +72,7 @@ final class ScriptRun implements Sandbox.Host {
   public Object call(String function, List<Object> arguments) {
     return switch (function) {
       case "call", "pcall" -> {
+        meter.charge(STEPS_PER_COMMAND);
         Reply reply = command(arguments);
         if (reply instanceof Reply.Failure && function.equals("call")) {
           throw new LuaError(replies.toLua(reply));
@@ -89,7 +92,8 @@ final class ScriptRun implements Sandbox.Host {
         replies = new LuaReplies(arguments.contains(3.0));
         yield null;
       }
-      case "sha1hex" -> DigestUtils.sha1Hex(LuaReplies.bytes((String) arguments.getFirst()).array());
+      case "sha1hex" ->
+          DigestUtils.sha1Hex(LuaReplies.bytes((String) arguments.getFirst()).array());
       default -> functions.call(function, arguments);
     };
   }
@@ -134,12 +138,13 @@ final class ScriptRun implements Sandbox.Host {
   private Bytes word(Object argument) {
     return switch (argument) {
       case String text -> LuaReplies.bytes(text);
-      case Double whole when whole == whole.intValue() -> Bytes.of(whole.longValue());
+
       case Double number -> {
-        meter.charge(STEPS_PER_FRACTION);
+        meter.charge(STEPS_PER_NUMBER);
         yield Bytes.of(Numbers.format(number));
       }
-      case null, default -> throw new CommandException("ERR Command arguments must be strings or integers");
+      case null, default ->
+          throw new CommandException("ERR Command arguments must be strings or integers");
     };
   }
 
@@ -162,10 +167,15 @@ final class ScriptRun implements Sandbox.Host {
 
   /// Redis may know the command, and would have gone on. So the script must not stay half done.
   private CommandSpec offered(Bytes name) {
-    return slot.context().commands().find(name)
+    return slot.context()
+        .commands()
+        .find(name)
         .filter(command -> command.group() != CommandGroup.SCRIPT)
-        .orElseThrow(() -> new ScriptStopped(
-            "ERR Unknown command called from script: '%.40s' is not offered in scripts here.".formatted(name.text())));
+        .orElseThrow(
+            () ->
+                new ScriptStopped(
+                    "ERR Unknown command called from script: '%.40s' is not offered in scripts."
+                        .formatted(name.text())));
   }
 
   private static void requireArity(boolean isRight) {

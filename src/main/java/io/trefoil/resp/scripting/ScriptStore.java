@@ -12,16 +12,16 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
-import io.trefoil.redis.script.Script;
+import io.trefoil.redis.program.Program;
+import io.trefoil.redis.script.LuaScript;
 import io.trefoil.resp.PlanRun;
 import io.trefoil.resp.Session;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-
-import io.trefoil.redis.program.Program;
 
 /// The scripts of the cluster, in hidden registers. A script's hash chooses one of a fixed number
 /// of lists, and a full list drops its oldest script. Only bodies are stored, and whoever reads one
@@ -39,18 +39,18 @@ final class ScriptStore {
   private static final long TRUSTED_NANOS = 1_000_000_000;
   private static final Bytes LIST = Bytes.of("scripts");
 
-  private record Seen(Map<String, Script> bySha, long atNanos) {}
+  private record Seen(Map<String, LuaScript> bySha, long atNanos) {}
 
-  private final Map<Key, Seen> seen = new java.util.concurrent.ConcurrentHashMap<>();
+  private final Map<Key, Seen> seen = new ConcurrentHashMap<>();
 
   /// The script with a hash, from memory if possible.
-  Uni<Optional<Script>> find(Session session, String sha) {
+  Uni<Optional<LuaScript>> find(Session session, String sha) {
     Key key = listOf(sha);
     Seen last = seen.get(key);
     if (last == null || !last.bySha.containsKey(sha)) {
       return read(session, sha);
     }
-    Optional<Script> known = Optional.of(last.bySha.get(sha));
+    Optional<LuaScript> known = Optional.of(last.bySha.get(sha));
     long now = System.nanoTime();
     return now - last.atNanos > TRUSTED_NANOS && seen.replace(key, last, new Seen(last.bySha, now))
         ? read(session, sha).onFailure(ProblemException.class).recoverWithItem(known)
@@ -58,7 +58,7 @@ final class ScriptStore {
   }
 
   /// The script with a hash, from its register.
-  Uni<Optional<Script>> read(Session session, String sha) {
+  Uni<Optional<LuaScript>> read(Session session, String sha) {
     Key key = listOf(sha);
     long began = System.nanoTime();
     return execute(session, new Operation.Get(key, Consistency.LINEARIZABLE))
@@ -70,20 +70,21 @@ final class ScriptStore {
             });
   }
 
-  private static Map<String, Script> scripts(Outcome.Found found) {
+  private static Map<String, LuaScript> scripts(Outcome.Found found) {
     var context = new Slot.Context(LIST, 2, 0, Value.MOST_BYTES, Program.COMMANDS);
     var slot = new Slot(context, found.record(), found.wallMillis(), Long.MAX_VALUE);
     List<Bytes> range = List.of(Bytes.of("LRANGE"), LIST, Bytes.of(0), Bytes.of(-1));
-    var bodies = (Reply.Array) Program.COMMANDS.find(range.getFirst()).orElseThrow().run(slot, range);
+    var bodies =
+        (Reply.Array) Program.COMMANDS.find(range.getFirst()).orElseThrow().run(slot, range);
     return bodies.items().stream()
-        .map(body -> Script.of(((Reply.Bulk) body).bytes()))
-        .collect(Collectors.toMap(Script::sha, script -> script));
+        .map(body -> LuaScript.of(((Reply.Bulk) body).bytes()))
+        .collect(Collectors.toMap(LuaScript::sha, script -> script));
   }
 
   /// Stores a script.
   ///
   /// @throws CommandException if it cannot be compiled
-  Uni<?> add(Session session, Script script) {
+  Uni<?> add(Session session, LuaScript script) {
     script.requireWellFormed();
     List<List<Bytes>> commands =
         List.of(
@@ -91,18 +92,23 @@ final class ScriptStore {
             List.of(Bytes.of("LTRIM"), LIST, Bytes.of(0), Bytes.of(PER_LIST - 2)),
             List.of(Bytes.of("LPUSH"), LIST, script.body()));
     byte[] program = new Program(LIST, commands, 2, 0, Value.MOST_BYTES).encode();
-    return execute(session, new Operation.Call(listOf(script.sha()), program, new Condition.Always()));
+    return execute(
+        session, new Operation.Call(listOf(script.sha()), program, new Condition.Always()));
   }
 
   /// Removes all scripts.
   Uni<Void> flush(Session session) {
-    return Multi.createFrom().range(0, LISTS).map(ScriptStore::list)
+    return Multi.createFrom()
+        .range(0, LISTS)
+        .map(ScriptStore::list)
         .onItem()
         .transformToUni(
-            key -> execute(session, new Operation.Delete(key, new Condition.Present()))
-                .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
+            key ->
+                execute(session, new Operation.Delete(key, new Condition.Present()))
+                    .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
         .merge(PlanRun.MOST_KEYS)
-        .onItem().ignoreAsUni();
+        .onItem()
+        .ignoreAsUni();
   }
 
   private static Key listOf(String sha) {

@@ -11,7 +11,8 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.Reply;
-import io.trefoil.redis.script.Script;
+import io.trefoil.redis.program.Program;
+import io.trefoil.redis.script.LuaScript;
 import io.trefoil.redis.script.ScriptCommands;
 import io.trefoil.resp.CommandPlan;
 import io.trefoil.resp.KeyCommand;
@@ -24,8 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-
-import io.trefoil.redis.program.Program;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 
@@ -62,7 +61,7 @@ public final class ScriptingCommands {
 
   /// The script also runs if it cannot be stored now.
   private Uni<CommandPlan> eval(Session session, List<Bytes> words, boolean mayWrite) {
-    Script script = Script.of(words.get(1));
+    LuaScript script = LuaScript.of(words.get(1));
     return store
         .find(session, script.sha())
         .call(found -> addIfMissing(session, script, found))
@@ -71,18 +70,22 @@ public final class ScriptingCommands {
         .chain(() -> plan(session, script, words, mayWrite));
   }
 
-  private Uni<?> addIfMissing(Session session, Script script, Optional<Script> found) {
+  private Uni<?> addIfMissing(Session session, LuaScript script, Optional<LuaScript> found) {
     return found.isPresent() ? Uni.createFrom().voidItem() : store.add(session, script);
   }
 
   private Uni<CommandPlan> evalSha(Session session, List<Bytes> words, boolean mayWrite) {
     return store
         .find(session, sha(words.get(1)))
-        .map(found -> found.orElseThrow(() -> new CommandException("NOSCRIPT No matching script. Please use EVAL.")))
+        .map(
+            found ->
+                found.orElseThrow(
+                    () -> new CommandException("NOSCRIPT No matching script. Please use EVAL.")))
         .chain(script -> plan(session, script, words, mayWrite));
   }
 
-  private static Uni<CommandPlan> plan(Session session, Script script, List<Bytes> asked, boolean mayWrite) {
+  private static Uni<CommandPlan> plan(
+      Session session, LuaScript script, List<Bytes> asked, boolean mayWrite) {
     List<Bytes> keys = ScriptCommands.takeKeys(new Arguments(asked, 2));
     List<Bytes> words = new ArrayList<>(asked);
     words.set(0, mayWrite && script.mayWrite() ? EVAL : EVAL_RO);
@@ -96,7 +99,8 @@ public final class ScriptingCommands {
   private static Uni<Reply> withoutKey(Session session, List<Bytes> words) {
     long seed = ThreadLocalRandom.current().nextLong();
     var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
-    var call = new Operation.Call(HiddenKeys.of("scripts/none"), program.encode(), new Condition.Always());
+    var call =
+        new Operation.Call(HiddenKeys.of("scripts/none"), program.encode(), new Condition.Always());
     return ScriptStore.execute(session, call)
         .map(outcome -> program.unpack(((Outcome.Unchanged) outcome).reply().bytes()).getFirst());
   }
@@ -108,8 +112,10 @@ public final class ScriptingCommands {
       case "EXISTS" -> exists(session, rest);
       case "FLUSH" -> flush(session, rest);
       case "KILL" -> throw new CommandException("NOTBUSY No scripts in execution right now.");
-      default -> throw new CommandException(
-          "ERR unknown subcommand '%.40s'. Only SCRIPT LOAD, EXISTS and FLUSH are offered.".formatted(words.get(1).text()));
+      default ->
+          throw new CommandException(
+              "ERR unknown subcommand '%.40s'. Only SCRIPT LOAD, EXISTS and FLUSH are offered."
+                  .formatted(words.get(1).text()));
     };
   }
 
@@ -117,8 +123,9 @@ public final class ScriptingCommands {
     if (arguments.size() != 1) {
       throw CommandException.arity("script|load");
     }
-    Script script = Script.of(arguments.getFirst());
-    return store.read(session, script.sha())
+    LuaScript script = LuaScript.of(arguments.getFirst());
+    return store
+        .read(session, script.sha())
         .call(found -> addIfMissing(session, script, found))
         .replaceWith(Reply.of(script.sha()));
   }
@@ -127,15 +134,20 @@ public final class ScriptingCommands {
     if (hashes.isEmpty()) {
       throw CommandException.arity("script|exists");
     }
-    return Multi.createFrom().iterable(hashes)
-        .onItem().transformToUniAndConcatenate(hash -> store.read(session, sha(hash)))
+    return Multi.createFrom()
+        .iterable(hashes)
+        .onItem()
+        .transformToUniAndConcatenate(hash -> store.read(session, sha(hash)))
         .map(found -> Reply.of(found.isPresent()))
-        .collect().asList().map(Reply.Array::new);
+        .collect()
+        .asList()
+        .map(Reply.Array::new);
   }
 
   /// It concerns all clients, so one with a prefix may not do it.
   private Uni<Reply> flush(Session session, List<Bytes> options) {
-    if (options.size() > 1 || !options.stream().allMatch(each -> each.is("SYNC") || each.is("ASYNC"))) {
+    if (options.size() > 1
+        || !options.stream().allMatch(each -> each.is("SYNC") || each.is("ASYNC"))) {
       throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
     }
     session.caller().require(Need.of(Role.WRITER, ""));

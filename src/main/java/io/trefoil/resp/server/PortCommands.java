@@ -16,6 +16,7 @@ import io.trefoil.resp.connection.ConnectionCommands;
 import io.trefoil.resp.connection.NotOffered;
 import io.trefoil.resp.connection.ServerCommands;
 import io.trefoil.resp.keyspace.KeyspaceCommands;
+import io.trefoil.resp.scripting.ScriptingCommands;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class PortCommands {
   public PortCommands() {
     add(Program.COMMANDS.all().stream().map(PortCommands::onOneKey).toList());
     add(KeyspaceCommands.commands());
+    add(new ScriptingCommands().commands());
     add(RespTransaction.commands());
     add(ConnectionCommands.commands());
     add(new ServerCommands(byName).commands());

@@ -11,8 +11,9 @@ import java.util.Arrays;
 /// @param prefix empty for all keys
 public record Grant(Role role, String prefix) {
 
-  /// Refuses a prefix for operators and scripters, whose rights are not about keys. Also refuses one
-  /// such as `t`, which would include each [OtherVersion] by accident, and so values of all keys.
+  /// Refuses a prefix for operators and scripters, whose rights are not about keys. Also refuses
+  /// one such as `t`, which would include each [OtherVersion] by accident, and so values of all
+  /// keys.
   ///
   /// @throws IllegalArgumentException with a message that says so
   public Grant {
@@ -41,7 +42,9 @@ public record Grant(Role role, String prefix) {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "'" + label + "' is no role; the roles are reader, writer, scripter and operator"));
+                        "'"
+                            + label
+                            + "' is no role; the roles are reader, writer, scripter and operator"));
     if (colon == text.length() - 1) {
       throw new IllegalArgumentException(
           "'" + text + "' has no prefix; without the colon it is for all keys");

@@ -1,6 +1,5 @@
 package io.trefoil.runtime.host;
 
-import io.trefoil.lua.LuaLibrary;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
@@ -14,6 +13,7 @@ import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.RecoveredState;
+import io.trefoil.lua.LuaLibrary;
 import io.trefoil.runtime.CommandTracker;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.OperationCall;

@@ -23,14 +23,21 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
   static final String OPERATOR = "token-of-the-operator";
   static final String WRITER = "token-of-a-writer";
   static final String READER = "token-of-a-reader";
+  static final String SCRIPTER = "token-of-a-scripter";
   static final String SHOP = "token-of-the-shop";
 
   private static final Map<String, String> ROLES =
       Map.of(
-          OPERATOR, "operator operator",
-          WRITER, "writer writer",
-          READER, "reader reader",
-          SHOP, "shop writer:shop/,writer:trefoil/resp/7/");
+          OPERATOR,
+          "operator operator",
+          WRITER,
+          "writer writer",
+          READER,
+          "reader reader",
+          SCRIPTER,
+          "scripts writer:shop/,reader:public/,scripter",
+          SHOP,
+          "shop writer:shop/,writer:trefoil/resp/7/");
 
   private static final Pattern STALL = Pattern.compile("(^|<|: )(TRYAGAIN|UNKNOWN) ");
 

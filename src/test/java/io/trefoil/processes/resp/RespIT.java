@@ -38,6 +38,21 @@ class RespIT {
   }
 
   @Test
+  void scriptsAreKnownAtEveryNode() {
+    cluster.fromEmpty(new ScriptSteps(cluster)::atEveryNode);
+  }
+
+  @Test
+  void scriptsNeedTheirOwnRightAndThatForTheirKey() {
+    cluster.fromEmpty(new ScriptSteps(cluster)::rights);
+  }
+
+  @Test
+  void scriptsAreStoredWithinALimit() {
+    cluster.fromEmpty(new ScriptSteps(cluster)::limits);
+  }
+
+  @Test
   void lettuceWorks() {
     cluster.fromEmpty(new LibrarySteps(cluster)::lettuce);
   }

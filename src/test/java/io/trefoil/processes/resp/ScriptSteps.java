@@ -1,19 +1,19 @@
 package io.trefoil.processes.resp;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.apache.commons.codec.digest.DigestUtils;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisDataException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.function.Executable;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /// Scripts at several nodes, and with several tokens.
 record ScriptSteps(RespCluster cluster) {
@@ -28,14 +28,18 @@ record ScriptSteps(RespCluster cluster) {
         Jedis operator = cluster.jedis(3, RespCluster.OPERATOR)) {
       assertEquals(1L, first.eval(COUNT, 1, "shop/n"));
       // After a stall EVAL may have run the script without storing it.
-      Awaitility.await().pollInSameThread().until(
-          () -> first.eval(COUNT, 1, "shop/other") != null && second.scriptExists(COUNT_SHA));
+      Awaitility.await()
+          .pollInSameThread()
+          .until(
+              () -> first.eval(COUNT, 1, "shop/other") != null && second.scriptExists(COUNT_SHA));
       assertEquals(2L, second.evalsha(COUNT_SHA.toUpperCase(Locale.ROOT), 1, "shop/n"));
       assertEquals("2", operator.evalsha(second.scriptLoad(READ), 1, "shop/n"));
       assertEquals("[\"a\"]", first.eval("return cjson.encode(ARGV)", 0, "a"));
       assertRefused("ERR Error compiling", () -> first.scriptLoad("return +"));
       assertRefused("CROSSSLOT", () -> first.eval(COUNT, 2, "shop/n", "shop/m"));
-      assertRefused("ERR The script passed", () -> first.eval("redis.call('del', KEYS[1]) while 1 do end", 1, "shop/n"));
+      assertRefused(
+          "ERR The script passed",
+          () -> first.eval("redis.call('del', KEYS[1]) while 1 do end", 1, "shop/n"));
 
       var transaction = second.multi();
       transaction.evalsha(COUNT_SHA, 1, "shop/n");
@@ -58,7 +62,8 @@ record ScriptSteps(RespCluster cluster) {
       writer.set("public/n", "1");
       assertEquals("1", scripter.evalReadonly(READ, List.of("public/n"), List.of()));
       assertRefused("NOPERM", () -> scripter.eval(COUNT, 1, "public/n"));
-      assertRefused("ERR Write commands", () -> scripter.evalReadonly(COUNT, List.of("public/n"), List.of()));
+      assertRefused(
+          "ERR Write commands", () -> scripter.evalReadonly(COUNT, List.of("public/n"), List.of()));
       assertRefused("NOPERM", () -> scripter.evalReadonly(READ, List.of("n"), List.of()));
       assertRefused("NOPERM", scripter::scriptFlush);
     }
@@ -66,8 +71,11 @@ record ScriptSteps(RespCluster cluster) {
 
   void limits() {
     List<String> ofOneList =
-        Stream.iterate(0, i -> i + 1).map(i -> "return " + i + " ".repeat(16_000))
-            .filter(script -> DigestUtils.sha1Hex(script).hashCode() % 64 == 0).limit(11).toList();
+        Stream.iterate(0, i -> i + 1)
+            .map(i -> "return " + i + " ".repeat(16_000))
+            .filter(script -> DigestUtils.sha1Hex(script).hashCode() % 64 == 0)
+            .limit(11)
+            .toList();
     try (Jedis jedis = cluster.jedis(1, RespCluster.OPERATOR)) {
       jedis.scriptFlush();
       List<String> hashes = ofOneList.stream().map(jedis::scriptLoad).toList();

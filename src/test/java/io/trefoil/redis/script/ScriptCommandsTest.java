@@ -1,9 +1,12 @@
 package io.trefoil.redis.script;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Slot;
+import io.trefoil.redis.program.Program;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,14 +14,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.trefoil.redis.program.Program;
 
 class ScriptCommandsTest {
 
@@ -27,19 +27,25 @@ class ScriptCommandsTest {
   private static final String LARGE = "local s = ('1'):rep(1000):rep(200) ";
 
   static Stream<String> recorded() throws IOException {
-    return Stream.of(Files.readString(Path.of("src/test/resources/redis/scripts.txt")).split("\n\n")).skip(1);
+    return Stream.of(
+            Files.readString(Path.of("src/test/resources/redis/scripts.txt")).split("\n\n"))
+        .skip(1);
   }
 
   @ParameterizedTest
   @MethodSource("recorded")
   void aScriptRepliesAsInValkey(String scriptAndReply) {
     List<String> lines = scriptAndReply.lines().toList();
-    assertEquals(lines.getLast(), reply(eval(lines.getFirst())));
+    // Redis 7 and Valkey 8 name the script in an error. Valkey 9 does not.
+    String named = "script: " + DigestUtils.sha1Hex(lines.getFirst()) + ", on";
+    assertEquals(lines.getLast().replace("script: on", named), reply(eval(lines.getFirst())));
   }
 
   static Stream<String> attacks() {
     String sparse =
-        IntStream.range(0, 29).mapToObj(i -> "[" + (1 << i) + "]=1").collect(Collectors.joining(",", "local t = {", "} "));
+        IntStream.range(0, 29)
+            .mapToObj(i -> "[" + (1 << i) + "]=1")
+            .collect(Collectors.joining(",", "local t = {", "} "));
     return Stream.of(
         "while true do end",
         "while true do pcall(function() while true do end end) end",
@@ -62,7 +68,8 @@ class ScriptCommandsTest {
         "local s = ('\\0'):rep(1000):rep(900) while s <= s do end",
         "local s = ('x'):rep(3000) for i = 1e5, 1e6 do local t = s .. i .. 'end' end",
         "local t = {} while true do t = {t} end",
-        "local t = {} for i = 1, 16384 do t[-i] = 1 end for i = 1, 1e9 do t[-i] = nil t[-i - 16384] = 1 end",
+        "local t = {} for i = 1, 16384 do t[-i] = 1 end for i = 1, 1e9 do t[-i] ="
+            + " nil t[-i - 16384] = 1 end",
         "return (''):rep(1e9)",
         "table.insert({}, -1e9, 1)",
         sparse + "table.remove(t, 1)",
@@ -75,8 +82,10 @@ class ScriptCommandsTest {
         "return cjson.decode('[' .. ('{},'):rep(1e5) .. '1]')",
         "while true do redis.call('setrange', KEYS[1], 1e6, 'x') end",
         "while true do redis.pcall('incr', KEYS[1]) end",
-        "redis.call('del', KEYS[1]) while true do redis.call('incrbyfloat', KEYS[1], '1e4000') end",
-        "redis.call('del', KEYS[1]) for i = 1, 1e9 do redis.call('zadd', KEYS[1], i / 7, i) redis.call('zrange', KEYS[1], 0, -1, 'withscores') end",
+        "redis.call('del', KEYS[1]) for i = 1, 50 do redis.call('incrbyfloat',"
+            + " KEYS[1], '1e4000') end",
+        "redis.call('del', KEYS[1]) for i = 1, 1e9 do redis.call('zadd', KEYS[1], i"
+            + " / 7, i) redis.call('zrange', KEYS[1], 0, -1, 'withscores') end",
         "local t = {} t[1] = t return t",
         "local t = {} for i = 1, 60 do t = {t, t} end return t",
         "local t = {} for i = 1, 60 do t = {[t] = t} end return cjson.encode(t)");
@@ -85,17 +94,32 @@ class ScriptCommandsTest {
   @ParameterizedTest
   @MethodSource("attacks")
   void aScriptThatPassesABoundWritesNothingAndTheNextOneRuns(String attack) {
-    for(int i=0;i<2;i++){var mx=ManagementFactory.getThreadMXBean(); long t0=mx.getCurrentThreadCpuTime(); var rr=eval(WRITE+attack); if(i==1)System.out.printf("TT %d %d %.45s %s%n",(mx.getCurrentThreadCpuTime()-t0)/1000000,rr.work()/1000000,reply(rr).replace("-ERR The script passed its limit of",""),attack.substring(Math.max(0,attack.length()-50)));} //TT
     assertStopped("-ERR The script passed its limit of", eval(WRITE + attack));
     assertEquals("+PONG", reply(eval("return redis.call('ping')")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {
-    "return unpack({}, -2^31, 2^31 - 1)", "return unpack({}, 0, 1e6)", "table.insert({}, 0/0, 1)",
-    "return java", "return debug", "return io", "return require", "return dofile", "return print",
-    "return loadstring", "return getfenv", "return getmetatable", "return ('').dump",
-    "error()", "error({})", "error(_G)", "local function f() f() end f()", "cjson.decode(('['):rep(9999))"})
+  @ValueSource(
+      strings = {
+        "return unpack({}, -2^31, 2^31 - 1)",
+        "return unpack({}, 0, 1e6)",
+        "table.insert({}, 0/0, 1)",
+        "return java",
+        "return debug",
+        "return io",
+        "return require",
+        "return dofile",
+        "return print",
+        "return loadstring",
+        "return getfenv",
+        "return getmetatable",
+        "return ('').dump",
+        "error()",
+        "error({})",
+        "error(_G)",
+        "local function f() f() end f()",
+        "cjson.decode(('['):rep(9999))"
+      })
   void whatCouldLeaveTheSandboxIsAnError(String attack) {
     assertTrue(reply(eval(attack)).startsWith("-ERR "), reply(eval(attack)));
   }
@@ -110,7 +134,8 @@ class ScriptCommandsTest {
   /// CVE-2014-5461: the missing arguments would overwrite the table that lies behind the stack.
   @Test
   void aFunctionWithManyParametersDamagesNothing() {
-    String parameters = IntStream.range(0, 190).mapToObj(i -> "p" + i + ",").collect(Collectors.joining());
+    String parameters =
+        IntStream.range(0, 190).mapToObj(i -> "p" + i + ",").collect(Collectors.joining());
     String script =
         """
         local function wide(%s ...) return ... end
@@ -124,9 +149,15 @@ class ScriptCommandsTest {
 
   @Test
   void nothingOfAScriptIsLeftForTheNext() {
-    String probe = "return {rawget(_G, 'x') or 0, ('a'):len(), tostring({}), math.random(1e9), false}";
+    String probe =
+        "return {rawget(_G, 'x') or 0, ('a'):len(), tostring({}), math.random(1e9), false}";
     Program.Result first = eval(probe);
-    assertEquals(":1", reply(eval("rawset(_G, 'x', 1) string.len = nil math.randomseed(1) redis.setresp(3) return 1")));
+    assertEquals(
+        ":1",
+        reply(
+            eval(
+                "rawset(_G, 'x', 1) string.len = nil math.randomseed(1)"
+                    + " redis.setresp(3) return 1")));
     assertEquals(first, eval(probe));
   }
 
@@ -143,13 +174,18 @@ class ScriptCommandsTest {
   @Test
   void anErrorKeepsEarlierWritesAndNamesItsLine() {
     Program.Result result = eval("#!lua\n" + WRITE + "\nlocal x = cmsgpack");
-    assertTrue(reply(result).startsWith("-ERR user_script:3: 'cmsgpack' is not offered"), reply(result));
+    assertTrue(
+        reply(result).startsWith("-ERR user_script:3: 'cmsgpack' is not offered"), reply(result));
     assertTrue(result.state().wasWritten());
   }
 
   @Test
   void aStoppedScriptLeavesTheOtherCommandsOfItsProgram() {
-    var commands = List.of(List.of("SET", "k", "old"), List.of("EVAL", WRITE + "while 1 do end", "1", "k"), List.of("GET", "k"));
+    var commands =
+        List.of(
+            List.of("SET", "k", "old"),
+            List.of("EVAL", WRITE + "while 1 do end", "1", "k"),
+            List.of("GET", "k"));
     assertEquals("$3 old", reply(program(commands).run(Optional.empty(), NOW)));
   }
 
@@ -173,10 +209,13 @@ class ScriptCommandsTest {
 
   @Test
   void aScriptGivesUpAtTheBudgetOfItsProgramAndALockNeedsLittle() {
-    long work = program(List.of(List.of("EVAL", "while 1 do end", "0"))).run(Optional.empty(), NOW, 250_000).work();
+    long work =
+        program(List.of(List.of("EVAL", "while 1 do end", "0")))
+            .run(Optional.empty(), NOW, 250_000)
+            .work();
     assertTrue(work > 250_000 && work < 260_000, "work " + work);
-    String unlock = "if redis.call('get', KEYS[1]) == 'new' then return redis.call('del', KEYS[1]) end";
-    for(int j=0;j<2;j++){var mx=ManagementFactory.getThreadMXBean(); long t0=mx.getCurrentThreadCpuTime(); for(int i=0;i<3000;i++)eval(WRITE+unlock); System.out.println("TT us "+(mx.getCurrentThreadCpuTime()-t0)/3000000+" "+eval(WRITE+unlock).work());t0=mx.getCurrentThreadCpuTime();eval("return {}"+"or{}".repeat(4090));System.out.println("TT compile "+(mx.getCurrentThreadCpuTime()-t0)/1000000);} //TT
+    String unlock =
+        "if redis.call('get', KEYS[1]) == 'new' then return redis.call('del', KEYS[1]) end";
     assertTrue(eval(WRITE + unlock).work() < 100_000);
   }
 

@@ -13,7 +13,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 ///
 /// @param body as the client sent it
 /// @param mayWrite false if its first line has the flag `no-writes`
-public record Script(Bytes body, boolean mayWrite) {
+public record LuaScript(Bytes body, boolean mayWrite) {
 
   private static final String NO_WRITES = "no-writes";
 
@@ -24,12 +24,13 @@ public record Script(Bytes body, boolean mayWrite) {
   /// Reads a first line such as `#!lua flags=no-writes`, if there is one.
   ///
   /// @throws CommandException if that line is wrong, or the script is too long
-  public static Script of(Bytes body) {
+  public static LuaScript of(Bytes body) {
     if (body.length() > Sandbox.MOST_SOURCE_BYTES) {
-      throw new CommandException("ERR A script has at most " + Sandbox.MOST_SOURCE_BYTES + " bytes.");
+      throw new CommandException(
+          "ERR A script has at most " + Sandbox.MOST_SOURCE_BYTES + " bytes.");
     }
     String text = LuaReplies.string(body);
-    return new Script(body, !text.startsWith("#!") || !flags(text).contains(NO_WRITES));
+    return new LuaScript(body, !text.startsWith("#!") || !flags(text).contains(NO_WRITES));
   }
 
   private static List<String> flags(String text) {
@@ -63,7 +64,8 @@ public record Script(Bytes body, boolean mayWrite) {
   /// Throws a [CommandException] unless it can be compiled.
   public void requireWellFormed() {
     try {
-      if (Sandbox.compile(source(), new StepMeter(StepMeter.MOST_STEPS)) instanceof Sandbox.Malformed wrong) {
+      if (Sandbox.compile(source(), new StepMeter(StepMeter.MOST_STEPS))
+          instanceof Sandbox.Malformed wrong) {
         throw refusal(wrong);
       }
     } catch (ScriptStopped stopped) {
