@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
-/// What applications do with three client libraries, which have their usual settings.
+/// What applications do with three client libraries.
 record LibrarySteps(RespCluster cluster) {
 
   /// Deletes a lock if it still has its holder's value.

@@ -62,7 +62,7 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
     int millis = (int) WaitLimit.LONGEST.toMillis();
     return new Jedis(
         new HostAndPort("127.0.0.1", nodes.respPort(node)),
-        DefaultJedisClientConfig.builder().password(token).timeoutMillis(millis).build());
+        DefaultJedisClientConfig.builder().resp3().password(token).timeoutMillis(millis).build());
   }
 
   /// A node's address, with the operator's token.
