@@ -172,9 +172,10 @@ public final class RandomValues {
   ChangeResult result(Ballot near) {
     Version version =
         near.equals(Ballot.ZERO) || coin() ? version() : new Version(near.withStep(count(0)));
-    return switch (below(3)) {
+    return switch (below(4)) {
       case 0 -> new ChangeResult.Written(version, maybe(() -> value(20)));
       case 1 -> new ChangeResult.Refused(maybe(() -> version));
+      case 2 -> new ChangeResult.Kept(value(20));
       default -> new ChangeResult.Invalid(oneOf(ChangeResult.Cause.values()));
     };
   }
@@ -199,10 +200,11 @@ public final class RandomValues {
 
   Request change(Key key) {
     Operation change =
-        switch (below(4)) {
+        switch (below(5)) {
           case 0 -> new Operation.Put(key, value(300), condition());
           case 1 -> new Operation.Delete(key, condition());
           case 2 -> new Operation.Expire(key, condition());
+          case 3 -> new Operation.Call(key, value(300).bytes(), condition());
           default -> new Operation.Add(key, bits(), size(0), condition());
         };
     return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1), bits() < 0);

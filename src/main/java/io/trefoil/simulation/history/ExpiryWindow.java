@@ -17,15 +17,16 @@ record ExpiryWindow(long earliestNanos, long latestNanos, long shownMillis) {
 
   /// The expiry that a call asks for.
   ///
+  /// @param ttlMillis that of its request or of its program; 0 for never
   /// @param errorMillis the largest difference between the clocks of two nodes during the run
-  static ExpiryWindow of(ClientCall call, long errorMillis) {
-    if (call.ttlMillis() == 0) {
+  static ExpiryWindow of(ClientCall call, long ttlMillis, long errorMillis) {
+    if (ttlMillis == 0) {
       return NEVER;
     }
-    long shortest = (call.ttlMillis() - errorMillis) * NANOS_PER_MILLI;
+    long shortest = (ttlMillis - errorMillis) * NANOS_PER_MILLI;
     // A coordinator whose clock jumps gives up early. The proposer still has the rest of the time.
     long lateMillis = call.isUnknown() ? call.timeoutMillis() : 0;
-    long longest = (call.ttlMillis() + lateMillis + errorMillis) * NANOS_PER_MILLI;
+    long longest = (ttlMillis + lateMillis + errorMillis) * NANOS_PER_MILLI;
     long latest = call.returned().map(end -> end.at().nanos() + longest).orElse(Long.MAX_VALUE);
     return new ExpiryWindow(call.invoked().nanos() + shortest, latest, 0);
   }

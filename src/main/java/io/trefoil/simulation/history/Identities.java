@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// Which values go with which versions, by the answers to puts and to all reads, stale ones too.
-/// Every put of a history has a unique value, so a read shows which put it saw. Sums may repeat.
+/// Every put of a history has a unique value, so a read shows which put it saw. Sums may repeat,
+/// and programs may write any value.
 final class Identities {
 
   private final Set<Value> written = new LinkedHashSet<>();
@@ -23,6 +24,7 @@ final class Identities {
   private final Map<Value, Version> needed = new LinkedHashMap<>();
 
   private final boolean hasSums;
+  private final boolean hasPrograms;
 
   /// A new expiry gives a value another version.
   private final boolean hasNewExpiries;
@@ -32,6 +34,7 @@ final class Identities {
   /// @throws Contradiction if the answers contradict each other in any order
   Identities(List<ClientCall> calls) throws Contradiction {
     hasSums = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Add);
+    hasPrograms = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Call);
     hasNewExpiries = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Expire);
     for (ClientCall call : calls) {
       if (call.operation() instanceof Operation.Put put && !written.add(put.value())) {
@@ -78,7 +81,7 @@ final class Identities {
     if (!values.computeIfAbsent(version, _ -> value).equals(value)) {
       throw new Contradiction("two writes have one version: " + call);
     }
-    if (hasSums && value.contentType().equals(KeyModel.SUM_TYPE)) {
+    if (hasPrograms || hasSums && value.contentType().equals(KeyModel.SUM_TYPE)) {
       return;
     }
     if (!written.contains(value)) {

@@ -6,6 +6,8 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.Slot;
+import io.trefoil.redis.program.Program;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,7 +16,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// How one key behaves if calls come one at a time: the sequential specification. It calls neither
-/// the store's functions nor its conditions, so that it does not share their mistakes.
+/// the store's functions nor its conditions, so that it does not share their mistakes. Only
+/// programs are the real ones: other tests compare those with Redis.
 ///
 /// @param clockErrorMillis the largest difference between the clocks of two nodes
 record KeyModel(long clockErrorMillis) {
@@ -33,6 +36,8 @@ record KeyModel(long clockErrorMillis) {
       this(next, Optional.empty());
     }
   }
+
+  private record Replied(Value reply) implements Result {}
 
   private record Failed(Cause cause) implements Result {}
 
@@ -54,7 +59,7 @@ record KeyModel(long clockErrorMillis) {
     if (outcome instanceof Outcome.Found(var record, _)) {
       return state.showing(record).map(List::of).orElse(List.of());
     }
-    var change = (Operation.BuiltIn) call.operation();
+    var change = (Operation.Change) call.operation();
     if (outcome instanceof Outcome.Refused(var current)) {
       return state
           .showing(current.map(Record::tombstone))
@@ -64,8 +69,7 @@ record KeyModel(long clockErrorMillis) {
     }
     var next = new ArrayList<KeyState>(1);
     for (KeyState met : meeting(change.condition(), state)) {
-      ending(call, met, apply(change, met, ExpiryWindow.of(call, clockErrorMillis)))
-          .ifPresent(next::add);
+      ending(call, met, apply(call, met)).ifPresent(next::add);
     }
     return next;
   }
@@ -85,6 +89,8 @@ record KeyModel(long clockErrorMillis) {
   private static Optional<KeyState> ending(ClientCall call, KeyState before, Result result) {
     Outcome outcome = call.outcome().orElse(null);
     return switch (result) {
+      case Replied(var reply) ->
+          Optional.of(before).filter(_ -> new Outcome.Unchanged(reply).equals(outcome));
       case Failed(var cause) ->
           Optional.of(before).filter(_ -> new Outcome.Invalid(cause).equals(outcome));
       case Changed(var next, var reply) when outcome instanceof Outcome.Done done ->
@@ -93,14 +99,36 @@ record KeyModel(long clockErrorMillis) {
     };
   }
 
-  private static Result apply(Operation.BuiltIn change, KeyState state, ExpiryWindow asked) {
-    return switch (change) {
+  private Result apply(ClientCall call, KeyState state) {
+    ExpiryWindow asked = ExpiryWindow.of(call, call.ttlMillis(), clockErrorMillis);
+    return switch ((Operation.Change) call.operation()) {
+      case Operation.Call made -> run(Program.decode(made.program()), call, state);
       case Operation.Put put -> new Changed(state.holding(put.value(), asked));
       case Operation.Delete _ -> new Changed(state.absent());
       case Operation.Expire _ ->
           new Changed(state.value().map(value -> state.holding(value, asked)).orElse(state));
       case Operation.Add add -> add(add, state, state.value().isEmpty() ? asked : state.expiry());
     };
+  }
+
+  /// A program runs at the time 0, so a new expiry is its time to live. The last of all times
+  /// stands for the expiry that the key has.
+  private Result run(Program program, ClientCall call, KeyState state) {
+    long kept = state.expiry().equals(ExpiryWindow.NEVER) ? 0 : Long.MAX_VALUE;
+    Program.Result result =
+        program.run(state.value().map(_ -> new Record(state.version(), state.value(), kept)), 0);
+    Slot.State after = result.state();
+    Value reply = Value.of(result.packedReplies());
+    if (!after.wasWritten() || state.value().isEmpty() && after.value().isEmpty()) {
+      return new Replied(reply);
+    }
+    ExpiryWindow expiry =
+        after.expiresAtMillis() == kept
+            ? state.expiry()
+            : ExpiryWindow.of(call, after.expiresAtMillis(), clockErrorMillis);
+    return new Changed(
+        after.value().map(value -> state.holding(value, expiry)).orElse(state.absent()),
+        Optional.of(reply));
   }
 
   private static Result add(Operation.Add add, KeyState state, ExpiryWindow expiry) {

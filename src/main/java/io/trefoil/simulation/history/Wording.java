@@ -1,11 +1,14 @@
 package io.trefoil.simulation.history;
 
+import static java.util.stream.Collectors.joining;
+
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.program.Program;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -24,9 +27,15 @@ final class Wording {
       case Operation.Delete(var key, var condition) -> "delete " + key + of(condition);
       case Operation.Add add -> "add " + add.amount() + " to " + add.key() + of(add.condition());
       case Operation.Expire(var key, var condition) -> "expire " + key + of(condition);
-      case Operation.Call call -> call + of(call.condition());
+      case Operation.Call call -> of(Program.decode(call.program())) + of(call.condition());
       case Operation.Inspect(var key) -> "inspect " + key;
     };
+  }
+
+  private static String of(Program program) {
+    return program.commands().stream()
+        .map(words -> words.stream().map(word -> of(Value.of(word.array()))).collect(joining(" ")))
+        .collect(joining("; "));
   }
 
   static String of(Outcome outcome) {
@@ -51,7 +60,7 @@ final class Wording {
   }
 
   static String of(Value value) {
-    String text = new String(value.bytes(), StandardCharsets.UTF_8);
+    String text = new String(value.bytes(), StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}+", " ");
     return text.length() <= MAX_VALUE ? text : text.substring(0, MAX_VALUE) + "...";
   }
 

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Several clients use a few keys at a time with all kinds of operations: unconditional writes,
-/// creates, updates, deletes, compare-and-set, adds, new expiries and reads. Some writes are
-/// repeated with an Idempotency-Key until they are known to be done. After a number of operations a
-/// key is replaced by a new one, so that each history is short enough for an exact check. Every
-/// key's history must be linearizable, including the final reads.
+/// creates, updates, deletes, compare-and-set, adds, new expiries and reads. Every third key also
+/// gets [RedisCalls]. Some writes are repeated with an Idempotency-Key until they are known to be
+/// done. After a number of operations a key is replaced by a new one, so that each history is short
+/// enough for an exact check. Every key's history must be linearizable, including the final reads.
 public final class RegisterMix implements Workload {
 
   private static final int FINAL_CLIENT = 1_000;
@@ -200,7 +200,7 @@ public final class RegisterMix implements Workload {
 
   /// Sends an operation, perhaps with a time to live.
   ///
-  /// @param isRetried whether a change has an Idempotency-Key
+  /// @param isRetried whether a change has an Idempotency-Key. Clients of Redis have none
   void send(
       Clients clients,
       int client,
@@ -213,7 +213,7 @@ public final class RegisterMix implements Workload {
                 .flatMap(ClientCall::versionIn)
                 .ifPresent(version -> seen.put(operation.key(), version));
     long ttlMillis = ttlMillis(operation, clients.random());
-    if (isRetried && operation instanceof Operation.Change) {
+    if (isRetried && operation instanceof Operation.BuiltIn) {
       clients.askUntilKnown(client, operation, ttlMillis, learn.andThen(then));
     } else {
       clients.ask(client, operation, ttlMillis, learn.andThen(then));
@@ -254,6 +254,10 @@ public final class RegisterMix implements Workload {
 
   /// An operation of any kind.
   Operation operation(Key key, RandomGenerator random) {
+    if (key.text().hashCode() % 3 == 0 && random.nextInt(3) > 0) {
+      long ttlMillis = shape.expiring() > 0 ? random.nextLong(1, MOST_TTL_MILLIS) : 0;
+      return RedisCalls.any(key, lastSeen(key), ttlMillis, random);
+    }
     return switch (random.nextInt(16)) {
       case 0, 1 -> new Operation.Get(key, Consistency.LINEARIZABLE);
       case 2 -> new Operation.Get(key, Consistency.ONE);

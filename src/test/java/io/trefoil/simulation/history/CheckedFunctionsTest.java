@@ -3,6 +3,7 @@ package io.trefoil.simulation.history;
 import static io.trefoil.simulation.history.HistoryScript.KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
@@ -11,6 +12,9 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.simulation.workload.RedisCalls;
+import io.trefoil.wire.proto.RedisProto;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +138,65 @@ class CheckedFunctionsTest {
         new Outcome.Unknown(new Outcome.Reason.TimedOut()));
     at(second, READ, 0, found(1, 17_000));
     assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INCR, :1, :2, true",
+    "INCR, :1, :1, false",
+    "INCR, :1, :3, false",
+    "RPUSH a, :1, :2, true",
+    "RPUSH a, :1, :3, false",
+    "HSET a b, :1, :0, true",
+    "HSET a b, :1, :1, false"
+  })
+  void aCommandIsNeitherLostNorDoneTwice(
+      String command, String first, String second, boolean isRight) {
+    at(0, redis(command), 0, done("first", first));
+    at(1, redis(command), 0, done("second", second));
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, false, true", "9, true, false", "11, true, true", "11, false, false"})
+  void aLockIsTakenAgainOnlyAfterItsTime(long second, boolean isTaken, boolean isRight) {
+    at(0, redis("SET 1 NX PX 10000"), 0, done("first", "+OK"));
+    at(1, redis("INCR"), 0, done("second", ":2"));
+    at(
+        second,
+        redis("SET b NX"),
+        0,
+        isTaken ? done("third", "+OK") : new Outcome.Unchanged(reply("$-1")));
+    assertVerdict(isRight);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"second, true", "first, false"})
+  void aTransactionRunsOnlyOnTheVersionThatWasWatched(String watched, boolean isRight) {
+    at(0, redis("SET 1"), 0, done("first", "+OK"));
+    at(1, redis("SET 1"), 0, done("second", "+OK"));
+    at(
+        2,
+        RedisCalls.of(KEY, new Condition.VersionIn(List.of(on.version(watched))), "INCR"),
+        0,
+        done("third", ":2"));
+    assertVerdict(isRight);
+  }
+
+  private static Operation redis(String command) {
+    return RedisCalls.of(KEY, new Condition.Always(), command);
+  }
+
+  private Outcome done(String version, String line) {
+    return new Outcome.Done(on.version(version), 2, Optional.of(reply(line)));
+  }
+
+  private static Value reply(String line) {
+    return Value.of(
+        RedisProto.ByteStrings.newBuilder()
+            .addItems(ByteString.copyFromUtf8(line + "\r\n"))
+            .build()
+            .toByteArray());
   }
 
   private Outcome found(int sum, long expiresAtMillis) {
