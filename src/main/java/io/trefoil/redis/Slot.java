@@ -131,15 +131,24 @@ public final class Slot {
 
   /// Refuses a value of so many bytes if it is above the limit.
   public void requireRoom(long bytes) {
+    requireRoom("value", bytes);
+  }
+
+  /// The same, with the error of Redis for a string.
+  public void requireRoomForString(long bytes) {
+    requireRoom("string", bytes);
+  }
+
+  private void requireRoom(String what, long bytes) {
     if (bytes > context.maxValueBytes()) {
       throw new CommandException(
-          "ERR value exceeds maximum allowed size of " + context.maxValueBytes() + " bytes");
+          "ERR " + what + " exceeds maximum allowed size of " + context.maxValueBytes() + " bytes");
     }
   }
 
   /// Writes a value, if there is room for it. The expiry stays.
   public void store(Value value) {
-    requireRoom(value.bytes().length);
+    requireRoomForString(value.bytes().length);
     charge(value.bytes().length);
     restore(new State(Optional.of(value), expiresAtMillis, true));
   }

@@ -52,13 +52,13 @@ public final class RespTransaction {
     PortCommand.InMulti atOnce = PortCommand.InMulti.NOT_QUEUED;
     return List.of(
         PortCommand.local("MULTI", 1, group, (session, _) -> session.transaction().multi())
-            .inMulti(atOnce),
+            .inMulti(PortCommand.InMulti.REFUSED),
         PortCommand.of("EXEC", 1, group, (session, _) -> begun(session, "EXEC").exec())
             .inMulti(atOnce),
         PortCommand.local("DISCARD", 1, group, (session, _) -> begun(session, "DISCARD").end())
             .inMulti(atOnce),
         PortCommand.of("WATCH", -2, group, (session, words) -> session.transaction().watch(words))
-            .inMulti(atOnce),
+            .inMulti(PortCommand.InMulti.REFUSED),
         PortCommand.local("UNWATCH", 1, group, (session, _) -> session.transaction().end()));
   }
 
@@ -88,9 +88,6 @@ public final class RespTransaction {
   }
 
   private Reply multi() {
-    if (isQueueing) {
-      throw new CommandException("ERR MULTI calls can not be nested");
-    }
     isQueueing = true;
     return Reply.OK;
   }
@@ -119,9 +116,6 @@ public final class RespTransaction {
   }
 
   private Uni<Reply> watch(List<Bytes> words) {
-    if (isQueueing) {
-      throw new CommandException("ERR WATCH inside MULTI is not allowed");
-    }
     return Multi.createFrom()
         .iterable(words.subList(1, words.size()))
         .map(session::stored)

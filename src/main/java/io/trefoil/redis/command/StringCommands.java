@@ -148,7 +148,7 @@ public final class StringCommands {
   /// Writes a part of the string, after zeros if it is too short, and replies with its length.
   private static Reply write(Slot slot, long offset, Bytes part) {
     byte[] old = orEmpty(slot);
-    slot.requireRoom(Math.min(offset, Integer.MAX_VALUE) + part.length());
+    slot.requireRoomForString(Math.min(offset, Integer.MAX_VALUE) + part.length());
     byte[] next = Arrays.copyOf(old, Math.max(old.length, (int) offset + part.length()));
     System.arraycopy(part.array(), 0, next, (int) offset, part.length());
     slot.store(new Value(next, slot.state().value().map(Value::contentType).orElse(Value.OCTETS)));

@@ -96,7 +96,7 @@ class ProgramTest {
 
   @Test
   void aCommandAboveTheSizeLimitFailsAlone() {
-    String error = "-ERR value exceeds maximum allowed size of 1048576 bytes ";
+    String error = "-ERR string exceeds maximum allowed size of 1048576 bytes ";
     assertEquals(
         ":1048576 " + error + error + ":1048576",
         run("SETRANGE k 1048575 a; APPEND k b; SETRANGE k 9223372036854775807 c; STRLEN k"));

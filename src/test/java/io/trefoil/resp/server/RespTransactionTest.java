@@ -24,7 +24,8 @@ class RespTransactionTest extends TestPort {
     MULTI; EXEC                                        | +OK; []
     EXEC; DISCARD                                      | -ERR EXEC without*; -ERR DISCARD without*
     MULTI; INCR a; DISCARD; GET a                      | +OK; +QUEUED; +OK; nil
-    MULTI; MULTI; WATCH a; INCR a; EXEC                | +OK; -ERR *nested; -ERR WATCH *; [:1]
+    MULTI; MULTI; INCR a; EXEC; GET a                  | +OK; -ERR *inside*; -EXECABORT *; nil
+    MULTI; WATCH a; INCR a; EXEC; GET a                | +OK; -ERR *inside*; -EXECABORT *; nil
     MULTI; SET a x; INCR a; PING a b; EXEC; GET a      | *; [+OK, -ERR *, -ERR *]; x
     MULTI; INCR a; GET; EXEC; GET a                    | *; -EXECABORT *; nil
     MULTI; INCR a; PUBLISH a b; EXEC; GET a            | *; -EXECABORT *; nil
