@@ -78,6 +78,16 @@ public final class Numbers {
         : OptionalDouble.empty();
   }
 
+  /// The end of a range of scores. Here no digits are 0, and any size is rounded to a double.
+  public static OptionalDouble parseBound(Bytes bytes) {
+    if (bytes.length() == 0) {
+      return OptionalDouble.of(0);
+    }
+    return bytes.length() <= LONGEST_FLOAT && DECIMAL.matcher(bytes.text()).matches()
+        ? OptionalDouble.of(Double.parseDouble(bytes.text()))
+        : parseDouble(bytes);
+  }
+
   /// Whether [#addFloats] can read it.
   public static boolean isFloat(Bytes bytes) {
     return isInfinite(bytes) || parseFinite(bytes).isPresent();

@@ -61,7 +61,7 @@ enum RangeBy {
   private static End score(Bytes word) {
     boolean isOpen = startsWith(word, '(');
     double score =
-        Numbers.parseDouble(isOpen ? tail(word) : word)
+        Numbers.parseBound(isOpen ? tail(word) : word)
             .orElseThrow(() -> new CommandException("ERR min or max is not a float"));
     return new End(member -> Double.compare(member.score(), score + 0.0), isOpen);
   }

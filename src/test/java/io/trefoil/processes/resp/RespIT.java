@@ -58,6 +58,16 @@ class RespIT {
   }
 
   @Test
+  void randomCommandsGiveTheSameRepliesAsARealServer() throws IOException {
+    new SameRepliesSteps(cluster).compare();
+  }
+
+  @Test
+  void watchesAndBackupsHandleAllTypes(@TempDir Path folder) {
+    cluster.fromEmpty(new CollectionSteps(cluster, folder)::watchGetBackupAndRestore);
+  }
+
+  @Test
   void theClientOfQuarkusWorks() {
     cluster.fromEmpty(new LibrarySteps(cluster)::quarkus);
   }

@@ -1,0 +1,10 @@
+package io.trefoil.redis.compare;
+
+import java.util.List;
+import java.io.IOException;
+
+/// What answers Redis commands. A word has a character for each byte.
+public interface Responder {
+  /// One reply for each command.
+  List<WireReply> run(List<List<String>> commands) throws IOException;
+}

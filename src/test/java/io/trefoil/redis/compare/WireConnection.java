@@ -1,0 +1,46 @@
+package io.trefoil.redis.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import java.util.List;
+import java.util.ArrayList;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.BufferedInputStream;
+import java.net.Socket;
+import io.trefoil.WaitLimit;
+
+/// A connection that sends pipelines and keeps the types of replies, which client libraries hide.
+public final class WireConnection implements Responder, AutoCloseable {
+  private final Socket socket;
+  private final InputStream in;
+
+  /// Connects to a port on loopback.
+  public WireConnection(int port, int protocol, String password) throws IOException {
+    socket = new Socket("127.0.0.1", port);
+    socket.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+    in = new BufferedInputStream(socket.getInputStream());
+    var hello = run(List.of(List.of("HELLO", "" + protocol, "AUTH", "default", password)));
+    assertEquals(protocol == 3 ? '%' : '*', hello.getFirst().type(), hello::toString);
+  }
+
+  @Override
+  public List<WireReply> run(List<List<String>> commands) throws IOException {
+    StringBuilder request = new StringBuilder();
+    for (List<String> words : commands) {
+      request.append("*" + words.size() + "\r\n");
+      words.forEach(word -> request.append("$" + word.length() + "\r\n" + word + "\r\n"));
+    }
+    socket.getOutputStream().write(request.toString().getBytes(ISO_8859_1));
+    List<WireReply> replies = new ArrayList<>();
+    while (replies.size() < commands.size()) {
+      replies.add(WireReply.read(in));
+    }
+    return replies;
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}
