@@ -65,13 +65,13 @@ public final class Numbers {
     return INFINITE.matcher(bytes.text()).matches();
   }
 
-  /// A double, also `inf`; not `nan`, and no number beyond a double's range.
+  /// A double, also `inf`; not `nan`, not hexadecimal, and no number beyond a double's range.
   public static OptionalDouble parseDouble(Bytes bytes) {
     double sign = bytes.length() > 0 && bytes.array()[0] == '-' ? -1 : 1;
     if (isInfinite(bytes)) {
       return OptionalDouble.of(sign * Double.POSITIVE_INFINITY);
     }
-    Optional<BigDecimal> exact = parseFinite(bytes);
+    Optional<BigDecimal> exact = parseFinite(bytes).filter(_ -> !bytes.upper().contains("X"));
     double number = exact.map(BigDecimal::doubleValue).orElse(Double.NaN);
     return Double.isFinite(number) && (number != 0 || exact.get().signum() == 0)
         ? OptionalDouble.of(Math.copySign(number, sign))

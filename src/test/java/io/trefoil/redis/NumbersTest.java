@@ -33,7 +33,7 @@ class NumbersTest {
     "1e-6,0.000001",
     "15e-8,1.5e-7",
     "1798512066.18,1798512066.18",
-    "0x10,16"
+    "16.0,16"
   })
   void aDoubleIsPrintedAsRedisDoes(String text, String printed) {
     assertEquals(printed, Numbers.format(Numbers.parseDouble(Bytes.of(text)).orElseThrow()));

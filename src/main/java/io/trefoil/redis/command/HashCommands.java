@@ -33,7 +33,7 @@ public final class HashCommands {
           HASH.reads("HSTRLEN", 3, HashCommands::length),
           HASH.writes("HINCRBY", 4, HashCommands::add),
           HASH.writes("HINCRBYFLOAT", 4, HashCommands::addFloat),
-          HASH.reads("HRANDFIELD", -2, HashCommands::draw),
+          HASH.reads("HRANDFIELD", -2, (slot, rest) -> draw(slot, rest)),
           HASH.reads("HSCAN", -3, CollectionScan.of(FieldMap::in)));
 
   private HashCommands() {}

@@ -21,8 +21,8 @@ public final class SetCommands {
           SET.reads("SCARD", 2, (slot, _) -> Reply.of(MemberSet.in(slot).size())),
           SET.reads("SISMEMBER", 3, (slot, rest) -> has(slot, rest.next())),
           SET.reads("SMISMEMBER", -3, SetCommands::hasEach),
-          SET.writes("SPOP", -2, SetCommands::pop),
-          SET.reads("SRANDMEMBER", -2, SetCommands::draw),
+          SET.writes("SPOP", -2, (slot, rest) -> pop(slot, rest)),
+          SET.reads("SRANDMEMBER", -2, (slot, rest) -> draw(slot, rest)),
           SET.reads("SSCAN", -3, CollectionScan.of(MemberSet::in)));
 
   private SetCommands() {}

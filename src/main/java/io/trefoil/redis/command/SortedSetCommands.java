@@ -41,7 +41,7 @@ public final class SortedSetCommands {
           removeRange("ZREMRANGEBYLEX", RangeBy.LEX),
           SORTED_SET.writes("ZPOPMIN", -2, (slot, rest) -> pop(slot, rest, false)),
           SORTED_SET.writes("ZPOPMAX", -2, (slot, rest) -> pop(slot, rest, true)),
-          SORTED_SET.reads("ZRANDMEMBER", -2, SortedSetCommands::draw),
+          SORTED_SET.reads("ZRANDMEMBER", -2, (slot, rest) -> draw(slot, rest)),
           SORTED_SET.reads("ZSCAN", -3, CollectionScan.of(ScoredSet::in)));
 
   private SortedSetCommands() {}

@@ -1,20 +1,21 @@
 package io.trefoil.processes.resp;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.client.Trefoil;
 import io.trefoil.processes.cluster.Patient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
@@ -49,18 +50,30 @@ record CollectionSteps(RespCluster cluster, Path folder) {
 
   private void fillWhileWatching(Jedis jedis) {
     Map<String, String> seen = new ConcurrentHashMap<>();
-    var expected = Map.of(
-        "application/vnd.trefoil.hash+json", "[[\"user\",\"ada\"]]",
-        "application/vnd.trefoil.list+json", "[\"a\",\"b\"]",
-        "application/vnd.trefoil.set+json", "[{\"base64\":\"rO0ABQ==\"}]",
-        "application/vnd.trefoil.zset+json", "[[\"bob\",\"1.5\"]]");
+    var expected =
+        Map.of(
+            "application/vnd.trefoil.hash+json", "[[\"user\",\"ada\"]]",
+            "application/vnd.trefoil.list+json", "[\"a\",\"b\"]",
+            "application/vnd.trefoil.set+json", "[{\"base64\":\"rO0ABQ==\"}]",
+            "application/vnd.trefoil.zset+json", "[[\"bob\",\"1.5\"]]");
     try (Trefoil http = cluster.http();
-        var _ = http.watchPrefix("all/", change -> change.value().ifPresent(value -> seen.put(value.contentType(), value.text())))) {
+        var _ =
+            http.watchPrefix(
+                "all/",
+                change ->
+                    change
+                        .value()
+                        .ifPresent(value -> seen.put(value.contentType(), value.text())))) {
       // After a stall, a watch may begin anew and miss a change. So the keys are written again.
-      Awaitility.await().pollInSameThread().pollInterval(Duration.ofSeconds(1)).pollDelay(Duration.ZERO).untilAsserted(() -> {
-        fill(jedis);
-        assertEquals(expected, seen);
-      });
+      Awaitility.await()
+          .pollInSameThread()
+          .pollInterval(Duration.ofSeconds(1))
+          .pollDelay(Duration.ZERO)
+          .untilAsserted(
+              () -> {
+                fill(jedis);
+                assertEquals(expected, seen);
+              });
     }
   }
 
@@ -74,7 +87,8 @@ record CollectionSteps(RespCluster cluster, Path folder) {
 
   private String run(String... command) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(command));
-    arguments.add("--token-file=" + Files.writeString(folder.resolve("token"), RespCluster.OPERATOR));
+    arguments.add(
+        "--token-file=" + Files.writeString(folder.resolve("token"), RespCluster.OPERATOR));
     arguments.addAll(List.of("-e", cluster.nodes().endpoints(1, 2, 3)));
     TestConsole console = new TestConsole();
     assertEquals(0, console.run(arguments.toArray(String[]::new)), console::err);

@@ -1,13 +1,13 @@
 package io.trefoil.processes.resp;
 
-import java.util.List;
-import java.io.IOException;
-import io.trefoil.simulation.Seeds;
+import io.trefoil.redis.compare.RandomCommands;
 import io.trefoil.redis.compare.ReplyComparison;
 import io.trefoil.redis.compare.ValkeyServer;
-import io.trefoil.redis.compare.WireReply;
 import io.trefoil.redis.compare.WireConnection;
-import io.trefoil.redis.compare.RandomCommands;
+import io.trefoil.redis.compare.WireReply;
+import io.trefoil.simulation.Seeds;
+import java.io.IOException;
+import java.util.List;
 
 /// Random pipelines and transactions at two nodes, one in RESP2 and one in RESP3, and at Valkey.
 record SameRepliesSteps(RespCluster cluster) {
@@ -22,7 +22,8 @@ record SameRepliesSteps(RespCluster cluster) {
   private void compare(ValkeyServer valkey, int protocol, long seed) throws IOException {
     int port = cluster.nodes().respPort(protocol);
     try (var node = new WireConnection(port, protocol, RespCluster.OPERATOR);
-        var comparison = new ReplyComparison(valkey, protocol, commands -> withoutStall(node.run(commands)))) {
+        var comparison =
+            new ReplyComparison(valkey, protocol, commands -> withoutStall(node.run(commands)))) {
       comparison.run(new RandomCommands(2 * seed + protocol, true), 2_000);
     }
   }

@@ -1,18 +1,19 @@
 package io.trefoil.redis.compare;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
+import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
-import io.trefoil.redis.Bytes;
 import io.trefoil.redis.program.Program;
-import io.trefoil.core.model.Version;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /// One key without a node. Each command and each transaction is a [Program] on its stored bytes.
 final class ProgramResponder implements Responder {

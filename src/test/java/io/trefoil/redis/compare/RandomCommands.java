@@ -1,27 +1,28 @@
 package io.trefoil.redis.compare;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.SplittableRandom;
-import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
+
+import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.CommandSpec;
-import io.trefoil.redis.Bytes;
 import io.trefoil.redis.program.Program;
-import java.net.URLEncoder;
+import java.io.IOException;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Makes rounds of commands on one key, by the grammar in `redis/commands.txt`.
 public final class RandomCommands {
@@ -33,7 +34,9 @@ public final class RandomCommands {
   private static final int ROUND = 50;
   private static final Pattern PLACEHOLDER = Pattern.compile("<[a-z]+>");
   private static final String FORWARD = "return redis.pcall(unpack(ARGV))";
-  private static final String WHOLE_STATE = "TYPE K ; PEXPIRETIME K ; GET K ; HGETALL K ; LRANGE K 0 -1 ; SMEMBERS K" + " ; ZRANGE K 0 -1 WITHSCORES";
+  private static final String WHOLE_STATE =
+      "TYPE K ; PEXPIRETIME K ; GET K ; HGETALL K ; LRANGE K 0 -1 ; SMEMBERS K"
+          + " ; ZRANGE K 0 -1 WITHSCORES";
 
   private final Map<String, List<String>> choices = new LinkedHashMap<>();
   private final List<List<String>> sections = new ArrayList<>();
@@ -47,7 +50,8 @@ public final class RandomCommands {
   public RandomCommands(long seed, boolean isForPort) throws IOException {
     this.random = new SplittableRandom(seed);
     this.isForPort = isForPort;
-choices.put("<script>", lines("compared-scripts.txt").stream().map(RandomCommands::encode).toList());
+    choices.put(
+        "<script>", lines("compared-scripts.txt").stream().map(RandomCommands::encode).toList());
     for (String line : lines("commands.txt")) {
       List<String> words = List.of(line.split(" +"));
       if (line.startsWith("[")) {
@@ -86,7 +90,9 @@ choices.put("<script>", lines("compared-scripts.txt").stream().map(RandomCommand
     }
     commands.add(List.of("MULTI"));
     for (int i = random.nextInt(6); i > 0; i--) {
-      step(section).stream().filter(words -> isForPort || spec(words).accepts(words.size())).forEach(commands::add);
+      step(section).stream()
+          .filter(words -> isForPort || spec(words).accepts(words.size()))
+          .forEach(commands::add);
     }
     commands.add(List.of(isForPort && oneIn(10) ? "DISCARD" : "EXEC"));
     return commands;
@@ -131,26 +137,36 @@ choices.put("<script>", lines("compared-scripts.txt").stream().map(RandomCommand
     List<String> parts = new ArrayList<>();
     for (String word : template.split(" ")) {
       int most = word.startsWith("*") ? 3 : word.startsWith("?") ? 1 : 0;
-      parts.addAll(most == 0 ? List.of(word) : Collections.nCopies(random.nextInt(most + 1), word.substring(1)));
+      parts.addAll(
+          most == 0
+              ? List.of(word)
+              : Collections.nCopies(random.nextInt(most + 1), word.substring(1)));
     }
     List<List<String>> commands = new ArrayList<>();
     for (String command : fill(String.join("/", parts)).split("/;/")) {
-      commands.add(new ArrayList<>(Stream.of(command.split("/")).map(RandomCommands::decode).toList()));
+      commands.add(
+          new ArrayList<>(Stream.of(command.split("/")).map(RandomCommands::decode).toList()));
     }
     return commands;
   }
 
   private String fill(String text) {
-    return PLACEHOLDER.matcher(text).replaceAll(name -> name.group().equals("<days>") ? Long.toString(days.next() * DAY.toSeconds()) : Matcher.quoteReplacement(fill(any(choices.get(name.group())))));
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(
+            name ->
+                name.group().equals("<days>")
+                    ? Long.toString(days.next() * DAY.toSeconds())
+                    : Matcher.quoteReplacement(fill(any(choices.get(name.group())))));
   }
 
-private static List<String> lines(String file) throws IOException {
-return Files.readAllLines(Path.of("src/test/resources/redis", file));
-}
+  private static List<String> lines(String file) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/redis", file));
+  }
 
-private static String encode(String word) {
-return URLEncoder.encode(word, ISO_8859_1).replace("+", "%20");
-}
+  private static String encode(String word) {
+    return URLEncoder.encode(word, ISO_8859_1).replace("+", "%20");
+  }
 
   private static String decode(String word) {
     return URLDecoder.decode(word.replace("''", "").replace("+", "%2b"), ISO_8859_1);

@@ -1,19 +1,22 @@
 package io.trefoil.redis.compare;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.io.IOException;
 
 /// Gives the same commands to Valkey and to Trefoil. The replies must have the same bytes, but for
 /// what [#mayDiffer] allows.
 public final class ReplyComparison implements AutoCloseable {
-  private static final List<String> DRAWS = List.of("SPOP", "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER");
+  private static final List<String> DRAWS =
+      List.of("SPOP", "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER");
   private static final List<String> TIMES = List.of("TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
-  private static final Pattern LONG_FRACTION = Pattern.compile("-?(?=[\\d.]{17})\\d+(\\.\\d+|0)(e[+-]\\d+)?");
+  private static final Pattern LONG_FRACTION =
+      Pattern.compile("-?(?=[\\d.]{17})\\d+(\\.\\d+|0)(e[+-]\\d+)?");
 
   /// The first `<date>` of the grammar, in seconds. An earlier expiry was counted from now.
   private static final long FIRST_DATE = 8_000_000_000L;
@@ -37,7 +40,6 @@ public final class ReplyComparison implements AutoCloseable {
       compare(round, valkey.run(round), trefoil.run(round));
       done += round.size();
     }
-differences.values().forEach(d->System.out.println("DIFF "+d));
     assertTrue(differences.isEmpty(), () -> String.join("\n", differences.values()));
   }
 
@@ -45,7 +47,10 @@ differences.values().forEach(d->System.out.println("DIFF "+d));
   private void compare(List<List<String>> round, List<WireReply> theirs, List<WireReply> ours) {
     for (int i = 0; i < round.size(); i++) {
       List<WireReply> results = theirs.get(i).items();
-      boolean isExec = round.get(i).equals(List.of("EXEC")) && !results.isEmpty() && results.size() == ours.get(i).items().size();
+      boolean isExec =
+          round.get(i).equals(List.of("EXEC"))
+              && !results.isEmpty()
+              && results.size() == ours.get(i).items().size();
       if (!isExec && differs(round.subList(0, i + 1), theirs.get(i), ours.get(i))) {
         return;
       }
@@ -63,21 +68,28 @@ differences.values().forEach(d->System.out.println("DIFF "+d));
     if (agree(name, theirs, ours)) {
       return false;
     }
-    String story = "%s Valkey: %s Trefoil: %s after, latest first, %s".formatted(history.getLast(), theirs, ours, history.reversed().subList(1, history.size())).replaceAll("\\p{Cntrl}", "?");
-    differences.merge(name+(name.startsWith("EVAL")?history.getLast().get(1):""), story, (one, other) -> one.length() < other.length() ? one : other);
+    String story =
+        "%s Valkey: %s Trefoil: %s after, latest first, %s"
+            .formatted(
+                history.getLast(), theirs, ours, history.reversed().subList(1, history.size()))
+            .replaceAll("\\p{Cntrl}", "?");
+    differences.merge(name, story, (one, other) -> one.length() < other.length() ? one : other);
     return true;
   }
 
   private static boolean agree(String name, WireReply theirs, WireReply ours) {
     return theirs.type() == ours.type()
-        && (theirs.text().equals(ours.text()) || mayDiffer(name, ours.type(), theirs.text(), ours.text()))
-        && IntStream.range(0, ours.items().size()).allMatch(i -> agree(name, theirs.items().get(i), ours.items().get(i)));
+        && (theirs.text().equals(ours.text())
+            || mayDiffer(name, ours.type(), theirs.text(), ours.text()))
+        && IntStream.range(0, ours.items().size())
+            .allMatch(i -> agree(name, theirs.items().get(i), ours.items().get(i)));
   }
 
   private static boolean mayDiffer(String name, char type, String theirs, String ours) {
     return switch (type) {
       case '$', ',' -> DRAWS.contains(name) || (name.startsWith("Z") && isSameDouble(theirs, ours));
-      case ':' -> TIMES.contains(name) && isSameTime(name, Long.parseLong(theirs), Long.parseLong(ours));
+      case ':' ->
+          TIMES.contains(name) && isSameTime(name, Long.parseLong(theirs), Long.parseLong(ours));
       // As Redis 7 and Valkey 8 do, an error names its script.
       case '-' -> theirs.equals(ours.replaceFirst(" script: [0-9a-f]{40},", " script:"));
       default -> false;
@@ -86,13 +98,17 @@ differences.values().forEach(d->System.out.println("DIFF "+d));
 
   /// Valkey prints by Grisu2, whose 17th digit is not always the nearest, or needed.
   private static boolean isSameDouble(String theirs, String ours) {
-    return LONG_FRACTION.matcher(theirs).matches() && ours.matches("-?[\\d.]+(e[+-]\\d+)?") && Double.parseDouble(theirs) == Double.parseDouble(ours);
+    return LONG_FRACTION.matcher(theirs).matches()
+        && ours.matches("-?[\\d.]+(e[+-]\\d+)?")
+        && Double.parseDouble(theirs) == Double.parseDouble(ours);
   }
 
   /// The servers ran the command at different times.
   private static boolean isSameTime(String name, long theirs, long ours) {
     long perSecond = name.startsWith("P") ? 1_000 : 1;
-    return Math.min(theirs, ours) > 0 && (name.endsWith("TTL") || theirs / perSecond < FIRST_DATE) && Math.abs(theirs - ours) / perSecond < RandomCommands.DAY.toSeconds() / 2;
+    return Math.min(theirs, ours) > 0
+        && (name.endsWith("TTL") || theirs / perSecond < FIRST_DATE)
+        && Math.abs(theirs - ours) / perSecond < RandomCommands.DAY.toSeconds() / 2;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.trefoil.redis.compare;
 
-import java.util.List;
 import java.io.IOException;
+import java.util.List;
 
 /// What answers Redis commands. A word has a character for each byte.
 public interface Responder {

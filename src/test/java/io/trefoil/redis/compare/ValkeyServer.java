@@ -1,9 +1,9 @@
 package io.trefoil.redis.compare;
 
-import java.io.IOException;
-import java.time.Duration;
 import io.trefoil.Ports;
 import io.trefoil.Programs;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.UUID;
 import org.awaitility.Awaitility;
 
@@ -11,7 +11,8 @@ import org.awaitility.Awaitility;
 /// and errors.
 public final class ValkeyServer implements AutoCloseable {
   /// In a listpack, hashes and sets keep the order of insertion, and a scan returns all.
-  private static final String SETTINGS = """
+  private static final String SETTINGS =
+      """
       bind 127.0.0.1
       port %d
       requirepass %s
@@ -29,7 +30,8 @@ public final class ValkeyServer implements AutoCloseable {
   public ValkeyServer() throws IOException {
     String program = Programs.onPath("valkey-server").toString();
     try (var version = new ProcessBuilder(program, "--version").start().inputReader()) {
-      Programs.require("Version 9.1 of valkey-server", version.readAllAsString().contains("v=9.1."));
+      Programs.require(
+          "Version 9.1 of valkey-server", version.readAllAsString().contains("v=9.1."));
     }
     process = new ProcessBuilder(program, "-").redirectErrorStream(true).start();
     try (var settings = process.outputWriter()) {
@@ -38,7 +40,9 @@ public final class ValkeyServer implements AutoCloseable {
   }
 
   WireConnection connect(int protocol) {
-    return Awaitility.await().pollDelay(Duration.ZERO).dontCatchUncaughtExceptions()
+    return Awaitility.await()
+        .pollDelay(Duration.ZERO)
+        .dontCatchUncaughtExceptions()
         .failFast("valkey-server has ended", () -> !process.isAlive())
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> new WireConnection(port, protocol, password), _ -> true);

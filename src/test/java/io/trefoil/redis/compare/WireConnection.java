@@ -1,14 +1,15 @@
 package io.trefoil.redis.compare;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.util.List;
-import java.util.ArrayList;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.trefoil.WaitLimit;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.BufferedInputStream;
 import java.net.Socket;
-import io.trefoil.WaitLimit;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A connection that sends pipelines and keeps the types of replies, which client libraries hide.
 public final class WireConnection implements Responder, AutoCloseable {

@@ -1,12 +1,13 @@
 package io.trefoil.redis.compare;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import java.util.List;
-import java.util.ArrayList;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.EOFException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A reply as it was sent.
 ///
