@@ -205,6 +205,19 @@ class CallsTest extends RegisterScript {
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(later));
   }
 
+  @Test
+  void aProgramThatOutlastsItsEstimateIsFollowedByALongerRest() {
+    Request slow = ToyInterpreter.call(KEY, "count", 0, 1, 10 * MILLI);
+    network.ask(0, slow);
+    network.settle();
+    network.skip(200);
+    long next = network.ask(0, slow);
+    network.run(300);
+    assertFalse(network.outcomes.containsKey(next));
+    network.run(200);
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(next));
+  }
+
   private Register stored() {
     return network.site(1).register(KEY);
   }

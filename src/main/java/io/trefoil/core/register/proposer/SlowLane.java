@@ -26,7 +26,10 @@ final class SlowLane {
   /// A key that has not used its turn by then holds up the next one no longer.
   private static final Duration TURN = Duration.ofMillis(100);
 
-  /// A rest is counted from an alarm so soon after the work, which may outlast its estimate.
+  /// If work seems to have taken longer, the process stood still.
+  private static final long LONGEST_NANOS = Duration.ofMillis(500).toNanos();
+
+  /// On a busy machine work outlasts its estimate. An alarm so soon after it shows by how much.
   private static final Duration SOON = Duration.ofMillis(1);
 
   private static final RegisterAlarm DUE = new RegisterAlarm.SlowLaneDue();
@@ -73,7 +76,8 @@ final class SlowLane {
   /// Begins a rest, gives the next key its turn, or opens the lane.
   void due(RegisterTurn turn) {
     if (debt >= SLICE_WORK) {
-      turn.wake(DUE, Duration.ofNanos(REST_FACTOR * debt));
+      long took = Math.min(turn.nanos() - workedNanos, LONGEST_NANOS);
+      turn.wake(DUE, Duration.ofNanos(REST_FACTOR * Math.max(debt, took)));
       debt = 0;
       return;
     }
