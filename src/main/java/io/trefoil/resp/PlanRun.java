@@ -9,9 +9,7 @@ import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
-import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
-import io.trefoil.service.problem.ProblemKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,12 +137,6 @@ public final class PlanRun {
     return work.onTermination()
         .invoke(memory::close)
         .onFailure(_ -> mayHaveWritten)
-        .transform(
-            cause ->
-                new ProblemException(
-                    Problem.of(
-                        ProblemKind.OUTCOME_UNKNOWN,
-                        "A part may have been written before another part failed: "
-                            + ErrorReplies.of(cause).text().split(" ", 2)[1])));
+        .transform(cause -> ErrorReplies.partlyDone("A part may have been written.", cause));
   }
 }

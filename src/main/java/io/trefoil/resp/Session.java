@@ -2,13 +2,11 @@ package io.trefoil.resp;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
-import io.trefoil.redis.Reply;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.RespSettings;
@@ -21,7 +19,6 @@ import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.net.SocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -231,13 +228,6 @@ public final class Session {
     var allowed = new AllowedCommand(stored(asked.key()), asked, asked.spec());
     caller().require(Need.of(allowed.writes() ? Role.WRITER : Role.READER, allowed.key().text()));
     return allowed;
-  }
-
-  /// Runs commands on one key atomically, and gives one reply for each.
-  public Uni<List<Reply>> run(Bytes key, List<List<Bytes>> commands) {
-    List<AllowedCommand> allowed =
-        commands.stream().map(words -> allow(new KeyCommand(key, words))).toList();
-    return new ProgramCall(this, allowed).whole(new Condition.Always());
   }
 
   /// Executes an operation. Fails with a [ProblemException] if it is invalid, was not done, or its

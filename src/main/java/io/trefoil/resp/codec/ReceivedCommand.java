@@ -18,6 +18,11 @@ public record ReceivedCommand(
     Optional<Budget.Hold> upload,
     Optional<ProblemException> refusal) {
 
+  /// Whether it is an empty line or array, which gets no reply.
+  public boolean isBlank() {
+    return words.isEmpty() && refusal.isEmpty();
+  }
+
   /// The memory that it takes and that no budget counts yet.
   public int uncountedBytes() {
     return upload.isPresent() ? 0 : bytes;

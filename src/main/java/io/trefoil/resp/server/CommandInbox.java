@@ -7,8 +7,8 @@ import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.service.Budget;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -24,7 +24,10 @@ final class CommandInbox {
 
   private final Session session;
   private final Executor loop;
-  private final Deque<ByteBuffer> pieces = new ArrayDeque<>(2);
+
+  /// Linked, because an array would keep its largest size.
+  private final Deque<ByteBuffer> pieces = new LinkedList<>();
+
   private long bytes;
 
   /// Null between commands.
@@ -63,10 +66,7 @@ final class CommandInbox {
       }
       if (command.isPresent()) {
         decoder = null;
-        if (!command.get().words().isEmpty() || command.get().refusal().isPresent()) {
-          return command;
-        }
-        command.get().release();
+        return command;
       }
     }
     return Optional.empty();

@@ -2,8 +2,8 @@ package io.trefoil.resp.server;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 
 /// The replies that a connection has yet to send. They are sent together, and in parts as the
 /// client reads them, because Netty copies all that it is given into memory outside the heap.
@@ -12,7 +12,9 @@ final class ReplyOutbox {
   static final int PART = 32 << 10;
 
   private final Channel channel;
-  private final Deque<byte[]> replies = new ArrayDeque<>(2);
+
+  /// Linked, because an array would keep its largest size.
+  private final Deque<byte[]> replies = new LinkedList<>();
 
   /// How much of the first reply is sent.
   private int sent;

@@ -205,6 +205,11 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
         if (!session.isStranger()) {
           cancelDeadline();
         }
+        if (next.get().isBlank()) {
+          // It takes a round, or a flood of them would keep the event loop.
+          step(next.get()::release);
+          return;
+        }
         pipeline.add(next.get());
       }
     } catch (FramingException malformed) {

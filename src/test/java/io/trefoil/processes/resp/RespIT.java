@@ -92,6 +92,12 @@ class RespIT {
     cluster.fromEmpty(() -> new KeyspaceSteps(cluster).backup(folder));
   }
 
+  @Test
+  @Order(Integer.MAX_VALUE - 1)
+  void aStoppedNodeAnswersAllThatItHasBegun() throws IOException {
+    new StoppingSteps(cluster).run();
+  }
+
   /// The last one, because it leaves a node dead.
   @Test
   @Order(Integer.MAX_VALUE)

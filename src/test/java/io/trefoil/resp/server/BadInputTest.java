@@ -50,6 +50,11 @@ class BadInputTest extends TestPort {
   }
 
   @Test
+  void anEndlessScriptFailsAlone() throws IOException {
+    start().expect("INCR a; EVAL while(1)do\tend 1 a; INCR a", ":1; -ERR *; :2");
+  }
+
+  @Test
   void aClientThatNeverReadsIsToldWhereItsCommandsEnded() throws IOException {
     RawResp client = start();
     String commands = RawResp.encode("INCR n; ECHO " + LARGE);
@@ -88,6 +93,15 @@ class BadInputTest extends TestPort {
         sendAndWait(channel, "H", 11));
     assertEquals("", sendAndWait(channel, "O\r\n$0\r\n\r\n", 31));
     assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void aFloodOfEmptyLinesLeavesTurnsToOthers() throws IOException {
+    start();
+    EmbeddedChannel channel = embedded();
+    channel.pipeline().fireChannelRead(Unpooled.copiedBuffer("\n".repeat(9_000) + "PING\n", UTF_8));
+    assertTrue(channel.outboundMessages().isEmpty());
+    assertEquals("+PONG\r\n", sendAndWait(channel, "", 1));
   }
 
   @Test

@@ -59,6 +59,15 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
+  void aScriptIsOneOfItsCommands() throws IOException {
+    RawResp client = start();
+    String sha = client.ask("SCRIPT LOAD return(redis.call('INCR',KEYS[1]))");
+    client.expect(
+        "WATCH a; MULTI; INCR a; EVALSHA " + sha + " 1 a; EVALSHA none 1 a; EVAL return(7) 0; EXEC",
+        "*; [:1, :2, -NOSCRIPT *, :7]");
+  }
+
+  @Test
   void splitKeysAreWrittenOnceInTheOrderOfTheirLastCommands() throws IOException {
     start(SPLIT)
         .expect("MULTI; MSET a 1 b 2; EXPIRE b 9; PING; DEL c a; EXEC", "*; [+OK, :1, +PONG, :1]");
