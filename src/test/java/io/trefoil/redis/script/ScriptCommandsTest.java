@@ -138,7 +138,7 @@ class ScriptCommandsTest {
         IntStream.range(0, 190).mapToObj(i -> "p" + i + ",").collect(Collectors.joining());
     String script =
         """
-        local function wide(%s ...) return ... end
+        local function wide(%s ...) if p1 then return ... end end
         local all = {}
         local function deep(n) all[n] = {n} wide() if n < 2000 then deep(n + 1) end end
         deep(1)
