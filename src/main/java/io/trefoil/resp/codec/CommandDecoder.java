@@ -261,7 +261,8 @@ public final class CommandDecoder {
   private void evicted() {
     skip(
         ProblemException.overloaded(
-            "Other requests needed the memory of this command before it was complete. Nothing was done."));
+            "Other requests needed the memory of this command before it was complete."
+                + " Nothing was done."));
   }
 
   private void skip(ProblemException reason) {

@@ -280,7 +280,8 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private void endForMemory() {
     end(
-        "ERR This client sent more commands ahead of their replies than this node has memory for. This command and all later ones were not run.");
+        "ERR This client sent more commands ahead of their replies than this node has"
+            + " memory for. This command and all later ones were not run.");
   }
 
   /// An idle client has all the time. One that owes a token, the rest of a command, or the end of
