@@ -37,7 +37,7 @@ function figures({ members, partitions }) {
     </div>`;
   return html`<dl class="figures">
     ${figure("Members alive", count(alive.length), members.length)}
-    ${figure("Partitions in sync", count(partitions.fullyReplicated), partitions.total)}
+    ${figure("Partitions fully replicated", count(partitions.fullyReplicated), partitions.total)}
     ${figure("Keys, about", compact(estimate("keys", alive, partitions.total)))}
     ${figure("Data, one copy", bytes(estimate("bytes", alive, partitions.total)))}
   </dl>`;

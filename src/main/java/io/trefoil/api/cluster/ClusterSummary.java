@@ -135,7 +135,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
         ? Optional.empty()
         : warning(
             "Each key has at most %d of %d copies".formatted(count, view.replication()),
-            "There are too few members.",
+            "There are too few members. Fully replicated means only that each has a copy.",
             "Start more nodes, until there are %d.".formatted(view.replication()));
   }
 
