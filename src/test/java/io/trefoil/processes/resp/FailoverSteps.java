@@ -3,6 +3,7 @@ package io.trefoil.processes.resp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.client.Trefoil;
 import io.trefoil.processes.cluster.ClusterObserver;
 import java.io.IOException;
@@ -82,6 +83,7 @@ final class FailoverSteps {
   private void awaitProgress() {
     long goal = releases.get() + 10;
     Awaitility.await()
+        .atMost(WaitLimit.LONGEST)
         .until(() -> releases.get() >= goal || clients.stream().anyMatch(Future::isDone));
   }
 

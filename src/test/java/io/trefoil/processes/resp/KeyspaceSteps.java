@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
@@ -113,6 +114,7 @@ record KeyspaceSteps(RespCluster cluster) {
 
   private static void awaitChange(Trefoil http, String key, List<String> changed) {
     Awaitility.await()
+        .atMost(WaitLimit.LONGEST)
         .until(
             () -> {
               http.put(key, "1");

@@ -82,6 +82,7 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
   /// Runs steps on an empty store. They begin again if a node that has stalled refuses a command.
   void fromEmpty(ThrowingRunnable steps) {
     Awaitility.await()
+        .atMost(WaitLimit.LONGEST)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .dontCatchUncaughtExceptions()
