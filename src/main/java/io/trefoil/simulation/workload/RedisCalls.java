@@ -21,9 +21,11 @@ public final class RedisCalls {
   private static final String LARGE = "x".repeat(5_000);
 
   private static final String LIMITER =
-      "local n = redis.call('INCRBY', KEYS[1], ARGV[1]) if n > 900 then redis.call('DEL', KEYS[1]) end return n";
+      "local n = redis.call('INCRBY', KEYS[1], ARGV[1])"
+          + " if n > 900 then redis.call('DEL', KEYS[1]) end return n";
   private static final String UNLOCK =
-      "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
+      "if redis.call('GET', KEYS[1]) == ARGV[1]"
+          + " then return redis.call('DEL', KEYS[1]) end return 0";
 
   /// It runs so long that others have to wait in the slow lane.
   private static final String SLOW =

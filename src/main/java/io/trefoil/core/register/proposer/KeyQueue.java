@@ -175,6 +175,7 @@ final class KeyQueue {
     } else if (!(archived.isEmpty() && releases.isEmpty()) && losses == 0) {
       begin(List.of(), Optional.empty(), Proposer.ownDeadline(turn), turn);
     } else if (!isArchiving) {
+      evaluated(0, List.of(), turn); // It gives back a turn that it has not used.
       proposer.idle(key);
     }
   }

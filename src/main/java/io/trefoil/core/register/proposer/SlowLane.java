@@ -23,8 +23,9 @@ final class SlowLane {
 
   private static final int REST_FACTOR = 2;
 
-  /// A key that has not used its turn by then holds up the next one no longer.
-  private static final Duration TURN = Duration.ofMillis(100);
+  /// A key that has not used its turn by then holds up the next one no longer. With less, turns
+  /// would overlap on a node whose rounds are slow.
+  private static final Duration TURN = Duration.ofSeconds(1);
 
   /// If work seems to have taken longer, the process stood still.
   private static final long LONGEST_NANOS = Duration.ofMillis(500).toNanos();
