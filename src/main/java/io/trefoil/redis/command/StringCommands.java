@@ -11,6 +11,7 @@ import io.trefoil.redis.KeyType;
 import io.trefoil.redis.Numbers;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -150,7 +151,7 @@ public final class StringCommands {
     byte[] old = orEmpty(slot);
     slot.requireRoomForString(Math.min(offset, Integer.MAX_VALUE) + part.length());
     byte[] next = Arrays.copyOf(old, Math.max(old.length, (int) offset + part.length()));
-    System.arraycopy(part.array(), 0, next, (int) offset, part.length());
+    ByteBuffer.wrap(next).put((int) offset, part.array());
     slot.store(new Value(next, slot.state().value().map(Value::contentType).orElse(Value.OCTETS)));
     return Reply.of(next.length);
   }
