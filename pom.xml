@@ -211,11 +211,6 @@
       <artifactId>protobuf-java</artifactId>
       <version>${protobuf.version}</version>
     </dependency>
-    <!-- etcd, for 'trefoil bench'. -->
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-grpc-client</artifactId>
-    </dependency>
     <!-- The console's elements and charts. Only the files that unpack-console-libraries names are packaged. -->
     <dependency>
       <groupId>org.mvnpm</groupId>

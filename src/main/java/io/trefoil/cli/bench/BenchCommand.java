@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
       "  trefoil bench --clients 64 --histogram --json",
       "  trefoil bench --fill --keys 100000 --clients 32",
       "  trefoil bench --rate 1000 --seconds 60",
-      "  trefoil bench --store etcd --endpoints localhost:2379",
       "  trefoil bench store /tmp/disk-to-measure"
     })
 public final class BenchCommand implements Callable<Integer> {
@@ -47,13 +46,6 @@ public final class BenchCommand implements Callable<Integer> {
   @Mixin private OutputOptions output;
 
   @Mixin private EndpointOptions nodes;
-
-  @Option(
-      names = "--store",
-      paramLabel = "KIND",
-      defaultValue = "trefoil",
-      description = "What is measured: trefoil or etcd. Default: ${DEFAULT-VALUE}.")
-  private BenchedStore.Kind store;
 
   @Option(
       names = "--mix",
@@ -158,7 +150,6 @@ public final class BenchCommand implements Callable<Integer> {
 
   private BenchPlan plan(int count) {
     return new BenchPlan(
-        store,
         nodes.endpoints(),
         nodes.headers(),
         nodes.tls(),

@@ -8,9 +8,8 @@ import java.util.Optional;
 
 /// The parameters of a benchmark.
 ///
-/// @param store the kind of store that is measured
 /// @param endpoints the nodes; clients are spread over them
-/// @param headers names and values, alternating, for every request to Trefoil
+/// @param headers names and values, alternating, for every request
 /// @param tls what is set for https
 /// @param timeout how long to wait for an answer
 /// @param readPercent the percentage of reads; the other operations are writes without a condition
@@ -18,7 +17,6 @@ import java.util.Optional;
 /// @param valueBytes the size of each value
 /// @param load how operations follow each other
 public record BenchPlan(
-    BenchedStore.Kind store,
     List<URI> endpoints,
     List<String> headers,
     Optional<ClientTls> tls,

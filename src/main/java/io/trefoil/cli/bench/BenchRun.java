@@ -22,7 +22,7 @@ public final class BenchRun {
   private final BenchPlan plan;
   private final LongSupplier clock;
   private final Vertx vertx;
-  private final BenchedStore store;
+  private final TrefoilClient store;
   private final Buffer value;
   private final Random random = new Random(1);
   private final Histogram reads = new Histogram(LONGEST_MICROS, 3);
@@ -40,7 +40,7 @@ public final class BenchRun {
     this.clock = clock;
     this.vertx = vertx;
     this.value = Buffer.buffer(new byte[plan.valueBytes()]);
-    this.store = BenchedStore.open(plan, vertx);
+    this.store = new TrefoilClient(plan, vertx);
   }
 
   /// Runs a benchmark and returns its result.

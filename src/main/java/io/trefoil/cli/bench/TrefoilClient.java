@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509KeyManager;
 
 /// Trefoil by its HTTP API.
-final class TrefoilClient implements BenchedStore {
+final class TrefoilClient {
 
   private final HttpClient http;
   private final long timeoutMillis;
@@ -49,16 +49,16 @@ final class TrefoilClient implements BenchedStore {
     return tls.trust().getTrustManagers()[0];
   }
 
-  @Override
-  public Future<Boolean> read(URI endpoint, Key key) {
+  /// Reads a key, and tells whether a node answered. That there is no value is an answer, too.
+  Future<Boolean> read(URI endpoint, Key key) {
     return http.request(options(HttpMethod.GET, endpoint, key))
         .compose(request -> request.send())
         .compose(TrefoilClient::status)
         .map(status -> status / 100 == 2 || status == 404);
   }
 
-  @Override
-  public Future<Boolean> write(URI endpoint, Key key, Buffer value) {
+  /// Writes a key without a condition, and tells whether it was done.
+  Future<Boolean> write(URI endpoint, Key key, Buffer value) {
     return http.request(options(HttpMethod.PUT, endpoint, key))
         .compose(request -> request.send(value))
         .compose(TrefoilClient::status)

@@ -5,7 +5,6 @@ import io.quarkus.runtime.QuarkusApplication;
 import io.trefoil.cli.bench.BenchPlan;
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.bench.BenchRun;
-import io.trefoil.cli.bench.BenchedStore;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.Trefoil;
@@ -100,14 +99,6 @@ public class AotTrainingApplication implements QuarkusApplication {
     Load load = new Load.Closed(CLIENTS, Duration.ZERO, time);
     BenchRun.of(
         new BenchPlan(
-            BenchedStore.Kind.TREFOIL,
-            endpoints,
-            List.of(),
-            Optional.empty(),
-            TIMEOUT,
-            50,
-            KEYS,
-            VALUE_BYTES,
-            load));
+            endpoints, List.of(), Optional.empty(), TIMEOUT, 50, KEYS, VALUE_BYTES, load));
   }
 }

@@ -47,15 +47,6 @@ class BenchRunTest {
   private static BenchPlan plan(FakeStore store, Load load) {
     List<URI> endpoints = List.of(URI.create(store.endpoint()));
     Duration timeout = Duration.ofMinutes(5);
-    return new BenchPlan(
-        BenchedStore.Kind.TREFOIL,
-        endpoints,
-        List.of(),
-        Optional.empty(),
-        timeout,
-        50,
-        10,
-        1,
-        load);
+    return new BenchPlan(endpoints, List.of(), Optional.empty(), timeout, 50, 10, 1, load);
   }
 }

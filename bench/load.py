@@ -1,0 +1,110 @@
+"""Loads clusters, and takes their figures.
+
+Figures are a dict: rate (operations per second), p99_ms, failed (requests), cpu_us (of all nodes, for one operation),
+and peak_mib (resident, of the largest node).
+"""
+
+import json
+import math
+import os
+import subprocess
+from statistics import median
+from typing import NamedTuple
+
+from clusters import TOP, program
+
+CLIENT = TOP / "target/bench-load"
+
+
+class Load(NamedTuple):
+    """What the client sends."""
+
+    keys: int
+    reads: int = 50  # percent
+    clients: int = 64  # connections
+    value_bytes: int = 100
+    prefix: str = "key"  # a key is the prefix, a colon and twelve digits, as in redis-benchmark
+    zipf: bool = False  # key n is chosen in proportion to 1/n; otherwise all equally often
+    fill: bool = False  # writes each key once, and repeats what fails
+    add: bool = False  # a write adds 1; etcd gets a plain put
+    once: bool = False  # a write has an Idempotency-Key; etcd gets a plain put
+    pipeline: int = 1  # commands that are sent together, with the Redis protocol
+    protocol: str = ""  # http, resp or grpc; by default the cluster's own
+    nodes: int = 0  # how many of the first nodes get clients; by default all that run
+
+
+def compile_client():
+    CLIENT.parent.mkdir(exist_ok=True)
+    new = CLIENT.with_suffix(f".{os.getpid()}")  # Another run may be using the client.
+    subprocess.run([program("cc"), "-O2", "-Wall", "-o", new, TOP / "bench/load.c", "-lm"], check=True)
+    new.replace(CLIENT)
+
+
+def measure(cluster, client):
+    """Calls client, which returns operations, rate, p99_ms and failed. Adds what that cost the nodes."""
+    cluster.reset_peaks()
+    before = cluster.cpu_seconds()
+    try:
+        figures = client()
+    finally:
+        cluster.check()
+    operations = figures.pop("operations")
+    if operations:
+        figures["cpu_us"] = 1e6 * (cluster.cpu_seconds() - before) / operations
+    else:
+        del figures["p99_ms"]
+    return figures | {"peak_mib": max(cluster.mib(n, "VmHWM") for n in cluster.nodes)}
+
+
+def send(cluster, load, seconds=math.inf, during=None):
+    """Runs load.c for some seconds, or during a function, or until it has filled the keys."""
+    protocol = load.protocol or cluster.protocol
+    arguments = load._asdict() | dict(protocol=protocol, seconds=seconds, nodes=load.nodes or len(cluster.nodes),
+                                      port=cluster.resp_port if protocol == "resp" else cluster.port)
+    words = [f"{name}={int(value) if isinstance(value, bool) else value}" for name, value in arguments.items()]
+    with subprocess.Popen([CLIENT, *words], stdout=subprocess.PIPE) as client:
+        try:
+            if during:
+                during()
+                client.terminate()
+            output = client.communicate()[0]
+        finally:
+            client.kill()
+    if client.returncode:
+        raise SystemExit(f"{cluster.name}: the client ended with code {client.returncode}")
+    return json.loads(output)
+
+
+def turn(cluster, load, seconds=math.inf, during=None):
+    """The figures of one call of send."""
+    return measure(cluster, lambda: send(cluster, load, seconds, during))
+
+
+def warm_up(cluster, loads, seconds):
+    """Shares the seconds among the loads. What is compiled already gets a sixth of the time."""
+    for load in loads:
+        turn(cluster, load, seconds / len(loads) / (1 if cluster.java() else 6))
+
+
+def in_turns(players, play, rounds):
+    """Calls play for each player in each round. Returns a list with each player's figures, and ratios to the first.
+
+    The speed of a shared machine changes within minutes. Short turns give all players the same machine, so the median
+    of the rounds' ratios is steadier than any rate.
+    """
+    first, *others = zip(*([play(player) for player in players] for _ in range(rounds)))
+    return [summary(first), *(summary(list(map(beside, turns, first))) for turns in others)]
+
+
+def beside(figures, base):
+    """Adds rate_ratio and cpu_us_ratio."""
+    return figures | {f"{name}_ratio": figures[name] / base[name]
+                      for name in ("rate", "cpu_us") if name in figures and base.get(name)}
+
+
+def summary(turns):
+    columns = {name: [each[name] for each in turns if name in each] for figures in turns for name in figures}
+    figures = {name: {"failed": sum, "peak_mib": max}.get(name, median)(values) for name, values in columns.items()}
+    if ratios := columns.get("rate_ratio"):
+        figures |= {"lowest_ratio": min(ratios), "highest_ratio": max(ratios)}
+    return figures

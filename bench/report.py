@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+"""Writes the table and the chart of docs/reference/benchmarks.md from the results of run.py."""
+
+import argparse
+import json
+from pathlib import Path
+
+from clusters import TOP
+
+RESULTS = TOP / "bench/results.json"
+PAGE = TOP / "docs/reference/benchmarks.md"
+HEADING, NEXT_HEADING = "\n## Results\n", "\n## "
+OTHERS = ("etcd", "Valkey")
+
+# The lines of a cell. Each has those of its figures that were measured.
+LINES = (
+    {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident"},
+    {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap"},
+    {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB"},
+)
+
+
+def phrases(figures):
+    lines = [", ".join(form.format(figures[name]) for name, form in line.items() if name in figures) for line in LINES]
+    return [line for line in lines if line] + ([f"{figures['failed']:,} failed"] if figures.get("failed") else [])
+
+
+def builds(rows):
+    return list(dict.fromkeys(store for row in rows for store in row if store not in OTHERS))
+
+
+def table(results):
+    def cell(figures):
+        first, *rest = phrases(figures)
+        return "<br>".join([f"**{first}**", *rest])
+
+    names = builds(row for part in results.values() for row in part["rows"].values())
+    lines = [["", *names, " or ".join(OTHERS)], ["---"] * (len(names) + 2)]
+    for title, part in results.items():
+        lines.append([f"**[{title}](#{title})**"] + [""] * (len(names) + 1))
+        for label, row in part["rows"].items():
+            lines.append([label, *(cell(row[name]) if name in row else "" for name in names),
+                          "".join(cell(row[name]) for name in OTHERS if name in row)])
+    return "\n".join("| " + " | ".join(line) + " |" for line in lines)
+
+
+def draw(rows, path):
+    """Bars for the ratios to etcd, with lines from the lowest round to the highest."""
+    try:
+        from matplotlib import pyplot
+    except ImportError:
+        raise SystemExit("the chart needs matplotlib (Debian: python3-matplotlib)")
+    pyplot.rcParams.update({"svg.fonttype": "none", "svg.hashsalt": "trefoil"})  # The same results give the same file.
+    figure, axes = pyplot.subplots(figsize=(8, 1.2 + 0.35 * len(rows)), layout="constrained")
+    names = builds(rows.values())
+    height = 0.8 / len(names)
+    for i, name in enumerate(names):
+        ratios, lowest, highest = ([row[name].get(field, float("nan")) for row in rows.values()]
+                                   for field in ("rate_ratio", "lowest_ratio", "highest_ratio"))
+        places = [n - 0.4 + (i + 0.5) * height for n in range(len(rows))]
+        axes.barh(places, ratios, height, label=name)
+        axes.hlines(places, lowest, highest, color="black", linewidth=0.7)
+    axes.axvline(1, color="gray", linestyle="--", label="etcd")
+    axes.set_yticks(range(len(rows)), list(rows))
+    axes.set(ylim=(len(rows) - 0.4, -0.6), xlabel="throughput as a multiple of etcd's (lines: lowest to highest round)")
+    axes.spines[["top", "right"]].set_visible(False)
+    axes.legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=len(names) + 1, frameon=False)
+    figure.savefig(path, metadata={"Date": None})
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--json", type=Path, default=RESULTS, help="the file of results")
+    path = parser.parse_args().json
+    if not path.is_file():
+        parser.error(f"there is no {path}; bench/run.py writes it")
+    results = json.loads(path.read_text())
+    blocks = ["<!-- bench/report.py writes this section. -->"]
+    if rows := {label: row for label, row in results.get("speed", {}).get("rows", {}).items() if "etcd" in row}:
+        draw(rows, PAGE.with_suffix(".svg"))
+        blocks.append("![Throughput as a multiple of etcd's; the table has the figures](benchmarks.svg)")
+    blocks += [table(results), "\n".join(f"- {title}: {part['conditions']}." for title, part in results.items())]
+    before, rest = PAGE.read_text().split(HEADING)
+    PAGE.write_text(before + HEADING + "\n" + "\n\n".join(blocks) + "\n" + rest[rest.index(NEXT_HEADING):])
+
+
+if __name__ == "__main__":
+    main()

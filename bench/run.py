@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Runs one part of the benchmark, and replaces that part in the file of results. See docs/reference/benchmarks.md."""
+
+import argparse
+import datetime
+import json
+import os
+import resource
+import shlex
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+from clusters import program
+from load import compile_client
+from recovery import heal, restart
+from report import RESULTS, phrases
+from resp import redis
+from speed import CELLS, growth, speed
+
+PARTS = {part.__name__: part for part in (speed, redis, growth, heal, restart)}
+
+
+def build(text):
+    name, _, rest = text.partition("=")
+    if not name or not rest.strip():
+        raise argparse.ArgumentTypeError(f"'{text}' is not NAME=PATH")
+    path, *options = shlex.split(rest)
+    if not (Path(path).is_file() or Path(path, "trefoil").is_file()):
+        raise argparse.ArgumentTypeError(f"{path} is neither a file nor a checkout")
+    return name, [Path(path).resolve(), *options]
+
+
+def positive(text):
+    if not text.isdigit() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number above 0")
+    return int(text)
+
+
+def parse():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
+    add = parser.add_argument
+    add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
+    add("builds", nargs="+", type=build, metavar="NAME=PATH",
+        help="a quarkus-run.jar, an executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
+    add("--keys", type=positive, default=100_000, help="the number of keys")
+    add("--rounds", type=positive, default=3, help="turns of each store for each row")
+    add("--seconds", type=positive, default=2, help="the length of a turn")
+    add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
+    add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
+    add("--no-etcd", action="store_true", help="speed: ratios are to the first build")
+    add("--connections", type=positive, default=10_000, help="redis: the number of idle connections")
+    add("--port", type=positive, default=18300, help="the first port; each cluster takes 30")
+    add("--json", type=Path, default=RESULTS, help="the file of results")
+    options = parser.parse_args()
+    if len(dict(options.builds)) < len(options.builds) or {"etcd", "Valkey"} & set(dict(options.builds)):
+        parser.error("each build needs a name of its own, other than etcd and Valkey")
+    if not options.json.parent.is_dir():
+        parser.error(f"there is no folder {options.json.parent}")
+    return options
+
+
+def conditions(options):
+    """What a reader must know about this run."""
+    gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
+    facts = [f"{options.keys:,} keys", f"{options.rounds} turns of {options.seconds} s",
+             f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
+    if other := {"speed": None if options.no_etcd else "etcd", "redis": "valkey-server"}.get(options.part):
+        name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()
+        facts.insert(0, f"{name} {version.removeprefix('v=')}")
+    return ", ".join(facts + [f"{name} with `{shlex.join(more)}`" for name, (_, *more) in options.builds if more])
+
+
+def main():
+    options = parse()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))  # so that the nodes are stopped
+    descriptors = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))
+    results = json.loads(options.json.read_text()) if options.json.exists() else {}
+    part = results[options.part] = {"conditions": conditions(options), "rows": {}}
+    compile_client()
+    for row, store, figures in PARTS[options.part](options):
+        part["rows"].setdefault(row, {})[store] = {name: round(value, 3) for name, value in figures.items()}
+        print(f"{row:30} {store:11}", *phrases(figures), sep="  ", flush=True)
+    options.json.write_text(json.dumps({name: results[name] for name in PARTS if name in results}, indent=1) + "\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,79 @@
+"""The parts 'speed' and 'growth'. A part yields (row, name of a store, figures)."""
+
+from contextlib import ExitStack
+
+from clusters import PORTS, Etcd, Trefoil
+from load import Load, in_turns, turn, warm_up
+
+LARGE = Load(32, clients=16, value_bytes=1 << 20, prefix="large")
+
+
+def loads(keys):
+    return {
+        "read-64": Load(keys, reads=100),
+        "write-64": Load(keys, reads=0),
+        "mixed-64": Load(keys),
+        "mixed-16": Load(keys, clients=16),
+        "mixed-1": Load(keys, clients=1),
+        "mixed-1000": Load(keys, clients=1000),
+        "zipf-64": Load(keys, zipf=True),
+        "once-64": Load(keys, reads=0, once=True),
+        "hot-put": Load(1, reads=0),
+        "hot-mixed": Load(1),
+        "ten-keys-mixed": Load(min(10, keys)),
+        "hot-add": Load(1, reads=0, add=True, prefix="counter"),
+        "hot-once": Load(1, reads=0, once=True, prefix="once"),
+        "large-16": LARGE,
+    }
+
+
+CELLS = [*loads(1), "restarted"]
+
+
+def speed(options):
+    """Three nodes of each build, beside etcd."""
+    clusters = [] if options.no_etcd else [Etcd("etcd", options.port)]
+    clusters += [Trefoil(name, options.port + PORTS * i, build) for i, (name, build) in enumerate(options.builds, 1)]
+
+    def row(cell, play, rounds=1):
+        for cluster, figures in zip(clusters, in_turns(clusters, play, rounds)):
+            yield cell, cluster.name, figures
+
+    def first_writes(cluster):
+        cluster.start()
+        return turn(cluster, Load(options.keys, clients=32, fill=True))
+
+    def restarted(cluster):
+        for each in clusters:  # Another one would still be comparing its copies.
+            each.stop()
+        cluster.start()
+        return turn(cluster, Load(options.keys), 10)
+
+    with ExitStack() as stack:
+        for cluster in clusters:
+            stack.enter_context(cluster)
+        yield from row("first-writes", first_writes)
+        for cluster in clusters:
+            warm_up(cluster, [Load(options.keys)], options.warm_up)
+        for cell, load in loads(options.keys).items():
+            if cell not in options.cells:
+                continue
+            if load is LARGE:
+                for cluster in clusters:
+                    turn(cluster, load._replace(fill=True, clients=3))
+            yield from row(cell, lambda cluster: turn(cluster, load, options.seconds), options.rounds)
+        if "restarted" in options.cells:
+            yield from row("restarted", restarted)
+
+
+def growth(options):
+    """Nine nodes beside three."""
+    load = Load(options.keys)
+    for name, build in options.builds:
+        with Trefoil(name, options.port, build) as few, Trefoil(name, options.port + PORTS, build, size=9) as many:
+            for cluster in few, many:
+                cluster.start_with(options.keys)
+                warm_up(cluster, [load], options.warm_up * cluster.size / 3)  # Each node compiles for itself.
+            three, nine = in_turns([few, many], lambda cluster: turn(cluster, load, options.seconds), options.rounds)
+            yield "mixed-64, 3 nodes", name, three
+            yield "mixed-64, 9 nodes (× 3 nodes)", name, nine
