@@ -29,7 +29,8 @@ class BenchCommandTest {
     JsonNode result =
         Awaitility.await()
             .pollInSameThread()
-            .until(this::benchForASecond, run -> count(run, "reads") + count(run, "writes") >= 50);
+            .until(
+                this::benchForASecond, run -> count(run, "reads") > 0 && count(run, "writes") > 0);
 
     assertTrue(result.path("operationsPerSecond").asDouble() > 0, captured.out());
     assertTrue(count(result, "reads") > 0, captured.out());
