@@ -29,7 +29,8 @@ record LibrarySteps(RespCluster cluster) {
 
   /// Deletes a lock if it still has its holder's value.
   static final String RELEASE =
-      "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0";
+      "if redis.call('get', KEYS[1]) == ARGV[1] then"
+          + " return redis.call('del', KEYS[1]) end return 0";
 
   private static final int HOUR = 3_600;
 
