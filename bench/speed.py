@@ -61,7 +61,9 @@ def speed(options):
             if load is LARGE:
                 for cluster in clusters:
                     turn(cluster, load._replace(fill=True, clients=3))
-            yield from row(cell, lambda cluster: turn(cluster, load, options.seconds), options.rounds)
+            # Where one request takes long, the beginning of a turn would weigh too much.
+            seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
+            yield from row(cell, lambda cluster: turn(cluster, load, seconds), options.rounds)
         if "restarted" in options.cells:
             yield from row("restarted", restarted)
 
