@@ -37,8 +37,7 @@ public final class NotOffered {
           "HEXPIRE HPEXPIRE HEXPIREAT HPEXPIREAT HEXPIRETIME HPEXPIRETIME HTTL HPTTL"
               + " HPERSIST HGETEX HSETEX",
           "every node serves all keys; connect as to a single server",
-          "CLUSTER ASKING READONLY READWRITE SENTINEL ROLE REPLICAOF SLAVEOF FAILOVER"
-              + " SYNC PSYNC REPLCONF",
+          "CLUSTER ASKING SENTINEL ROLE REPLICAOF SLAVEOF FAILOVER" + " SYNC PSYNC REPLCONF",
           "a majority of its copies has each write before the reply; for backups, use"
               + " 'trefoil backup'",
           "WAIT WAITAOF SAVE BGSAVE BGREWRITEAOF LASTSAVE DUMP RESTORE RESTORE-ASKING MIGRATE",

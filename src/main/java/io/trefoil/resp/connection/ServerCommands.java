@@ -10,6 +10,7 @@ import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
 import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.PortCommand;
+import io.trefoil.service.StoredKeys;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +43,9 @@ public final class ServerCommands {
     return List.of(
         PortCommand.local("INFO", -1, CONNECTION, (_, words) -> info(words)),
         PortCommand.local("TIME", 1, CONNECTION, (_, _) -> time()),
+        // They allow and forbid stale reads, and no read here is stale.
+        PortCommand.local("READONLY", 1, CONNECTION, (_, _) -> Reply.OK),
+        PortCommand.local("READWRITE", 1, CONNECTION, (_, _) -> Reply.OK),
         PortCommand.local("CONFIG", -2, CONNECTION, (_, words) -> config(words)),
         PortCommand.local("COMMAND", -1, CONNECTION, (_, words) -> command(words)));
   }
@@ -98,7 +102,10 @@ public final class ServerCommands {
     if (words.size() < 3) {
       throw CommandException.arity("config|get");
     }
-    return new Reply.MapOf(List.of());
+    return new Reply.MapOf(
+        words.stream().anyMatch(word -> word.is("DATABASES"))
+            ? List.of(Reply.of("databases"), Reply.of(Integer.toString(StoredKeys.DATABASES)))
+            : List.of());
   }
 
   /// Without COMMAND DOCS, redis-cli shows its own help texts.

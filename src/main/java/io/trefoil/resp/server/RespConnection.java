@@ -265,10 +265,10 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private void count() {
     ClientMemory memory = session.memory();
     ahead.set(budget(memory.pipelines()), session, inbox.bytes() + pipeline.uncountedBytes());
-    unread.set(
-        budget(memory.answers()),
-        session,
-        outbox.bytes() + pipeline.replyBytes() + channel.bytesBeforeWritable());
+    // Once the output is shut down, Netty holds nothing, but says that it is endlessly behind.
+    long behind = channel.bytesBeforeWritable();
+    long unsent = outbox.bytes() + pipeline.replyBytes() + (behind == Long.MAX_VALUE ? 0 : behind);
+    unread.set(budget(memory.answers()), session, unsent);
   }
 
   /// A client that does not read may send more only while its budget has room.

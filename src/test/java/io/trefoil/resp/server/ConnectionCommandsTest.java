@@ -1,5 +1,6 @@
 package io.trefoil.resp.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trefoil.redis.Bytes;
@@ -25,6 +26,13 @@ class ConnectionCommandsTest extends TestPort {
   }
 
   @Test
+  void aClientThatHasQuitTakesNoMemoryFromOthers() throws IOException {
+    start().expect("QUIT; PING", "+OK; " + RawResp.CLOSED);
+    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
+    assertEquals(0, services.memory().answers().used());
+  }
+
+  @Test
   void onlyAValidTokenChangesTheSession() throws IOException {
     RawResp client = start("security.tokens=src/test/resources/guest.tokens");
     client.expect("PING; HELLO 3; HELLO 3 AUTH u x", "-NOAUTH *; -NOAUTH *; -WRONGPASS *");
@@ -45,6 +53,11 @@ class ConnectionCommandsTest extends TestPort {
         "COMMAND COUNT; COMMAND LIST; COMMAND",
         ":" + new PortCommands().all().size() + "; [*, exec, *]; [*[ping, *]]");
     client.expect("CONFIG GET save; CLIENT SETINFO lib-name x; TIME", "[]; +OK; [*, *]");
+  }
+
+  @Test
+  void whatRedisCliAsksBeforeItInspectsKeysIsAnswered() throws IOException {
+    start().expect("READONLY; READWRITE; CONFIG GET databases", "+OK; +OK; [databases, 16]");
   }
 
   @Test
