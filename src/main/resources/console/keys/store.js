@@ -10,12 +10,15 @@
  * @property {number|null} expires milliseconds since 1970; null for never
  */
 
-import { request, requestJson } from "../shared/api.js";
+import { ApiError, request, requestJson } from "../shared/api.js";
 import { compare, toHex, utf8 } from "./bytes.js";
 
 const PAGE_SIZE = 50;
 const WRITE_ATTEMPTS = 5;
+const WRITE_TIMEOUT_MS = 20_000;
 const LEAST_TTL_MS = 100;
+/** The largest number that a node takes before a unit of time. */
+const MOST_UNITS = 99_999_999_999;
 const DOUBT = "The change may or may not have been made. It is safe to try again.";
 const PATIENT = { "Trefoil-Timeout": "10s" };
 
@@ -73,15 +76,39 @@ export async function read(key, known, signal) {
 
 /** Writes a draft, if the key still has the draft's base. Otherwise the status is 412. */
 export function save(draft) {
-  const ttl = timeToLive(draft);
+  if (draft.expiry === "keep" && draft.base?.expires) return saveWithItsExpiry(draft);
+  const ttl = !["keep", "never"].includes(draft.expiry) && draft.expiry;
   const headers = { "Content-Type": draft.type, ...(ttl && { "Trefoil-TTL": ttl }) };
   return change("PUT", { key: draft.key }, draft.base, { headers, body: draft.bytes() });
 }
 
-/** A PUT removes the expiry, so to keep it is to send the time that is left. */
-function timeToLive({ expiry, base }) {
-  if (expiry !== "keep") return expiry === "never" ? null : expiry;
-  return base?.expires && `${Math.max(LEAST_TTL_MS, millisUntil(base.expires))}ms`;
+/**
+ * A PUT removes the expiry, so to keep it is to send the time that is left. A Redis client may have
+ * set more than the longest time to live, and only a batch takes that.
+ */
+function saveWithItsExpiry(draft) {
+  const put = {
+    method: "PUT",
+    key: draft.key,
+    base64: btoa(Array.from(draft.bytes(), (byte) => String.fromCharCode(byte)).join("")),
+    contentType: draft.type,
+    ifMatch: draft.base.etag.replaceAll('"', ""),
+    timeLeft: timeUntil(draft.base.expires),
+  };
+  return repeated(async (idempotencyKey) => {
+    const json = { operations: [{ ...put, idempotencyKey }] };
+    const options = { method: "POST", json, headers: PATIENT, timeoutMs: WRITE_TIMEOUT_MS };
+    const [outcome] = (await requestJson("v1/kv:batch", options)).outcomes;
+    if (outcome.status >= 300) throw new ApiError(outcome.status, outcome);
+  });
+}
+
+/** Such as "90000ms", in the finest unit that a node takes for so long a time. */
+function timeUntil(when) {
+  const left = Math.max(LEAST_TTL_MS, millisUntil(when));
+  const units = Object.entries({ ms: 1, s: 1000, m: 60_000 });
+  const [unit, millis] = units.find(([, each]) => left / each <= MOST_UNITS);
+  return Math.round(left / millis) + unit;
 }
 
 /** Deletes a key, if it still has the value `seen`. */
@@ -90,19 +117,27 @@ export const remove = (key, seen) => change("DELETE", { key }, seen);
 /** Lets a key end after a time such as "90s", or "never", if it still has the value `seen`. */
 export const setExpiry = (key, seen, expire) => change("POST", { key, expire }, seen);
 
-/** A conditional write. After a failure that may pass, it is repeated as the same operation. */
-async function change(method, query, seen, content = {}) {
+/** A conditional write. */
+function change(method, query, seen, content = {}) {
   const headers = {
     ...PATIENT,
     ...content.headers,
     ...(seen ? { "If-Match": seen.etag } : { "If-None-Match": "*" }),
-    // Pages without TLS have no crypto.randomUUID.
-    "Idempotency-Key": toHex(crypto.getRandomValues(new Uint8Array(16))).replaceAll(" ", ""),
   };
+  const options = { ...content, method, query, timeoutMs: WRITE_TIMEOUT_MS };
+  return repeated((id) =>
+    request("v1/kv", { ...options, headers: { ...headers, "Idempotency-Key": id } }),
+  );
+}
+
+/** Calls `write` with an Idempotency-Key, and with the same again after a failure that may pass. */
+async function repeated(write) {
+  // Pages without TLS have no crypto.randomUUID.
+  const id = toHex(crypto.getRandomValues(new Uint8Array(16))).replaceAll(" ", "");
   let inDoubt = false;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await request("v1/kv", { ...content, method, query, headers, timeoutMs: 20_000 });
+      return await write(id);
     } catch (error) {
       const outcome = error.problem?.outcome ?? (error.unreachable ? "unknown" : "none");
       inDoubt ||= outcome === "unknown";

@@ -96,6 +96,11 @@ class ConsoleIT {
   }
 
   @Test
+  void anEditKeepsAnExpiryAboveTheLongestTimeToLive() {
+    KeysSteps.anEditKeepsAnExpiryAboveTheLongestTimeToLive(console);
+  }
+
+  @Test
   void neitherAnExpiredValueNorAProxysPageIsShown() {
     KeysSteps.neitherAnExpiredValueNorAProxysPageIsShown(console);
   }

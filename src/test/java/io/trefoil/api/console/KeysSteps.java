@@ -12,12 +12,14 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import io.restassured.response.Response;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -65,6 +67,7 @@ final class KeysSteps {
     press(page, "Save");
     assertThat(page.locator("mark")).hasText(new String[] {"theirs", "mine"});
     console.checkDarkPhone(page, "keys-conflict");
+    loseTheAnswerToTheNextWrite(page);
     press(page, "Overwrite theirs");
 
     press(page, "Expiry");
@@ -83,6 +86,30 @@ final class KeysSteps {
     page.locator("dialog label select").selectOption("never");
     press(page, "Set expiry");
     assertThat(expiry).hasText("never");
+  }
+
+  /// A Redis client can set such an expiry.
+  static void anEditKeepsAnExpiryAboveTheLongestTimeToLive(ConsoleFixture console) {
+    String key = "orders/lasting";
+    var put = Map.of("method", "PUT", "key", key, "value", "old", "timeLeft", "2000d");
+    String batch = JsonObject.of("operations", List.of(put)).encode();
+    await()
+        .until(
+            () -> {
+              console
+                  .api()
+                  .urlEncodingEnabled(false)
+                  .contentType("application/json")
+                  .body(batch)
+                  .post("/v1/kv:batch");
+              return stored(console, key).statusCode() == 200;
+            });
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    page.locator("textarea").fill("grün");
+    press(page, "Save");
+    assertThat(page.locator("pre.value")).hasText("grün");
+    assertThat(page.locator("key-detail > dl dd").last()).hasText("in 2,000 days");
   }
 
   static void neitherAnExpiredValueNorAProxysPageIsShown(ConsoleFixture console) {
@@ -149,7 +176,7 @@ final class KeysSteps {
           const real = window.fetch;
           window.fetch = async (url, init) => {
             const answer = await real(url, init);
-            if (init.method !== "PUT") return answer;
+            if (!init.body) return answer;
             window.fetch = real;
             throw new TypeError("lost");
           };
