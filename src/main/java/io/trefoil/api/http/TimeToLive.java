@@ -1,5 +1,6 @@
 package io.trefoil.api.http;
 
+import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -32,13 +33,14 @@ public final class TimeToLive {
     return millis;
   }
 
-  /// The same without a longest time.
+  /// The same, up to the longest time that nodes can tell each other.
   public static long parseMillis(String name, String text) {
     long millis = millisOrZero(text);
-    if (millis < LEAST.toMillis()) {
+    if (millis < LEAST.toMillis() || millis > HybridTimestamp.LAST_MILLIS) {
       throw ProblemException.badRequest(
-          "%s is '%s'; it must be at least %d ms, as up to 11 digits with ms, s, m, h or d."
-              .formatted(name, text, LEAST.toMillis()));
+          "%s is '%s'; it must be %d ms to %d d, as up to 11 digits with ms, s, m, h or d."
+              .formatted(
+                  name, text, LEAST.toMillis(), HybridTimestamp.LAST_MILLIS / unitMillis("d")));
     }
     return millis;
   }

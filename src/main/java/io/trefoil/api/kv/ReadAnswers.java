@@ -16,7 +16,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.core.HttpHeaders;
-import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
 
@@ -78,7 +77,7 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
     response.putHeader(
         HttpHeaders.LAST_MODIFIED, DateFormatter.format(new Date(record.version().millis())));
     if (record.expiresAtMillis() != 0) {
-      response.putHeader(EXPIRES, Instant.ofEpochMilli(record.expiresAtMillis()).toString());
+      response.putHeader(EXPIRES, ValueJson.expiryText(record.expiresAtMillis()));
     }
   }
 

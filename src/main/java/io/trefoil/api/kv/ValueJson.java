@@ -24,6 +24,8 @@ public final class ValueJson {
 
   private static final int ENTRY_BYTES = 100;
 
+  private static final long END_OF_9999_MILLIS = 253_402_300_799_999L;
+
   private ValueJson() {}
 
   /// About the size of a key without a value, at most.
@@ -41,9 +43,12 @@ public final class ValueJson {
   ///
   /// @param expiresAtMillis milliseconds since 1970; 0 for never
   static JsonObject putExpiry(JsonObject json, long expiresAtMillis) {
-    return expiresAtMillis == 0
-        ? json
-        : json.put("expires", Instant.ofEpochMilli(expiresAtMillis).toString());
+    return expiresAtMillis == 0 ? json : json.put("expires", expiryText(expiresAtMillis));
+  }
+
+  /// An expiry in RFC 3339. That ends with the year 9999, which stands for all later times too.
+  static String expiryText(long expiresAtMillis) {
+    return Instant.ofEpochMilli(Math.min(expiresAtMillis, END_OF_9999_MILLIS)).toString();
   }
 
   /// Adds a value to an object.

@@ -1,6 +1,7 @@
 package io.trefoil.resp.keyspace;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
@@ -14,7 +15,6 @@ import io.trefoil.resp.ErrorReplies;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -27,9 +27,6 @@ record KeyMove(Function<Request, Uni<Outcome>> store, Key source, Key target) {
 
   private static final int ATTEMPTS = 5;
   private static final String COPIED = "The value was copied, and both keys may exist.";
-
-  /// The most that a request may name.
-  private static final Duration LONGEST_TTL = Duration.ofDays(36_500);
 
   /// Whether the value was moved; false if the target has one.
   Uni<Boolean> run() {
@@ -51,7 +48,7 @@ record KeyMove(Function<Request, Uni<Outcome>> store, Key source, Key target) {
       return Uni.createFrom().item(false);
     }
     long end = record.expiresAtMillis();
-    long ttl = end == 0 ? 0 : Math.clamp(end - found.wallMillis(), 1, LONGEST_TTL.toMillis());
+    long ttl = end == 0 ? 0 : Math.clamp(end - found.wallMillis(), 1, HybridTimestamp.LAST_MILLIS);
     var create = new Operation.Put(target, record.value().orElseThrow(), new Condition.Absent());
     return store
         .apply(Request.of(create).expiringAfter(ttl))

@@ -6,12 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 
 /// Redis clients set expiries far beyond the longest time to live of HTTP.
 record LongExpirySteps(RespCluster cluster) {
+
+  private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
 
   void restore(Path folder) throws IOException {
     long inTwoYears = System.currentTimeMillis() + Duration.ofDays(730).toMillis();
@@ -24,12 +27,16 @@ record LongExpirySteps(RespCluster cluster) {
                 Files.writeString(folder.resolve("token"), RespCluster.OPERATOR));
     try (Jedis jedis = cluster.jedis(1, RespCluster.OPERATOR)) {
       ends.forEach(end -> jedis.set("until-" + end, "value", SetParams.setParams().pxAt(end)));
+      try (var http = cluster.http()) {
+        assertEquals(
+            LAST, http.get("until-" + Long.MAX_VALUE).orElseThrow().expires().orElseThrow());
+      }
       cluster.nodes().type("backup " + arguments);
       jedis.flushAll();
       cluster.nodes().type("restore " + arguments);
       for (long end : ends) {
-        double error = end == Long.MAX_VALUE ? end / 10.0 : Duration.ofDays(2).toMillis();
-        assertEquals(end, jedis.pexpireTime("until-" + end), error);
+        double error = Duration.ofDays(2).toMillis();
+        assertEquals(Math.min(end, LAST.toEpochMilli()), jedis.pexpireTime("until-" + end), error);
       }
     }
   }

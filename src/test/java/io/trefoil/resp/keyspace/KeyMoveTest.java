@@ -19,6 +19,7 @@ import io.trefoil.redis.CommandException;
 import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.Session;
 import io.trefoil.service.problem.ProblemException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,14 @@ class KeyMoveTest {
             copy,
             delete(FROM, ORIGINAL)),
         asked);
+  }
+
+  @Test
+  void theTargetGetsATimeToLiveOfCenturies() {
+    long left = Duration.ofDays(100_000).toMillis();
+    var lasting = new Record(ORIGINAL, Optional.of(VALUE), 1_000 + left);
+    move(new Outcome.Found(Optional.of(lasting), 1_000), DONE, DONE);
+    assertEquals(left, asked.get(1).ttlMillis());
   }
 
   @Test
