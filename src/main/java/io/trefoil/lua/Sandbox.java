@@ -206,8 +206,8 @@ public final class Sandbox {
     try {
       heap.requireRoom(size);
       meter.chargeTimed(STEPS_PER_CALLBACK + size / ALLOCATED_BYTES_PER_STEP);
-      if (stopped == null && size * interval > LuaHeap.LARGEST_BLOCK) {
-        hookEvery(Integer.highestOneBit((int) (LuaHeap.LARGEST_BLOCK / size)));
+      if (stopped == null && size * interval > meter.unwatchedBytes()) {
+        hookEvery(Integer.highestOneBit((int) Math.max(1, meter.unwatchedBytes() / size)));
       }
     } catch (Throwable failure) {
       stop(failure);

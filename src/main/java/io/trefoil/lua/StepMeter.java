@@ -20,6 +20,12 @@ public final class StepMeter {
   /// Less time than this is never counted, so that honest scripts are judged by steps alone.
   private static final long FREE_NANOS = 20_000_000;
 
+  /// The same in a hurry.
+  private static final long HURRIED_NANOS = 1_000_000;
+
+  private static final ScopedValue<Boolean> HURRY = ScopedValue.newInstance();
+
+  private final boolean isHurried = HURRY.isBound();
   private final long most;
   private long steps;
   private long sliceBegan = System.nanoTime();
@@ -31,9 +37,24 @@ public final class StepMeter {
     this.most = Math.clamp(most, 0, MOST_STEPS);
   }
 
+  /// Does work whose scripts get almost no free time. It is for a first try, after which an honest
+  /// script that was stopped runs again.
+  public static <T> T hurried(Supplier<T> work) {
+    return ScopedValue.where(HURRY, true).call(work::get);
+  }
+
+  /// How many bytes the instructions between two looks at the clock may go through.
+  long unwatchedBytes() {
+    return isHurried ? LuaHeap.LARGEST_BLOCK / 16 : LuaHeap.LARGEST_BLOCK;
+  }
+
   /// The steps so far; or the same share of [#MOST_STEPS] as it has used of its time, if more.
   public long steps() {
-    return Math.max(steps, spentNanos < FREE_NANOS ? 0 : spentNanos / MOST_NANOS_PER_STEP);
+    return Math.max(
+        steps,
+        spentNanos <= (isHurried ? HURRIED_NANOS : FREE_NANOS)
+            ? 0
+            : spentNanos / MOST_NANOS_PER_STEP);
   }
 
   /// Counts steps.

@@ -79,7 +79,9 @@ public final class Glob {
       case '[' -> last = readClass(first + 1, accepted);
       default -> accepted.set(at(last));
     }
-    accepted.stream().forEach(each -> advances[each][elements / Long.SIZE] |= 1L << elements);
+    for (int each = accepted.nextSetBit(0); each >= 0; each = accepted.nextSetBit(each + 1)) {
+      advances[each][elements / Long.SIZE] |= 1L << elements;
+    }
     elements++;
     return last;
   }

@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Numbers as Redis reads and prints them. Errors are [CommandException]s.
@@ -71,10 +72,11 @@ public final class Numbers {
     if (isInfinite(bytes)) {
       return OptionalDouble.of(sign * Double.POSITIVE_INFINITY);
     }
-    Optional<BigDecimal> exact = parseFinite(bytes).filter(_ -> !bytes.upper().contains("X"));
-    double number = exact.map(BigDecimal::doubleValue).orElse(Double.NaN);
-    return Double.isFinite(number) && (number != 0 || exact.get().signum() == 0)
-        ? OptionalDouble.of(Math.copySign(number, sign))
+    Matcher decimal = DECIMAL.matcher(bytes.length() > LONGEST_FLOAT ? "" : bytes.text());
+    double number = decimal.matches() ? Double.parseDouble(decimal.group()) : Double.NaN;
+    return Double.isFinite(number)
+            && (number != 0 || decimal.group(1).chars().allMatch(digit -> digit <= '0'))
+        ? OptionalDouble.of(number)
         : OptionalDouble.empty();
   }
 

@@ -4,6 +4,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// One key while commands run on it. A collection is decoded when first used, and encoded at the
@@ -27,6 +28,8 @@ public final class Slot {
   /// To decode or to encode a collection.
   private static final long WORK_PER_BYTE = 10;
 
+  private static final long MOST_UNWATCHED_WORK = 20_000;
+
   private final Context context;
   private final long nowMillis;
   private final SplittableRandom random;
@@ -38,6 +41,8 @@ public final class Slot {
   private long expiresAtMillis;
   private boolean wasWritten;
   private long workLeft;
+  private long unwatchedWork;
+  private BooleanSupplier isOverdue = () -> false;
 
   /// A key with this record, at this time of the cluster in milliseconds since 1970.
   ///
@@ -76,9 +81,20 @@ public final class Slot {
   /// happened in this slot must be discarded.
   public void charge(long work) {
     workLeft -= work;
+    unwatchedWork += work;
+    if (unwatchedWork > MOST_UNWATCHED_WORK) {
+      unwatchedWork = 0;
+      workLeft = isOverdue.getAsBoolean() ? Math.min(workLeft, -1) : workLeft;
+    }
     if (workLeft < 0) {
       throw new CommandException("ERR too much work at once");
     }
+  }
+
+  /// A last resort for estimates that are too low: [#charge] asks now and then, and after a yes no
+  /// work is left.
+  public void stopWhen(BooleanSupplier isOverdue) {
+    this.isOverdue = isOverdue;
   }
 
   /// How much more may be charged; negative if it was too much.

@@ -27,6 +27,9 @@ public final class PlanRun {
   /// How many keys of one connection are under way at once.
   public static final int MOST_KEYS = 16;
 
+  /// About the memory of a part, beside its words and its reply.
+  private static final int PART_BYTES = 300;
+
   private final Session session;
   private final Budget.Hold memory;
   private final List<AllowedCommand> parts = new ArrayList<>();
@@ -44,13 +47,17 @@ public final class PlanRun {
   /// Runs one command, whose keys overlap. If a right is missing, nothing is done.
   public static Uni<Reply> of(Session session, CommandPlan plan) {
     var run = new PlanRun(session);
-    Supplier<Reply> reply = run.add(plan);
+
     return run.ending(
-        run.parts(0, run.size(), new Condition.Always(), MOST_KEYS).map(_ -> reply.get()));
+        Uni.createFrom()
+            .item(() -> run.add(plan))
+            .call(() -> run.parts(0, run.size(), new Condition.Always(), MOST_KEYS))
+            .map(Supplier::get));
   }
 
   /// Adds the parts of a plan. The result gives its reply when they have run.
   Supplier<Reply> add(CommandPlan plan) {
+    count((long) PART_BYTES * plan.parts().size());
     int from = size();
     for (KeyCommand part : plan.parts()) {
       parts.add(session.allow(part));
@@ -83,11 +90,15 @@ public final class PlanRun {
   /// @throws ProblemException if there is no memory for it
   Reply keep(Reply reply) {
     byte[] encoded = ReplyEncoder.encode(reply, session.protocol());
-    kept += encoded.length;
-    if (kept > ClientMemory.SMALL_ANSWER) {
-      memory.grow(encoded.length);
-    }
+    count(encoded.length);
     return new Reply.Encoded(Bytes.of(encoded));
+  }
+
+  private void count(long bytes) {
+    kept += bytes;
+    if (kept > ClientMemory.SMALL_ANSWER) {
+      memory.grow(bytes);
+    }
   }
 
   /// Runs a range of the parts. Keys begin in the order of their last commands.

@@ -29,6 +29,9 @@ public final class ProgramCall {
   /// So many bytes of replies are made from one read of a pipeline, roughly.
   private static final int READ_BYTES = 256 << 10;
 
+  /// The most work of a read on the event loop, beside two copies of its value.
+  private static final long QUICK_WORK = 500_000;
+
   private static final List<Reply> WRITTEN = List.of(new Reply.Encoded(Bytes.of("+OK\r\n")));
 
   private final Session session;
@@ -71,7 +74,7 @@ public final class ProgramCall {
     }
     if (isPlainSet()) {
       Value value = Value.of(words.getFirst().getLast().array());
-      return execute(new Operation.Put(key, value, condition), _ -> WRITTEN);
+      return execute(new Operation.Put(key, value, condition), _ -> Uni.createFrom().item(WRITTEN));
     }
     if (hasScript) {
       session.caller().require(Need.of(Role.SCRIPTER));
@@ -84,8 +87,8 @@ public final class ProgramCall {
     }
     Program program = program(words.size());
     return execute(
-        new Operation.Call(key, program.encode(), condition),
-        outcome -> checked(program.unpack(replyOf(outcome).bytes())));
+        session.call(key, program, condition),
+        outcome -> Uni.createFrom().item(checked(program.unpack(replyOf(outcome).bytes()))));
   }
 
   private boolean isPlainSet() {
@@ -95,26 +98,34 @@ public final class ProgramCall {
         && words.getFirst().getLast().length() <= valueBytes;
   }
 
-  private Uni<List<Reply>> execute(Operation operation, Function<Outcome, List<Reply>> replies) {
+  private Uni<List<Reply>> execute(
+      Operation operation, Function<Outcome, Uni<List<Reply>>> replies) {
     return session
         .keys()
         .executeCommands(session.caller(), session.request(operation), words.size(), writes)
-        .map(
+        .chain(
             outcome ->
                 outcome instanceof Outcome.Refused
-                    ? List.of()
+                    ? Uni.createFrom().item(List.<Reply>of())
                     : replies.apply(Session.definite(outcome, writes)));
   }
 
-  private List<Reply> read(Outcome.Found found, Condition condition, boolean mayLeaveSome) {
+  private Uni<List<Reply>> read(Outcome.Found found, Condition condition, boolean mayLeaveSome) {
     if (!condition.holdsFor(found.record(), found.wallMillis())) {
-      return List.of();
+      return Uni.createFrom().item(List.of());
     }
     int count =
         mayLeaveSome
             ? Math.clamp(READ_BYTES / (found.foundBytes() + 1), 1, words.size())
             : words.size();
-    return checked(program(count).run(found.record(), found.wallMillis()).replies());
+    Program program = program(count);
+    long quick = QUICK_WORK + 2L * found.foundBytes();
+    Program.Result tried = program.run(found.record(), found.wallMillis(), quick);
+    return tried.work() <= quick
+        ? Uni.createFrom().item(checked(tried.replies()))
+        : session.compute(
+            found.foundBytes(),
+            () -> checked(program.run(found.record(), found.wallMillis()).replies()));
   }
 
   private Program program(int count) {

@@ -9,6 +9,7 @@ import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.Computations;
 import io.trefoil.service.KeyService;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
 public record SessionServices(
     KeyService keys,
     ClientMemory memory,
+    Computations computations,
     TrefoilSettings settings,
     Authenticator tokens,
     TenantIdentityProvider provider,

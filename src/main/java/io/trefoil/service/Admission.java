@@ -25,7 +25,8 @@ import java.util.function.LongFunction;
 /// large value counts as many operations ([Demand]).
 ///
 /// A client with nothing under way need not wait, unless there are very many such clients, or its
-/// value is large.
+/// value is large. Slow operations keep their places for long, so beside many of them, a client
+/// with few under way need not wait either.
 ///
 /// If a client disconnects, its waiting operations are dropped. Operations that have begun count
 /// until the node has finished them.
@@ -80,6 +81,9 @@ final class Admission {
 
   /// The weight of all that counts.
   private int underWay;
+
+  /// The requests of all clients, also the slow ones.
+  private int requestsUnderWay;
 
   Admission(Vertx vertx, OptionalInt atOnce, OptionalInt perSecond) {
     this(vertx, atOnce, perSecond, "operations-per-second", "trefoil.limits.operations-per-second");
@@ -275,7 +279,8 @@ final class Admission {
   private synchronized Optional<Work> beginNow(Client client, Demand demand) {
     forgetSlow();
     boolean hasRoom = waiting.isEmpty() && underWay < limit;
-    boolean isIdle = client.requestsUnderWay == 0 && underWay < EXCESS * limit;
+    int few = Math.min(limit, (requestsUnderWay - begun.size()) / 2);
+    boolean isIdle = client.requestsUnderWay <= few && underWay < EXCESS * limit;
     return hasRoom || isIdle && !demand.isLarge()
         ? Optional.of(begin(client, demand))
         : Optional.empty();
@@ -285,6 +290,7 @@ final class Admission {
     var work = new Work(client, demand);
     begun.add(work);
     client.requestsUnderWay++;
+    requestsUnderWay++;
     underWay += work.weight;
     return work;
   }
@@ -306,6 +312,7 @@ final class Admission {
 
   private synchronized void end(Work work) {
     work.client.requestsUnderWay--;
+    requestsUnderWay--;
     forget(work);
     beginNext();
   }

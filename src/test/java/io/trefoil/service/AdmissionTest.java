@@ -105,6 +105,17 @@ class AdmissionTest {
   }
 
   @Test
+  void besideManySlowOperationsAClientWithFewNeedNotWait() {
+    IntStream.range(0, LIMIT).forEach(_ -> ask("slow", PATIENCE_MILLIS));
+    IntStream.range(0, 2).forEach(_ -> ask("slow", new Demand(LIMIT, 0), PATIENCE_MILLIS));
+    await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == LIMIT + 2);
+
+    IntStream.range(0, 3).forEach(_ -> ask("few", PATIENCE_MILLIS));
+
+    assertEquals(LIMIT + 4, clients.lastIndexOf("few"));
+  }
+
+  @Test
   void aLargeValueCountsAsManyOperations() {
     ask("a", HUGE, PATIENCE_MILLIS);
     ask("a", 2 * Admission.LONGEST.toMillis());

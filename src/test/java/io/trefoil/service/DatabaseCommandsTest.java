@@ -69,7 +69,9 @@ class DatabaseCommandsTest {
     var log = new AccessLog();
     var service = new KeyService(node, vertx, memory, settings);
     var tokens = new Authenticator(settings, log);
-    var services = new SessionServices(service, memory, settings, tokens, null, log);
+    var services =
+        new SessionServices(
+            service, memory, new Computations(vertx, memory), settings, tokens, null, log);
     session = new Session(services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"));
   }
 

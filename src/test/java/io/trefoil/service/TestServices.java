@@ -33,6 +33,12 @@ public final class TestServices {
     var tokens = new Authenticator(settings, log);
     tokens.start(null, vertx);
     return new SessionServices(
-        new KeyService(node, vertx, memory, settings), memory, settings, tokens, null, log);
+        new KeyService(node, vertx, memory, settings),
+        memory,
+        new Computations(vertx, memory),
+        settings,
+        tokens,
+        null,
+        log);
   }
 }

@@ -64,9 +64,10 @@ final class CollectionScan {
   }
 
   private List<Bytes> matches(StoredCollection collection, Slot slot) {
-    Optional<Glob> glob = pattern.map(Glob::new);
+
     // Compiling fills a table with a row for each of 256 bytes.
-    slot.charge(256L * pattern.map(Bytes::length).orElse(0));
+    slot.charge(pattern.map(text -> 256L * (20 + 4L * text.length())).orElse(0L));
+    Optional<Glob> glob = pattern.map(Glob::new);
     List<Bytes> elements = collection.elements();
     int width = elements.size() / collection.size();
     List<Bytes> found = new ArrayList<>();

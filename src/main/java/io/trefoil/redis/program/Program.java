@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Commands on one key that take effect together: one command, neighbours in a pipeline, or a
 /// transaction. A command that fails leaves the others in effect.
@@ -95,6 +96,10 @@ public record Program(
 
   /// The same, but it gives up as soon as its work is above `mostWork`.
   public Result run(Optional<Record> record, long nowMillis, long mostWork) {
+    return run(record, nowMillis, mostWork, () -> false);
+  }
+
+  Result run(Optional<Record> record, long nowMillis, long mostWork, BooleanSupplier isOverdue) {
     long budget = Math.min(mostWork, MAX_WORK);
     Slot slot =
         new Slot(
@@ -102,12 +107,13 @@ public record Program(
             record,
             nowMillis,
             budget);
+    slot.stopWhen(isOverdue);
     Slot.State before = slot.state();
     List<Reply.Encoded> replies = new ArrayList<>(commands.size());
     int maxBytes = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
     int bytes = 0;
     for (List<Bytes> words : commands) {
-      int room = maxBytes - bytes - FRAME_BYTES;
+      int room = (int) Math.min(maxBytes - FRAME_BYTES, slot.workLeft()) - bytes;
       Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room);
       bytes += FRAME_BYTES + reply.map(encoded -> encoded.length).orElse(room);
       if (reply.isEmpty() || slot.workLeft() < bytes) {

@@ -27,7 +27,12 @@ final class DatabaseListing {
   private DatabaseListing() {}
 
   private record Filter(Glob pattern, Optional<KeyType> type, int count) {
-    List<Bytes> names(List<DatabaseWalk.Named> page) {
+    Uni<List<Bytes>> names(Session session, List<DatabaseWalk.Named> page) {
+      long bytes = page.stream().mapToLong(each -> 2L * (each.key().bytes() + NAME_OVERHEAD)).sum();
+      return session.compute(bytes, () -> matching(page));
+    }
+
+    private List<Bytes> matching(List<DatabaseWalk.Named> page) {
       return page.stream()
           .filter(each -> type.orElse(each.type()) == each.type())
           .map(DatabaseWalk.Named::name)
@@ -45,7 +50,9 @@ final class DatabaseListing {
         .map(from -> new DatabaseWalk(session, session.database(), filter.pattern.prefix(), from))
         .chain(
             walk ->
-                walk.next(filter.count).chain(page -> reply(cursors, walk, filter.names(page))));
+                walk.next(filter.count)
+                    .chain(page -> filter.names(session, page))
+                    .chain(names -> reply(cursors, walk, names)));
   }
 
   private static Uni<Reply> reply(ScanCursors cursors, DatabaseWalk walk, List<Bytes> names) {
@@ -104,17 +111,21 @@ final class DatabaseListing {
     Budget.Hold memory = session.memory().answers().open(session.caller().client());
     return walk.forEachPage(
             filter.count,
-            page -> {
-              List<Bytes> names = filter.names(page);
-              long bytes = names.stream().mapToLong(name -> name.length() + NAME_OVERHEAD).sum();
-              if (total.addAndGet(bytes) > most) {
-                throw new CommandException(
-                    "ERR too many keys match for one reply (trefoil.limits.batch-bytes); use SCAN");
-              }
-              memory.grow(bytes);
-              all.addAll(names);
-              return Uni.createFrom().voidItem();
-            })
+            page ->
+                filter
+                    .names(session, page)
+                    .invoke(
+                        names -> {
+                          long bytes =
+                              names.stream().mapToLong(name -> name.length() + NAME_OVERHEAD).sum();
+                          if (total.addAndGet(bytes) > most) {
+                            throw new CommandException(
+                                "ERR too many keys match for one reply"
+                                    + " (trefoil.limits.batch-bytes); use SCAN");
+                          }
+                          memory.grow(bytes);
+                          all.addAll(names);
+                        }))
         .onTermination()
         .invoke(memory::close)
         .map(_ -> Reply.bulks(all));

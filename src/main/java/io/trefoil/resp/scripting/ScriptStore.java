@@ -81,19 +81,23 @@ final class ScriptStore {
         .collect(Collectors.toMap(LuaScript::sha, script -> script));
   }
 
-  /// Stores a script.
-  ///
-  /// @throws CommandException if it cannot be compiled
+  /// Stores a script. Fails with a [CommandException] if it cannot be compiled.
   Uni<?> add(Session session, LuaScript script) {
-    script.requireWellFormed();
+
     List<List<Bytes>> commands =
         List.of(
             List.of(Bytes.of("LREM"), LIST, Bytes.of(0), script.body()),
             List.of(Bytes.of("LTRIM"), LIST, Bytes.of(0), Bytes.of(PER_LIST - 2)),
             List.of(Bytes.of("LPUSH"), LIST, script.body()));
-    byte[] program = new Program(LIST, commands, 2, 0, Value.MOST_BYTES).encode();
-    return execute(
-        session, new Operation.Call(listOf(script.sha()), program, new Condition.Always()));
+    var program = new Program(LIST, commands, 2, 0, Value.MOST_BYTES);
+    return session
+        .compute(
+            script.body().length(),
+            () -> {
+              script.requireWellFormed();
+              return listOf(script.sha());
+            })
+        .chain(list -> execute(session, session.call(list, program, new Condition.Always())));
   }
 
   /// Removes all scripts.

@@ -4,7 +4,6 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
@@ -96,11 +95,12 @@ public final class ScriptingCommands {
   }
 
   /// It runs on a register that stays empty, to get the cluster's time and the limits of all calls.
+  /// Each client has its own, because the calls of one register wait for each other.
   private static Uni<Reply> withoutKey(Session session, List<Bytes> words) {
     long seed = ThreadLocalRandom.current().nextLong();
     var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
-    var call =
-        new Operation.Call(HiddenKeys.of("scripts/none"), program.encode(), new Condition.Always());
+    var register = HiddenKeys.of("scripts/none/" + session.client().hashCode());
+    var call = session.call(register, program, new Condition.Always());
     return ScriptStore.execute(session, call)
         .map(outcome -> program.unpack(((Outcome.Unchanged) outcome).reply().bytes()).getFirst());
   }

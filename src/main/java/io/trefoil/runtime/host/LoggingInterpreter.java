@@ -2,7 +2,7 @@ package io.trefoil.runtime.host;
 
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Interpreter;
-import io.trefoil.redis.program.ProgramInterpreter;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
 import org.jboss.logging.Logger;
@@ -12,7 +12,9 @@ final class LoggingInterpreter implements Interpreter {
   private static final Logger LOG = Logger.getLogger(LoggingInterpreter.class);
   private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private final Interpreter programs = new ProgramInterpreter();
+  private final Interpreter programs =
+      new TimedInterpreter(
+          System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
   private long loggedNanos = System.nanoTime() - QUIET_NANOS;
 
   @Override

@@ -8,10 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.trefoil.WaitLimit;
 import io.trefoil.resp.RawResp;
 import io.trefoil.resp.Session;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +59,68 @@ class BadInputTest extends TestPort {
     start().expect("INCR a; EVAL while(1)do\tend 1 a; INCR a", ":1; -ERR *; :2");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SCARD big", "SRANDMEMBER small -1000", "SCRIPT LOAD return", "KEYS *"})
+  void longWorkWaitsForItsTurnAwayFromTheEventLoop(String command) throws IOException {
+    RawResp client = start("resp.timeout=50s");
+    client.expect(
+        "SADD big " + "x".repeat(MIB / 2) + "; SADD small " + "x".repeat(4_000), ":1; :1");
+    var gate = new CompletableFuture<Void>();
+    services
+        .computations()
+        .run("other", 0, WaitLimit.LONGEST, gate::join)
+        .subscribeAsCompletionStage();
+
+    client.send(RawResp.encode(command));
+    await(() -> services.memory().answers().used() > 0);
+    connect().expect("SCARD small; INCR n", ":1; :1");
+    gate.complete(null);
+
+    assertFalse(client.read().startsWith("-"));
+  }
+
+  @Test
+  void resultsOfLongWorkDoNotPileUpAtABusyEventLoop() throws IOException {
+    start();
+    List<String> order = new CopyOnWriteArrayList<>();
+    vertx.runOnContext(
+        _ -> {
+          for (int i = 0; i < 2; i++) {
+            services
+                .computations()
+                .run("a", 1, WaitLimit.LONGEST, () -> order.add("made"))
+                .subscribe()
+                .with(_ -> order.add("taken"));
+          }
+          await(() -> !order.isEmpty());
+        });
+
+    await(() -> order.size() == 4);
+    assertEquals(List.of("made", "taken", "made", "taken"), order);
+  }
+
+  @Test
+  void clientsTakeTurnsWithLongWork() throws IOException {
+    start();
+    var gate = new CompletableFuture<String>();
+    List<String> order = new CopyOnWriteArrayList<>();
+    for (String client : List.of("first", "many", "many", "many", "few")) {
+      services
+          .computations()
+          .run(client, 1, WaitLimit.LONGEST, () -> order.add(gate.join() + client))
+          .subscribeAsCompletionStage();
+    }
+    var late =
+        services
+            .computations()
+            .run("many", 1, Duration.ZERO, () -> order.add("late"))
+            .subscribeAsCompletionStage();
+    gate.complete("");
+
+    await(late::isCompletedExceptionally);
+    assertEquals(List.of("first", "many", "few", "many", "many"), order);
+  }
+
   @Test
   void aClientThatNeverReadsIsToldWhereItsCommandsEnded() throws IOException {
     RawResp client = start();
@@ -80,6 +147,17 @@ class BadInputTest extends TestPort {
       keys.append(" k" + i);
     }
     client.expect("MGET" + keys + "; PING", "-TRYAGAIN *unread-answers*; +PONG");
+  }
+
+  @Test
+  void theKeysOfACommandCountAsMemoryBeforeAnyIsUsed() throws IOException {
+    RawResp client = start();
+    try (var _ = services.memory().answers().take("other", 30 * MIB)) {
+      client.expect("DEL a" + " b".repeat(20_000), "-TRYAGAIN *unread-answers*");
+    }
+    client.expect("DEL" + " b".repeat(2_000) + " " + "k".repeat(513), "-ERR The key has 513*");
+
+    assertEquals("", operations());
   }
 
   @Test

@@ -151,7 +151,7 @@ final class KeyQueue {
     if (!postponed.isEmpty()) {
       isStuck = postponed.containsAll(batches.values());
       lastObstacle = new Outcome.Reason.Overloaded();
-      proposer.slowLane.join(this, turn);
+      postponed.forEach(each -> proposer.slowLane.join(each.client(), this, turn));
     }
   }
 
