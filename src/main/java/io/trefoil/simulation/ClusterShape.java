@@ -23,7 +23,7 @@ record ClusterShape(int founders, int partitions, MapPolicy policy) {
   private static final CopyPolicy COPIES =
       new CopyPolicy(
           CopyPolicy.DEFAULT.bytesPerSecond(),
-          CopyPolicy.DEFAULT.clientPatience(),
+          CopyPolicy.DEFAULT.percent(),
           Duration.ofSeconds(20));
   private static final int MIN_PARTITIONS_LOG = 2;
   private static final int MAX_PARTITIONS_LOG = 5;

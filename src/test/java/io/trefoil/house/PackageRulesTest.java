@@ -43,11 +43,14 @@ class PackageRulesTest {
       core.operation     : core.model
       core.machine       : core.model core.operation
       core.clock         : core.model core.machine
+      core.pacing        : core.machine
       core.ring          : core.model core.machine
       core.membership    : core.model core.machine core.clock core.ring
       core.map           : core.model core.machine core.clock core.ring
-      core.register      : core.model core.operation core.machine core.clock core.ring core.map
-      core.stabilization : core.model core.machine core.clock core.ring core.register core.map
+      core.register      : core.model core.operation core.machine core.clock core.ring core.map \
+      core.pacing
+      core.stabilization : core.model core.machine core.clock core.ring core.register core.map \
+      core.pacing
       core.listing       : core.model core.operation core.machine core.clock core.ring core.register
       core.watch         : core.model core.operation core.machine core.clock core.ring core.register
       core.node          : core

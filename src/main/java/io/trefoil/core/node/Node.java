@@ -29,6 +29,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.Interpreter;
+import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -122,11 +123,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             chance.of("map"));
     this.directory = new MapDirectory(self, maps, membership);
     RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
+    var pacer = new Pacer(settings.copies().percent(), settings.copies().bytesPerSecond());
     this.registers =
-        new RegisterMachine(self.id(), directory, clock, chance.of("register"), forRegisters);
+        new RegisterMachine(
+            self.id(), directory, clock, chance.of("register"), pacer, forRegisters);
     recoveredState.damaged().forEach(registers::damage);
     var copying = StabilizationSettings.of(recoveredState.run(), settings.copies(), rules);
-    this.stabilizer = new Stabilizer(self.id(), directory, registers, copying);
+    this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
     this.listings = new ListingMachine(directory, registers, clock, rules);
     this.watches =
         new WatchMachine(

@@ -11,11 +11,14 @@ import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.coordinator.Batcher;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.proposer.Proposer;
@@ -52,7 +55,6 @@ import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.Replica;
 import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.register.replica.TombstoneCollector;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
 /// The register protocol of one node: a coordinator for the operations of its clients, a proposer
@@ -86,7 +89,7 @@ public final class RegisterMachine
   private final CopyTable copies;
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
-  private long requests;
+  private final Pacer pacer;
   private RegisterTurn turn = new RegisterTurn(new Now(0, 0), _ -> {});
 
   /// @param self this node
@@ -98,7 +101,9 @@ public final class RegisterMachine
       ClusterDirectory directory,
       HybridClock clock,
       RandomGenerator random,
+      Pacer pacer,
       RegisterSettings settings) {
+    this.pacer = pacer;
     this.rules = settings.rules();
     RegisterMemory memory = settings.memory();
     long listBytes = memory.bytes() / 6;
@@ -135,14 +140,22 @@ public final class RegisterMachine
         new PartitionCopies(
             self, directory, clock, copies, store, pending, archive, proposer, displaced);
     this.otherVersions = new OtherVersions(clock, coordinator, displaced);
-    this.pendingRepair = new PendingRepair(self, directory, proposer, pending);
-    this.orphanSweeper = new OrphanSweeper(self, directory, clock, proposer);
-    this.expirySweeper = new ExpirySweeper(self, directory, clock, proposer, copies, archive);
+    this.pendingRepair = new PendingRepair(self, directory, proposer, pending, pacer);
+    this.orphanSweeper = new OrphanSweeper(self, directory, clock, proposer, pacer);
+    this.expirySweeper =
+        new ExpirySweeper(self, directory, clock, proposer, copies, archive, pacer);
   }
 
   /// How many operations have no answer yet.
   public int openOperations() {
     return coordinator.openOperations();
+  }
+
+  /// The background work on single keys that is left, in the unit of each kind.
+  public void backlog(ObjLongConsumer<WorkKind> out) {
+    out.accept(WorkKind.PENDING, pending.size());
+    out.accept(WorkKind.EXPIRY, expirySweeper.backlog(turn.now()));
+    out.accept(WorkKind.ORPHANS, orphanSweeper.backlog());
   }
 
   /// How many keys are not yet known to be on all their voters.
@@ -263,11 +276,6 @@ public final class RegisterMachine
   }
 
   @Override
-  public long requests() {
-    return requests;
-  }
-
-  @Override
   public boolean damage(int partition) {
     return copies.damage(partition);
   }
@@ -275,11 +283,6 @@ public final class RegisterMachine
   @Override
   public boolean isDamaged(int partition) {
     return copies.isDamaged(partition);
-  }
-
-  @Override
-  public boolean isClientWaiting(Duration longer) {
-    return coordinator.isClientWaiting(longer, turn.now());
   }
 
   @Override
@@ -319,7 +322,7 @@ public final class RegisterMachine
 
   /// A request that waited while this node was frozen has less time, or none.
   private void asked(long number, Request request) {
-    requests++;
+    pacer.clientServed(turn.now());
     long left = request.timeoutMillis() - stalls.waitedMillis();
     if (!rules.contains(Rule.STOP_AT_DEADLINE)) {
       coordinator.asked(number, request, turn);
@@ -338,7 +341,20 @@ public final class RegisterMachine
     }
   }
 
+  /// A voter works for the clients of other nodes, too.
+  private void noteLoad(RegisterMessage message) {
+    if (message instanceof RegisterMessage.Accept accept && !accept.proposal().isRepair()) {
+      pacer.clientServed(turn.now());
+      expirySweeper.written(accept.proposal().record().expiresAtMillis() == 0 ? 0 : 1, turn);
+    } else if (message instanceof RegisterMessage.Read read && read.kind() == OperationKind.READ) {
+      pacer.clientServed(turn.now());
+    } else if (message instanceof RegisterMessage.Archive rows) {
+      expirySweeper.written(rows.outcomes().size(), turn);
+    }
+  }
+
   private void heard(Peer from, RegisterMessage message) {
+    noteLoad(message);
     switch (message) {
       case Ask ask -> replica.asked(from, ask, turn);
       case Settle settle -> replica.settled(settle, turn);
@@ -359,7 +375,8 @@ public final class RegisterMachine
       case RegisterAlarm.SettleDue _ -> settler.flush(turn);
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
-      case RegisterAlarm.SweepDue _ -> expirySweeper.sweepDue(turn);
+      case RegisterAlarm.SweepDue _ -> expirySweeper.due(turn);
+      case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
         stalls.pulsed(lateNanos);

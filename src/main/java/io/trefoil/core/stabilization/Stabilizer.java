@@ -9,9 +9,10 @@ import io.trefoil.core.machine.Sink;
 import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
-import io.trefoil.core.stabilization.client.ClientPriority;
 import io.trefoil.core.stabilization.client.Scrubber;
 import io.trefoil.core.stabilization.client.SurplusEraser;
 import io.trefoil.core.stabilization.client.SyncClient;
@@ -32,6 +33,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import io.trefoil.core.stabilization.server.SyncServer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 
 /// Completes the copies of all partitions that this node votes for, proves that they equal the
 /// co-voters' copies, and detects when they no longer do
@@ -62,18 +64,21 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   /// @param directory the voters of each partition, and which nodes are reachable
   /// @param local this node's copies
   public Stabilizer(
-      NodeId self, ClusterDirectory directory, LocalCopies local, StabilizationSettings settings) {
+      NodeId self,
+      ClusterDirectory directory,
+      LocalCopies local,
+      Pacer pacer,
+      StabilizationSettings settings) {
     this.directory = directory;
     this.local = local;
     this.table = new SyncTable(self, directory, local, settings.rules());
     this.scanner = new PartitionScanner(settings.pageBytes(), local);
-    var priority = new ClientPriority(settings.policy().clientPatience(), local);
-    this.sessions = new SyncSessions(settings, directory, local, table, queue, priority);
-    this.client = new SyncClient(settings, directory, local, table, sessions, scanner, priority);
-    this.server = new SyncServer(settings, directory, local, table, queue, sessions, scanner);
-    this.eraser = new SurplusEraser(local, table, scanner, priority);
-    this.scrubber =
-        new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory::isReachable);
+    this.sessions = new SyncSessions(settings, directory, local, table, queue, pacer);
+    this.client = new SyncClient(settings, directory, local, table, sessions, scanner, pacer);
+    this.server =
+        new SyncServer(settings, directory, local, table, queue, sessions, scanner, pacer);
+    this.eraser = new SurplusEraser(settings, local, table, scanner, pacer);
+    this.scrubber = new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory);
   }
 
   /// The state of this node's copies, for the council.
@@ -132,6 +137,12 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return sessions.count();
   }
 
+  /// How many partitions wait for each kind of background work, or are worked on.
+  public void backlog(ObjLongConsumer<WorkKind> out) {
+    WorkQueue.KINDS.forEach(kind -> out.accept(kind, sessions.backlog(kind)));
+    out.accept(WorkKind.ERASURE, eraser.backlog());
+  }
+
   /// Begins to erase copies that the council no longer needs, and no longer erases others. Copies
   /// of partitions that this node votes for meanwhile stay.
   public void drop(
@@ -152,7 +163,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case Input.Fired(var alarm, _) -> fired(alarm, turn);
       case Input.Persisted(long ticket) -> {
         client.persisted(ticket, turn);
-        eraser.persisted(ticket);
+        eraser.persisted(ticket, turn);
       }
       case Input.Scanned(long ticket, var registers, boolean last) ->
           scanner.scanned(ticket, registers, last, turn);
@@ -190,7 +201,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     switch (alarm) {
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
-      case StabilizationAlarm.BudgetDue _, StabilizationAlarm.ClientPriorityDue _ -> {
+      case StabilizationAlarm.BudgetDue _, StabilizationAlarm.PaceDue _ -> {
         // Client, server and eraser go on after every input.
       }
       case StabilizationAlarm.ScrubDue _ -> scrubber.scrubDue(turn);

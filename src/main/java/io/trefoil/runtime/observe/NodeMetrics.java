@@ -12,6 +12,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.storage.DiskSpace;
@@ -84,6 +85,7 @@ public final class NodeMetrics implements NodeListener {
   private final Supplier<TransportStats> stats;
   private final Map<String, Timer> operations = new HashMap<>();
   private final Map<MemberState, AtomicLong> members = new EnumMap<>(MemberState.class);
+  private final Map<WorkKind, AtomicLong> backlog = new EnumMap<>(WorkKind.class);
   private final AtomicLong epoch = new AtomicLong();
   private final AtomicLong lease = new AtomicLong();
   private final AtomicLong damaged = new AtomicLong();
@@ -163,6 +165,13 @@ public final class NodeMetrics implements NodeListener {
           .tag("state", label(state))
           .register(registry);
     }
+    for (WorkKind kind : WorkKind.values()) {
+      backlog.put(kind, new AtomicLong());
+      Gauge.builder("trefoil.backlog", backlog.get(kind), AtomicLong::get)
+          .description("Background work that is left on this node")
+          .tags("kind", label(kind), "unit", kind.unit)
+          .register(registry);
+    }
     for (Direction way : Direction.values()) {
       countTraffic(way);
     }
@@ -176,6 +185,8 @@ public final class NodeMetrics implements NodeListener {
     damaged.set(node.registers().damaged().size());
     copied.set(node.stabilizer().copiedBytes());
     pending.set(node.registers().pendingKeys());
+    node.registers().backlog((kind, left) -> backlog.get(kind).set(left));
+    node.stabilizer().backlog((kind, left) -> backlog.get(kind).set(left));
     observe(stability);
     localHealth.set(node.membership().localHealth());
     clockOffset.set(node.clock().skewMillis());

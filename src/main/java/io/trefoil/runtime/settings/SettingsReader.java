@@ -295,7 +295,7 @@ public final class SettingsReader {
 
   private CopyPolicy copies() {
     TrefoilSettings.Copy copy = settings.copy();
-    return new CopyPolicy(copy.bytesPerSecond(), copy.clientPatience(), copy.scrubEvery());
+    return new CopyPolicy(copy.bytesPerSecond(), copy.sharePercent(), copy.scrubEvery());
   }
 
   private SyncPolicy sync() {

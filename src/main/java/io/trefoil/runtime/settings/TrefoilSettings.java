@@ -273,11 +273,11 @@ public interface TrefoilSettings {
     @WithDefault("67108864")
     long bytesPerSecond();
 
-    /// How long a client request may wait before copying slows down in its favour. Raise it if
-    /// copying under load is too slow.
-    @Bounds(min = "0s", max = "60s")
-    @WithDefault("25ms")
-    Duration clientPatience();
+    /// Share of the time for background work while the node serves clients: copying, comparing,
+    /// repairing and removing. A higher share heals sooner, but clients get less meanwhile.
+    @Bounds(min = "5", max = "100")
+    @WithDefault("50")
+    int sharePercent();
 
     /// Time in which every partition is compared with its other copies once, to find silent damage.
     /// A shorter time finds it sooner, but reads more: the node's data / this time.

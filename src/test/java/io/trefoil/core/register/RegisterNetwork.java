@@ -19,6 +19,7 @@ import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
@@ -44,6 +45,9 @@ final class RegisterNetwork
 
   /// How long a write to any disk takes.
   long syncMillis;
+
+  /// The share of background work on nodes that start from now on.
+  int sharePercent = 50;
 
   /// Whether all disks count as full.
   boolean areDisksFull;
@@ -177,7 +181,8 @@ final class RegisterNetwork
               interpreter,
               rules);
       clock = new HybridClock(id, runs);
-      return new RegisterMachine(id, this, clock, random.split(), settings);
+      return new RegisterMachine(
+          id, this, clock, random.split(), new Pacer(sharePercent, 1), settings);
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
@@ -340,7 +341,8 @@ final class Turmoil
               copies,
               new ToyInterpreter(),
               rules);
-      return new RegisterMachine(id, this, new HybridClock(id, runs), random.split(), settings);
+      return new RegisterMachine(
+          id, this, new HybridClock(id, runs), random.split(), new Pacer(50, 1), settings);
     }
 
     /// Nothing expires here.

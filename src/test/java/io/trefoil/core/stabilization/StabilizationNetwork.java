@@ -20,6 +20,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.register.protocol.PartitionCopy;
@@ -58,7 +59,7 @@ public final class StabilizationNetwork
   public final List<Packet<StabilizationMessage>> sent = new ArrayList<>();
 
   long copyBytesPerSecond = CopyPolicy.DEFAULT.bytesPerSecond();
-  long requestsPerSecond;
+  int sharePercent = 50;
   Duration scrubEvery = Duration.ofHours(1);
   int pageBytes = 1 << 10;
   Set<Rule> rules = Rule.ALL;
@@ -138,7 +139,8 @@ public final class StabilizationNetwork
     final Map<Integer, Long> counted = new TreeMap<>();
     final List<Integer> dropped = new ArrayList<>();
     public boolean mayVote = true;
-    boolean areClientsWaiting;
+    boolean hasClients;
+    private Pacer pacer;
     int scans;
     private final List<WriteListener> listeners = new ArrayList<>();
     private List<ReplicaSet> view = List.of();
@@ -182,11 +184,6 @@ public final class StabilizationNetwork
       this.isUnfinished = isUnfinished;
     }
 
-    @Override
-    public long requests() {
-      return now().nanos() * requestsPerSecond / Duration.ofSeconds(1).toNanos();
-    }
-
     NavigableMap<Key, Register> held(int partition) {
       return disk.getOrDefault(partition, new TreeMap<>());
     }
@@ -198,9 +195,10 @@ public final class StabilizationNetwork
 
     @Override
     protected Stabilizer boot() {
-      var policy = new CopyPolicy(copyBytesPerSecond, Duration.ofMillis(25), scrubEvery);
-      var settings = new StabilizationSettings(runs, policy, 8, pageBytes, rules);
-      return new Stabilizer(id, this, this, settings);
+      var policy = new CopyPolicy(copyBytesPerSecond, sharePercent, scrubEvery);
+      var settings = new StabilizationSettings(runs, policy, 32, pageBytes, rules);
+      pacer = new Pacer(sharePercent, copyBytesPerSecond);
+      return new Stabilizer(id, this, this, pacer, settings);
     }
 
     @Override
@@ -357,8 +355,11 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public boolean isClientWaiting(Duration longer) {
-      return areClientsWaiting;
+    public void take(Input<StabilizationMessage, StabilizationAlarm> input) {
+      if (hasClients && machine.isPresent()) {
+        pacer.clientServed(now());
+      }
+      super.take(input);
     }
 
     @Override

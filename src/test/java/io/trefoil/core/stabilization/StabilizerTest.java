@@ -108,7 +108,7 @@ class StabilizerTest {
 
   /// Eight at a time, and each of them twice, would take 100 s.
   @Test
-  void manySuchCopiesAreComparedFasterAndFaster() {
+  void manySuchCopiesAreComparedWithoutDelay() {
     overflow(400);
     net.run(Duration.ofSeconds(20));
 
@@ -408,9 +408,8 @@ class StabilizerTest {
   }
 
   @Test
-  void moreSmallPartitionsThanLargeOnesAreCopiedAtOnce() {
+  void thirtyTwoPartitionsAreComparedAtOnce() {
     assertEquals(32, mostSessions(10));
-    assertEquals(8, mostSessions(2_000));
   }
 
   /// A new voter reads empty copies, so many of its sessions are open.

@@ -198,7 +198,7 @@ class SettingsReaderTest {
                 Map.entry("trefoil.storage.sync-interval", "20ms"),
                 Map.entry("trefoil.storage.reserve-bytes", "0"),
                 Map.entry("trefoil.copy.bytes-per-second", "1024"),
-                Map.entry("trefoil.copy.client-patience", "3ms"),
+                Map.entry("trefoil.copy.share-percent", "30"),
                 Map.entry("trefoil.copy.scrub-every", "1d"),
                 Map.entry("trefoil.membership.period", "1s"),
                 Map.entry("trefoil.membership.suspicion-min", "3s"),
@@ -223,8 +223,7 @@ class SettingsReaderTest {
     assertEquals(Engine.MEMORY, plan.engine());
     assertEquals(SyncPolicy.every(Duration.ofMillis(20)), plan.sync());
     assertEquals(0, plan.reserveBytes());
-    assertEquals(
-        new CopyPolicy(1_024, Duration.ofMillis(3), Duration.ofDays(1)), plan.node().copies());
+    assertEquals(new CopyPolicy(1_024, 30, Duration.ofDays(1)), plan.node().copies());
     assertEquals(Duration.ofSeconds(1), plan.node().membership().period());
     assertEquals(Duration.ofSeconds(3), plan.node().membership().suspicion().min());
     assertEquals(Duration.ofMinutes(5), plan.node().policy().evictionDelay());
@@ -298,7 +297,7 @@ class SettingsReaderTest {
           trefoil.eviction-delay | 30h | is 30h; it must be between 1s and 24h.
           trefoil.storage.reserve-bytes | -1 | is -1; it must be 0 or more.
           trefoil.copy.bytes-per-second | 1023 | is 1023; it must be 1024 or more.
-          trefoil.copy.client-patience | 61s | is 61s; it must be between 0s and 60s.
+          trefoil.copy.share-percent | 101 | is 101; it must be between 5 and 100.
           trefoil.copy.scrub-every | 9s | is 9s; it must be between 10s and 90d.
           trefoil.storage.sync-interval | 0ms | is 0ms; it must be between 1ms and 60s.
           """)

@@ -46,7 +46,7 @@ class ManyPendingKeysTest {
   @MethodSource("seeds")
   void keysThatAreNoLongerRecordedDoNotWaitForTheScrub(long seed) {
     CopyPolicy usual = CopyPolicy.DEFAULT;
-    var rare = new CopyPolicy(usual.bytesPerSecond(), usual.clientPatience(), Duration.ofDays(90));
+    var rare = new CopyPolicy(usual.bytesPerSecond(), usual.percent(), Duration.ofDays(90));
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3).with(rare));
     cluster.run(SOON);
     cluster.world.apply(new Fault.Split(List.of(List.of(0, 1), List.of(2))));

@@ -19,7 +19,6 @@ import io.trefoil.core.register.quorum.QuorumRead;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.quorum.Tally;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +33,6 @@ import java.util.function.BiConsumer;
 /// Every operation ends by its deadline. If its change may have been applied, its outcome is then
 /// unknown. Otherwise it is not done.
 public final class Coordinator {
-
-  /// A client that has waited for longer lacks voters. Load is not the reason.
-  private static final Duration STUCK = Duration.ofSeconds(1);
 
   private final ClusterDirectory directory;
   private final RoundTrips trips;
@@ -57,17 +53,6 @@ public final class Coordinator {
   /// How many operations have no answer yet.
   public int openOperations() {
     return open.size();
-  }
-
-  /// Whether a client here has waited for longer than that, probably because of load.
-  public boolean isClientWaiting(Duration longer, Now now) {
-    for (OpenOperation operation : open) {
-      long waitedNanos = operation.waitedNanos(now);
-      if (waitedNanos < STUCK.toNanos()) {
-        return waitedNanos >= longer.toNanos();
-      }
-    }
-    return false;
   }
 
   /// A client asks.

@@ -47,10 +47,6 @@ final class OpenOperation {
     return topic.deadline();
   }
 
-  long waitedNanos(Now now) {
-    return now.nanos() - deadline().sinceNanos();
-  }
-
   /// The time until the deadline, at least 1.
   long leftMillis(Now now) {
     return Math.max(1, deadline().leftNanos(now) / 1_000_000);

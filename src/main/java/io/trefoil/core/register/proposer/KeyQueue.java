@@ -67,6 +67,7 @@ final class KeyQueue {
   /// The coordinators that have released their replies, and with which number.
   private Map<NodeId, Long> releases = new LinkedHashMap<>();
 
+  private final List<Proposer.Ending> endings = new ArrayList<>(0);
   private Optional<Repair> repair = Optional.empty();
   private Optional<PaxosRound> round = Optional.empty();
   private Outcome.Reason lastObstacle = new Outcome.Reason.TimedOut();
@@ -110,6 +111,11 @@ final class KeyQueue {
       repair = Optional.of(next);
       next(turn);
     }
+  }
+
+  /// @return false if there is no round to wait for
+  boolean await(Proposer.Ending ending) {
+    return (round.isPresent() || isPaused) && endings.add(ending);
   }
 
   void release(NodeId coordinator, long number, RegisterTurn turn) {
@@ -164,6 +170,9 @@ final class KeyQueue {
       return;
     }
     repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline, turn.now()));
+    while (repair.isEmpty() && !endings.isEmpty()) {
+      endings.removeLast().ended(losses == 0, turn);
+    }
     List<Submission> waiting = awaited(turn.now());
     wasRepair = repair.isPresent() && (waiting.isEmpty() || isStuck || !wasRepair);
     if (wasRepair) {

@@ -155,32 +155,48 @@ public final class Proposer {
         .isPresent();
   }
 
-  /// Makes all voters of a key hold the same, if [#canRepair] allows it. If they do already, they
-  /// are told so. If one does not answer, a later repair tries again.
-  ///
-  /// @return whether it is allowed
-  public boolean repair(Key key, RegisterTurn turn) {
-    int partition = context.directory().partitionOf(key);
-    boolean canRepair = canRepair(partition);
-    if (canRepair && context.trips().mayAsk(partition)) {
-      var topic = new RoundTrip.Topic(key, partition, ownDeadline(turn), OptionalLong.empty());
-      new Census(
-              context.trips(),
-              topic,
-              OperationKind.REPAIR,
-              (tally, later) -> compared(topic, tally, later))
-          .ask(turn);
-    }
-    return canRepair;
+  /// Learns that work on a key has ended, maybe within the call that began it.
+  public interface Ending {
+
+    /// @param isDone false if the voters did not answer in time, or could not be asked
+    void ended(boolean isDone, RegisterTurn turn);
   }
 
-  private void compared(RoundTrip.Topic topic, Tally tally, RegisterTurn turn) {
+  /// Makes all voters of a key hold the same; see [#canRepair]. If they do already, they are told
+  /// so. If one does not answer, a later repair tries again.
+  public void repair(Key key, Ending then, RegisterTurn turn) {
+    int partition = context.directory().partitionOf(key);
+    if (!context.trips().mayAsk(partition)) {
+      then.ended(false, turn);
+      return;
+    }
+    var topic = new RoundTrip.Topic(key, partition, ownDeadline(turn), OptionalLong.empty());
+    new Census(
+            context.trips(),
+            topic,
+            OperationKind.REPAIR,
+            (tally, later) -> compared(topic, tally, then, later))
+        .ask(turn);
+  }
+
+  private void compared(RoundTrip.Topic topic, Tally tally, Ending then, RegisterTurn turn) {
     Ballot ballot = tally.highestAccepted();
     if (tally.isUnanimous() && !tally.isAgreed()) {
       rewrite(topic.key(), turn);
-    } else if (tally.isAgreed() && !ballot.equals(Ballot.ZERO)) {
+      await(topic.key(), then, turn);
+      return;
+    }
+    if (tally.isAgreed() && !ballot.equals(Ballot.ZERO)) {
       var settled = new Settled(topic.key(), topic.partition(), ballot);
       context.settler().add(Holders.ALL, tally.voters().all(), settled, turn);
+    }
+    then.ended(tally.isAgreed(), turn);
+  }
+
+  /// Tells when the present round of a key has ended, and no rewrite waits.
+  public void await(Key key, Ending then, RegisterTurn turn) {
+    if (!queues.containsKey(key) || !queues.get(key).await(then)) {
+      then.ended(false, turn);
     }
   }
 

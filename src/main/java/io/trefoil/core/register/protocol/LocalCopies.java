@@ -5,7 +5,6 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -90,12 +89,6 @@ public interface LocalCopies extends CopyDamage {
   ///
   /// @param isUnfinished whether a copy here is not yet both complete and in sync
   void awaitComparisons(IntPredicate isUnfinished);
-
-  /// How many requests of its clients this node has taken since its start.
-  long requests();
-
-  /// Whether a client of this node has waited for longer than that, probably because of load.
-  boolean isClientWaiting(Duration longer);
 
   /// The partitions of which there is a copy here, empty or not, with a vote or without. The caller
   /// may change the set.

@@ -35,6 +35,9 @@ public sealed interface RegisterAlarm {
   /// More old pending keys may wait than were repaired at once.
   record BacklogDue() implements RegisterAlarm {}
 
+  /// The next orphans are removed.
+  record OrphansDue() implements RegisterAlarm {}
+
   /// The next expired keys are removed.
   record SweepDue() implements RegisterAlarm {}
 }

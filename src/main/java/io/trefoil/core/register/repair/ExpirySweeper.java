@@ -2,15 +2,17 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -21,7 +23,6 @@ import io.trefoil.core.register.replica.OutcomeArchive;
 import io.trefoil.core.register.replica.Replica;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,9 @@ import java.util.Optional;
 /// other voters wait longer, so that they do not all ask.
 ///
 /// The same reading finds the expired rows of the archive. Each voter removes these alone.
+///
+/// A step is one page. Beside its share of the time, the sweep passes two keys for each expiring
+/// one that is written meanwhile. So it is faster than the writers, whatever their rate.
 public final class ExpirySweeper {
 
   /// The ticket of its reads. Those of the registers begin at 1.
@@ -50,13 +54,14 @@ public final class ExpirySweeper {
   /// began should be finished within this time.
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /// How many keys are asked about in one step, and the time between two steps. More at once would
-  /// keep clients waiting.
-  private static final int AT_ONCE = 50;
+  /// It pauses so much longer for each key of a page with nothing to do. While a voter is down, the
+  /// same keys would otherwise be read all the time.
+  private static final long NANOS_PER_IDLE_KEY = 100_000;
 
-  private static final Duration STEP = Duration.ofMillis(50);
+  /// The keys of a page: usually, and at most when writers are fast.
+  private static final int PAGE = 256;
 
-  private static final int PAGE = 1_000;
+  private static final int LARGEST_PAGE = 16_384;
   private static final int PAGE_BYTES = 4 << 20;
 
   private final NodeId self;
@@ -65,31 +70,17 @@ public final class ExpirySweeper {
   private final Proposer proposer;
   private final CopyTable copies;
   private final OutcomeArchive archive;
+  private final KeySteps steps;
+  private Proposer.Ending reading = (_, _) -> {};
+
+  /// Where the round goes on; empty between two rounds.
   private Optional<Expiry> after = Optional.empty();
 
-  /// What was read and not asked about yet; at most a page.
-  private final ArrayDeque<Expired> found = new ArrayDeque<>();
+  /// How many keys must be passed to stay ahead of the writers.
+  private long owed;
 
-  private boolean isUnderWay;
-  private boolean isLastPage;
+  private long idleKeys;
   private long restNanos = Long.MIN_VALUE;
-
-  /// A key whose value has expired, and the ballots of its register here.
-  private record Expired(Expiry expiry, Version version, Ballot accepted, Ballot promised) {
-
-    static Expired of(StoredRegister stored) {
-      Register register = stored.register();
-      return new Expired(
-          expiryOf(stored),
-          register.record().orElseThrow().version(),
-          register.accepted(),
-          register.promised());
-    }
-
-    boolean wasAcceptedSince() {
-      return accepted.at().millis() >= expiry.atMillis();
-    }
-  }
 
   public ExpirySweeper(
       NodeId self,
@@ -97,7 +88,9 @@ public final class ExpirySweeper {
       HybridClock clock,
       Proposer proposer,
       CopyTable copies,
-      OutcomeArchive archive) {
+      OutcomeArchive archive,
+      Pacer pacer) {
+    this.steps = new KeySteps(pacer, WorkKind.EXPIRY, new RegisterAlarm.SweepDue());
     this.archive = archive;
     this.self = self;
     this.directory = directory;
@@ -106,78 +99,74 @@ public final class ExpirySweeper {
     this.copies = copies;
   }
 
-  /// Begins a round, unless one is under way.
-  public void due(RegisterTurn turn) {
-    if (!isUnderWay && turn.nanos() >= restNanos) {
-      read(turn);
+  /// How many seconds the round is behind the keys that are due now; 0 between two rounds.
+  public long backlog(Now now) {
+    return after.map(at -> Math.max(0, dueMillis(now) - at.atMillis()) / 1_000).orElse(0L);
+  }
+
+  private long dueMillis(Now now) {
+    return clock.wallMillis(now) - PATIENCE.toMillis();
+  }
+
+  /// So many values or rows are written here that will expire.
+  public void written(int count, RegisterTurn turn) {
+    owed += 2L * count;
+    if (after.isPresent() && owed >= PAGE) {
+      due(turn);
     }
   }
 
-  private void read(RegisterTurn turn) {
-    isUnderWay = true;
-    long until = clock.wallMillis(turn.now()) - PATIENCE.toMillis();
-    turn.scan(TICKET, new Selection.ByExpiry(until, after, PAGE), PAGE_BYTES);
+  /// Reads the next page, if it is time for that.
+  public void due(RegisterTurn turn) {
+    if (turn.nanos() >= restNanos
+        && !steps.isUnderWay()
+        && (owed >= PAGE || steps.mayBegin(turn))) {
+      owed = after.isPresent() ? Math.min(owed, LARGEST_PAGE) : 0;
+      reading = steps.begin(turn);
+      int keys = (int) Math.max(owed, PAGE);
+      turn.scan(TICKET, new Selection.ByExpiry(dueMillis(turn.now()), after, keys), PAGE_BYTES);
+    }
   }
 
   /// The disk has read the next keys that have expired.
   public void scanned(List<StoredRegister> registers, boolean last, RegisterTurn turn) {
-    boolean hasRows = false;
+    boolean hasWork = false;
     for (StoredRegister stored : registers) {
-      if (ArchiveRow.isRow(stored.key())) {
-        hasRows = true;
-        removeRow(stored, turn);
-      } else if (isMine(stored, turn)) {
-        found.add(Expired.of(stored));
-      }
+      hasWork |= ArchiveRow.isRow(stored.key()) ? removeRow(stored, turn) : remove(stored, turn);
     }
-    isLastPage = last;
+    owed = Math.max(0, owed - registers.size());
+    idleKeys += hasWork ? 0 : registers.size();
     after = last ? Optional.empty() : Optional.of(expiryOf(registers.getLast()));
-    if (hasRows) {
-      turn.wake(new RegisterAlarm.SweepDue(), STEP);
-    } else {
-      sweepDue(turn);
+    if (last) {
+      restNanos = turn.nanos() + PAUSE.toNanos() + idleKeys * NANOS_PER_IDLE_KEY;
+      idleKeys = 0;
     }
+    reading.ended(!registers.isEmpty(), turn);
   }
 
-  private void removeRow(StoredRegister row, RegisterTurn turn) {
+  private boolean removeRow(StoredRegister row, RegisterTurn turn) {
     int partition = directory.partitionOf(row.key());
-    directory
-        .replicaSet(partition)
-        .filter(_ -> archive.isExpired(row.key(), row.register(), turn.now()))
-        .ifPresent(set -> archive.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
-  }
-
-  /// Goes on with the next keys.
-  public void sweepDue(RegisterTurn turn) {
-    if (!found.isEmpty()) {
-      for (int i = 0; i < AT_ONCE && !found.isEmpty(); i++) {
-        remove(found.poll(), turn);
-      }
-      turn.wake(new RegisterAlarm.SweepDue(), STEP);
-    } else if (isLastPage) {
-      isUnderWay = false;
-      restNanos = turn.nanos() + PAUSE.toNanos();
-    } else {
-      read(turn);
-    }
+    Optional<ReplicaSet> voters =
+        directory
+            .replicaSet(partition)
+            .filter(_ -> archive.isExpired(row.key(), row.register(), turn.now()));
+    voters.ifPresent(
+        set -> archive.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
+    return voters.isPresent();
   }
 
   /// Something cannot be read. From now on the disk leaves that partition out.
   public void unreadable(int partition, RegisterTurn turn) {
-    isUnderWay = false;
+    reading.ended(false, turn);
     if (copies.damage(partition)) {
       turn.announce(new Event.CopyDamaged(partition));
     }
   }
 
-  private boolean isMine(StoredRegister stored, RegisterTurn turn) {
-    List<NodeId> voters = voters(stored.key()).map(ReplicaSet::all).orElse(List.of());
-    long waited = clock.wallMillis(turn.now()) - expiryOf(stored).atMillis() - PATIENCE.toMillis();
-    return voters.contains(self) && waited >= voters.indexOf(self) * PATIENCE_PER_RANK.toMillis();
-  }
-
-  private Optional<ReplicaSet> voters(Key key) {
-    return directory.replicaSet(directory.partitionOf(key)).filter(set -> !set.isMoving());
+  /// Whether it is this voter's turn for what is needed until that time.
+  private boolean isMine(ReplicaSet voters, long untilMillis, Now now) {
+    int rank = voters.all().indexOf(self);
+    return rank >= 0 && dueMillis(now) - untilMillis >= rank * PATIENCE_PER_RANK.toMillis();
   }
 
   private static Expiry expiryOf(StoredRegister stored) {
@@ -188,14 +177,33 @@ public final class ExpirySweeper {
   /// promised since, it is first accepted again. If a voter is down, or the version lies in the
   /// future, nothing can be forgotten. Then the value is accepted again once, which tells the
   /// watchers that it has expired.
-  private void remove(Expired expired, RegisterTurn turn) {
-    Key key = expired.expiry.key();
-    boolean isOfToday =
-        voters(key).filter(set -> set.epoch() == expired.accepted.epoch()).isPresent()
-            && expired.accepted.equals(expired.promised);
-    boolean isAhead = expired.version.millis() > clock.wallMillis(turn.now());
-    if (!isOfToday || (isAhead || !proposer.repair(key, turn)) && !expired.wasAcceptedSince()) {
-      proposer.rewrite(key, turn);
+  ///
+  /// @return whether there was something to do
+  private boolean remove(StoredRegister stored, RegisterTurn turn) {
+    Key key = stored.key();
+    Register register = stored.register();
+    int partition = directory.partitionOf(key);
+    long expiry = expiryOf(stored).atMillis();
+    Optional<ReplicaSet> voters = directory.replicaSet(partition).filter(set -> !set.isMoving());
+    if (voters.isEmpty() || !isMine(voters.get(), expiry, turn.now())) {
+      return false;
     }
+    Ballot accepted = register.accepted();
+    boolean isOfToday =
+        voters.get().epoch() == accepted.epoch() && accepted.equals(register.promised());
+    boolean canForget =
+        proposer.canRepair(partition)
+            && register.record().orElseThrow().version().millis() <= clock.wallMillis(turn.now());
+    if (!isOfToday || !canForget && accepted.at().millis() < expiry) {
+      proposer.rewrite(key, turn);
+      proposer.await(key, steps.begin(turn), turn);
+      return true;
+    }
+    boolean isDue =
+        canForget && isMine(voters.get(), register.ledger().outcomesUntilMillis(), turn.now());
+    if (isDue) {
+      proposer.repair(key, steps.begin(turn), turn);
+    }
+    return isDue;
   }
 }

@@ -9,8 +9,11 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -41,19 +44,18 @@ public final class OrphanSweeper {
   /// How many are remembered; the next scrub finds the others.
   static final int CAPACITY = 10_000;
 
-  /// How many are rewritten each second: few enough for clients not to notice.
-  private static final int AT_ONCE = 64;
-
   private final NodeId self;
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Proposer proposer;
+  private final KeySteps steps;
 
   /// The keys, and whether each has a value.
   private final Map<Key, Boolean> found = new LinkedHashMap<>();
 
   public OrphanSweeper(
-      NodeId self, ClusterDirectory directory, HybridClock clock, Proposer proposer) {
+      NodeId self, ClusterDirectory directory, HybridClock clock, Proposer proposer, Pacer pacer) {
+    this.steps = new KeySteps(pacer, WorkKind.ORPHANS, new RegisterAlarm.OrphansDue());
     this.self = self;
     this.directory = directory;
     this.clock = clock;
@@ -100,10 +102,18 @@ public final class OrphanSweeper {
     return clock.wallMillis(now) - ballot.millis() > OLD.toMillis();
   }
 
+  /// How many were found and not rewritten yet.
+  public int backlog() {
+    return found.size();
+  }
+
   /// Rewrites the next ones.
   public void due(RegisterTurn turn) {
+    if (found.isEmpty() || !steps.mayBegin(turn)) {
+      return;
+    }
     Iterator<Key> next = found.keySet().iterator();
-    for (int written = 0; written < AT_ONCE && next.hasNext(); written++) {
+    for (int written = 0; written < KeySteps.KEYS && next.hasNext(); written++) {
       Key key = next.next();
       boolean hasValue = found.get(key);
       next.remove();
@@ -112,6 +122,7 @@ public final class OrphanSweeper {
       } else {
         proposer.rewrite(key, turn);
       }
+      proposer.await(key, steps.begin(turn), turn);
     }
   }
 }

@@ -1,8 +1,9 @@
 package io.trefoil.core.register.repair;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -24,11 +25,9 @@ import java.util.function.Predicate;
 /// newest record is written to all. The key's first voter does that. The others wait longer, so
 /// that they do not all do it.
 ///
-/// A voter that was away has missed many keys. They are repaired in groups, and the next group
-/// begins as soon as the last one has succeeded. So the pace follows what the voters can do. If a
-/// repair fails, the next group waits for the regular time. A voter that was restarted fetches
-/// these keys itself, and they are not repaired meanwhile. The same holds when the voters have
-/// changed, because they all compare their copies then.
+/// A voter that was away has missed many keys. They are repaired in [KeySteps]. A voter that was
+/// restarted fetches these keys itself, and they are not repaired meanwhile. The same holds when
+/// the voters have changed, because they all compare their copies then.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.
@@ -46,19 +45,12 @@ public final class PendingRepair {
   /// is missing on a voter.
   public static final Duration LONGEST = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
 
-  /// How often it is checked whether a full group has succeeded. Longer: clients wait less, and the
-  /// cluster is stable later. A group with large values waits longer, so that about
-  /// [#BYTES_AT_ONCE] are repaired per second.
-  private static final Duration STEP = Duration.ofMillis(100);
-
   /// How long repairs wait after the last sign that a voter catches up: until the comparisons that
   /// follow have cleared its keys.
   private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
-  /// How many keys are examined at once, and how many of them are repaired.
+  /// How many keys are examined at once.
   private static final int EXAMINED = 4_096;
-
-  private static final int AT_ONCE = 64;
 
   /// The size of the values that are repaired at once. A repair can send each to and from every
   /// voter. Beside two of the largest, there is room for small ones.
@@ -69,8 +61,10 @@ public final class PendingRepair {
   private final Proposer proposer;
   private final PendingKeys pending;
 
-  /// The keys whose repair began last; empty if no more were waiting.
-  private final List<Key> group = new ArrayList<>();
+  private final KeySteps steps;
+
+  /// Whether keys may be due that the last step has not taken.
+  private boolean hasMore;
 
   private final Map<NodeId, CatchingUp> catchingUp = new LinkedHashMap<>();
 
@@ -80,7 +74,12 @@ public final class PendingRepair {
   private record CatchingUp(long beganNanos, long untilNanos) {}
 
   public PendingRepair(
-      NodeId self, ClusterDirectory directory, Proposer proposer, PendingKeys pending) {
+      NodeId self,
+      ClusterDirectory directory,
+      Proposer proposer,
+      PendingKeys pending,
+      Pacer pacer) {
+    this.steps = new KeySteps(pacer, WorkKind.PENDING, new RegisterAlarm.BacklogDue());
     this.self = self;
     this.directory = directory;
     this.proposer = proposer;
@@ -119,35 +118,31 @@ public final class PendingRepair {
     return false;
   }
 
+  /// The regular time has come.
+  public void repairDue(RegisterTurn turn) {
+    hasMore = true;
+    backlogDue(turn);
+  }
+
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
   /// with the same keys share the work.
-  public void repairDue(RegisterTurn turn) {
-    group.clear();
+  public void backlogDue(RegisterTurn turn) {
+    if (!hasMore || !steps.mayBegin(turn)) {
+      return;
+    }
+    List<Due> all = due(turn.now());
+    int keys = 0;
     int bytes = 0;
-    for (Due due : due(turn.now())) {
+    for (Due due : all) {
       PendingKeys.Entry entry = due.entry();
-      boolean hasRoom = group.size() < AT_ONCE && bytes + entry.valueBytes() <= BYTES_AT_ONCE;
-      if (hasRoom && proposer.repair(entry.key(), turn)) {
+      if (keys < KeySteps.KEYS && bytes + entry.valueBytes() <= BYTES_AT_ONCE) {
+        proposer.repair(entry.key(), steps.begin(turn), turn);
         pending.postpone(entry, turn.now());
-        group.add(entry.key());
+        keys++;
         bytes += entry.valueBytes();
       }
     }
-    if (group.size() == AT_ONCE) {
-      Duration forValues = EVERY.multipliedBy(bytes).dividedBy(BYTES_AT_ONCE);
-      turn.wake(new RegisterAlarm.BacklogDue(), STEP.plus(forValues));
-    } else {
-      group.clear();
-    }
-  }
-
-  /// Repairs the next group, if the last one has succeeded.
-  public void backlogDue(RegisterTurn turn) {
-    if (group.stream().anyMatch(pending::contains)) {
-      turn.wake(new RegisterAlarm.BacklogDue(), STEP);
-    } else if (!group.isEmpty()) {
-      repairDue(turn);
-    }
+    hasMore = keys < all.size();
   }
 
   /// @param nanos since when this node should repair the key, on the monotonic clock

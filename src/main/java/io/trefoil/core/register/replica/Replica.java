@@ -192,7 +192,7 @@ public final class Replica {
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
       Continuation release = later -> release(each, settle.holders(), later);
-      if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty()) {
+      if ((pending.mayBeDeleted(each) || isSwept(each)) && store.find(each.key()).isEmpty()) {
         store.load(each.partition(), each.key(), 0, release, turn);
       } else {
         release.resume(turn);
@@ -203,6 +203,14 @@ public final class Replica {
     }
   }
 
+  /// A key of a copy here that is settled without being pending has probably expired.
+  private boolean isSwept(Settled settled) {
+    return !pending.contains(settled.key())
+        && copies.votingEpoch(
+                new KeyLocation(settled.key(), settled.partition(), settled.ballot().epoch()))
+            != 0;
+  }
+
   /// Does with a tombstone what its holders allow.
   private void release(Settled settled, Holders holders, RegisterTurn turn) {
     Optional<Entry> entry = store.find(settled.key());
@@ -210,7 +218,7 @@ public final class Replica {
       case ALL ->
           entry
               .filter(held -> isForgettable(held, settled.ballot(), turn.now()))
-              .ifPresent(held -> collectLater(held, turn));
+              .ifPresent(held -> collectSoon(held, turn));
       case QUORUM -> entry.ifPresent(held -> unlist(held, settled.ballot(), turn));
     }
   }
@@ -252,6 +260,18 @@ public final class Replica {
       } else {
         collect(found.get(), tombstone.ballot(), turn);
       }
+    }
+  }
+
+  /// An expired value with an old ballot has waited already, and needs no room in the collector.
+  private void collectSoon(Entry entry, RegisterTurn turn) {
+    Ballot ballot = entry.latest.accepted();
+    long age = clock.wallMillis(turn.now()) - ballot.at().millis();
+    if (entry.latest.record().orElseThrow().value().isPresent()
+        && age > collector.delay().toMillis()) {
+      collectionDue(new Tombstone(entry.partition, entry.key, ballot, 0, 0), turn);
+    } else {
+      collectLater(entry, turn);
     }
   }
 

@@ -1,8 +1,12 @@
 package io.trefoil.core.stabilization.client;
 
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncTable;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
+import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -11,35 +15,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/// Erases surplus copies, a few at a time. The disk reads a copy to erase it, and the writes of
-/// clients wait behind that (decision 0044).
+/// Erases surplus copies, about a page at a time. The disk reads a copy to erase it, and the writes
+/// of clients wait behind that.
 public final class SurplusEraser {
 
-  /// No further erasure begins while the disk has the work of so many keys to do.
-  private static final int MOST_KEYS = 1_000;
+  private record Erasure(long bytes, long beganNanos) {}
 
-  /// An erasure counts as so many keys more. The keys of a copy are unknown after a restart.
-  private static final int KEYS_PER_ERASURE = 32;
-
-  /// So many bytes of a copy count as one key more.
-  private static final int BYTES_PER_KEY = 4 << 10;
-
+  private final StabilizationSettings settings;
   private final LocalCopies local;
   private final SyncTable table;
   private final PartitionScanner scanner;
-  private final ClientPriority priority;
+  private final Pacer pacer;
   private final Queue<Integer> allowed = new ArrayDeque<>();
 
-  /// The work of each erasure that is not durable yet, in keys, by ticket.
-  private final Map<Long, Long> erasing = new LinkedHashMap<>();
+  /// The erasures that are not durable yet, by ticket.
+  private final Map<Long, Erasure> erasing = new LinkedHashMap<>();
 
   /// An eraser that may not erase anything yet.
   public SurplusEraser(
-      LocalCopies local, SyncTable table, PartitionScanner scanner, ClientPriority priority) {
+      StabilizationSettings settings,
+      LocalCopies local,
+      SyncTable table,
+      PartitionScanner scanner,
+      Pacer pacer) {
+    this.settings = settings;
     this.local = local;
     this.table = table;
     this.scanner = scanner;
-    this.priority = priority;
+    this.pacer = pacer;
   }
 
   /// Replaces the partitions whose copies may be erased. Those that this node votes for, or does
@@ -61,24 +64,32 @@ public final class SurplusEraser {
   }
 
   /// A write is durable; it may be an erasure.
-  public void persisted(long ticket) {
-    erasing.remove(ticket);
+  public void persisted(long ticket, StabilizationTurn turn) {
+    Erasure done = erasing.remove(ticket);
+    if (done != null) {
+      pacer.worked(WorkKind.ERASURE, done.beganNanos, turn.now());
+    }
+  }
+
+  /// How many copies may be erased and are not gone yet.
+  public int backlog() {
+    return allowed.size() + erasing.size();
   }
 
   /// Begins as many erasures as allowed.
   public void fill(StabilizationTurn turn) {
-    while (!allowed.isEmpty() && hasRoom() && !priority.mustWait(turn)) {
+    while (!allowed.isEmpty()
+        && hasRoom()
+        && pacer.mayWork(WorkKind.ERASURE, new PaceDue(WorkKind.ERASURE), turn)) {
       long ticket = scanner.ticket();
       int partition = allowed.remove();
-      long keys = local.keys(partition);
-      long bytes = local.bytes(partition);
+      erasing.put(ticket, new Erasure(local.bytes(partition), turn.nanos()));
       local.drop(partition, ticket);
-      erasing.put(ticket, KEYS_PER_ERASURE + keys + bytes / BYTES_PER_KEY);
-      priority.read(keys, bytes);
     }
   }
 
   private boolean hasRoom() {
-    return erasing.values().stream().mapToLong(Long::longValue).sum() < MOST_KEYS;
+    return erasing.size() < settings.sessions()
+        && erasing.values().stream().mapToLong(Erasure::bytes).sum() < settings.pageBytes();
   }
 }

@@ -6,6 +6,8 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.register.protocol.PartitionCopy;
@@ -19,6 +21,7 @@ import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.BudgetDue;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.RepeatDue;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
@@ -29,9 +32,12 @@ import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 
 /// The client's side of a session: reads its own copy, compares it with the source's, and copies
 /// what differs page by page. The next page is requested when the last one is durable.
@@ -53,17 +59,21 @@ public final class SyncClient {
   /// written again, and has no quorum. Other partitions must not wait for that.
   private static final Duration LONGEST_INSTALL = Duration.ofSeconds(10);
 
+  /// The pages on their way take about the memory of so many full ones.
+  private static final int FULL_PAGES = 8;
+
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
   private final LocalCopies local;
   private final SyncTable table;
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
-  private final TokenBucket bucket;
-  private final Window pages;
-  private final ClientPriority priority;
+  private final Pacer pacer;
   private final Queue<SyncSession> awaitingBudget = new ArrayDeque<>();
   private long copiedBytes;
+
+  /// The size of the last pages. It rises at once, and falls slowly.
+  private long usualPageBytes;
 
   public SyncClient(
       StabilizationSettings settings,
@@ -72,16 +82,15 @@ public final class SyncClient {
       SyncTable table,
       SyncSessions sessions,
       PartitionScanner scanner,
-      ClientPriority priority) {
+      Pacer pacer) {
     this.settings = settings;
     this.directory = directory;
     this.local = local;
     this.table = table;
     this.sessions = sessions;
     this.scanner = scanner;
-    this.priority = priority;
-    this.pages = new Window(settings);
-    this.bucket = new TokenBucket(settings.policy().bytesPerSecond());
+    this.pacer = pacer;
+    this.usualPageBytes = settings.pageBytes();
   }
 
   /// The bytes of registers copied from others since the start.
@@ -97,11 +106,7 @@ public final class SyncClient {
       table
           .sumsOf(session.state)
           .ifPresentOrElse(
-              sums -> {
-                sessions.measured(0);
-                compare(session, sums, turn);
-              },
-              () -> read(session, Optional.empty(), turn));
+              sums -> compare(session, sums, turn), () -> read(session, Optional.empty(), turn));
     }
   }
 
@@ -135,9 +140,9 @@ public final class SyncClient {
     long bytes = StoredRegister.bytesOf(page.entries());
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
-    bucket.spend(bytes - settings.pageBytes());
-    priority.copied(page.entries().size(), bytes);
-    pages.measured(bytes);
+    pacer.copied(bytes - settings.pageBytes(), turn.now());
+    usualPageBytes =
+        Math.clamp(bytes, usualPageBytes - usualPageBytes / FULL_PAGES, settings.pageBytes());
     install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
   }
 
@@ -151,6 +156,7 @@ public final class SyncClient {
   public void persisted(long ticket, StabilizationTurn turn) {
     Optional<SyncSession> session = sessions.installing(ticket);
     if (session.isPresent() && session.get().step instanceof Installing(_, long mask, var next)) {
+      pacer.worked(session.get().kind, session.get().sinceNanos, turn.now());
       proceed(session.get(), mask, next, turn);
     }
   }
@@ -176,22 +182,25 @@ public final class SyncClient {
     return isLost || turn.nanos() - session.sinceNanos > TIMEOUT.toNanos();
   }
 
-  /// Sends the requests that waited for memory, for the byte budget or for clients.
+  /// Sends the requests that waited for memory or for the pacer.
   private void askForPages(StabilizationTurn turn) {
-    while (!awaitingBudget.isEmpty()
-        && sessions.withPage() < pages.size()
-        && !bucket.isSpent(turn.nanos())
-        && !priority.mustWait(turn)) {
-      SyncSession session = awaitingBudget.remove();
-      if (sessions.isOpen(session)) {
+    Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
+    Iterator<SyncSession> next = awaitingBudget.iterator();
+    while (next.hasNext()
+        && sessions.withPage() * usualPageBytes < (long) FULL_PAGES * settings.pageBytes()
+        && pacer.mayCopy(new BudgetDue(), turn)) {
+      SyncSession session = next.next();
+      WorkKind kind = session.kind;
+      if (!sessions.isOpen(session)) {
+        next.remove();
+      } else if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
+        paused.add(kind);
+      } else {
+        next.remove();
         session.hasPage = true;
-        priority.stepTaken();
-        bucket.spend(settings.pageBytes());
+        pacer.copied(settings.pageBytes(), turn.now());
         ask(session, turn);
       }
-    }
-    if (!awaitingBudget.isEmpty() && bucket.isSpent(turn.nanos())) {
-      turn.wake(new BudgetDue(), bucket.untilFilled());
     }
   }
 
@@ -206,6 +215,7 @@ public final class SyncClient {
         new PartitionScanner.Listener() {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
+            pacer.worked(session.kind, turn.nanos(), later.now());
             partRead(session, registers, last, later);
           }
 
@@ -225,9 +235,6 @@ public final class SyncClient {
       return;
     }
     CopyDigest read = table.addToDigest(session.state, before, registers, last);
-    long bytes = StoredRegister.bytesOf(registers);
-    priority.read(registers.size(), bytes);
-    sessions.measured(bytes);
     session.enter(new Reading(read), turn);
     if (last) {
       compare(session, read.sums(), turn);

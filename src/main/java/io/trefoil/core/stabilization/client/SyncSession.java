@@ -2,6 +2,7 @@ package io.trefoil.core.stabilization.client;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.stabilization.copy.CopyDigest;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -14,6 +15,7 @@ final class SyncSession {
   final long number;
   final SyncState state;
   final NodeId source;
+  final WorkKind kind;
   Step step;
   final long begunNanos;
   long sinceNanos;
@@ -48,13 +50,20 @@ final class SyncSession {
     record Installing(long ticket, long mask, Optional<Key> next) implements Step {}
   }
 
-  SyncSession(long number, SyncState state, NodeId source, CopyDigest none, long begunNanos) {
+  SyncSession(
+      long number,
+      SyncState state,
+      NodeId source,
+      WorkKind kind,
+      CopyDigest none,
+      long begunNanos) {
     this.step = new Step.Reading(none);
     this.writesBefore = none.writes();
     this.begunNanos = begunNanos;
     this.number = number;
     this.state = state;
     this.source = source;
+    this.kind = kind;
   }
 
   /// Goes to the next step.

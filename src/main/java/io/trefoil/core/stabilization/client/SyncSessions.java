@@ -3,10 +3,13 @@ package io.trefoil.core.stabilization.client;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.RepeatDue;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// The open sessions: opens the next one, and updates the partition's state when one ends.
 public final class SyncSessions {
@@ -29,9 +33,9 @@ public final class SyncSessions {
   private final LocalCopies local;
   private final SyncTable table;
   private final WorkQueue queue;
-  private final ClientPriority priority;
+  private final Pacer pacer;
   private final Map<Long, SyncSession> open = new LinkedHashMap<>();
-  private final Window window;
+  private final int most;
   private long numbers;
 
   public SyncSessions(
@@ -40,19 +44,24 @@ public final class SyncSessions {
       LocalCopies local,
       SyncTable table,
       WorkQueue queue,
-      ClientPriority priority) {
+      Pacer pacer) {
     this.local = local;
     this.directory = directory;
     this.table = table;
     this.queue = queue;
-    this.priority = priority;
+    this.pacer = pacer;
     this.numbers = settings.run() << RUN_SHIFT;
-    this.window = new Window(settings);
+    this.most = settings.sessions();
   }
 
-  /// Takes note of how much a session has read here at once. That decides how many may be open.
-  void measured(long bytes) {
-    window.measured(bytes);
+  /// How many partitions wait for a kind of comparison, or are being compared.
+  public long backlog(WorkKind kind) {
+    return Stream.concat(
+            queue.all().map(table::find).flatMap(Optional::stream),
+            open.values().stream().map(session -> session.state))
+        .filter(state -> queue.kindOf(state) == kind)
+        .distinct()
+        .count();
   }
 
   /// The number of sessions that have asked for a page which is not durable yet.
@@ -94,17 +103,27 @@ public final class SyncSessions {
     return open.get(session.number) == session;
   }
 
-  /// Opens the next session, if a partition is waiting and the limit allows it.
+  /// Opens the next session, if a partition is waiting and the pacer allows it. While a more urgent
+  /// kind waits, a kind has only one session.
   Optional<SyncSession> openNext(StabilizationTurn turn) {
-    while (open.size() < window.size() && !queue.isEmpty() && !priority.mustWait(turn)) {
-      Optional<SyncSession> next =
-          queue.poll().flatMap(table::find).flatMap(state -> open(state, turn));
-      if (next.isPresent()) {
-        priority.stepTaken();
-        return next;
+    int limit = most;
+    for (WorkKind kind : WorkQueue.KINDS) {
+      while (queue.has(kind)
+          && count(kind) < limit
+          && pacer.mayWork(kind, new PaceDue(kind), turn)) {
+        Optional<SyncSession> next =
+            table.find(queue.take(kind)).flatMap(state -> open(state, kind, turn));
+        if (next.isPresent()) {
+          return next;
+        }
       }
+      limit = queue.has(kind) ? 1 : limit;
     }
     return Optional.empty();
+  }
+
+  private long count(WorkKind kind) {
+    return open.values().stream().filter(session -> session.kind == kind).count();
   }
 
   /// Ends a session after everything that its source had was copied.
@@ -154,7 +173,7 @@ public final class SyncSessions {
         .forEach(session -> close(session, turn));
   }
 
-  private Optional<SyncSession> open(SyncState state, StabilizationTurn turn) {
+  private Optional<SyncSession> open(SyncState state, WorkKind kind, StabilizationTurn turn) {
     boolean isUnderWay = open.values().stream().anyMatch(session -> session.state == state);
     if (isUnderWay || !state.needsComparison() || local.isDamaged(state.partition)) {
       return Optional.empty();
@@ -165,7 +184,8 @@ public final class SyncSessions {
       return Optional.empty();
     }
     SyncSession session =
-        new SyncSession(number(), state, source.get(), table.beginDigest(state), turn.nanos());
+        new SyncSession(
+            number(), state, source.get(), kind, table.beginDigest(state), turn.nanos());
     open.put(session.number, session);
     state.compared(session.source, turn.nanos());
     local.copying(state.partition, true);

@@ -1,39 +1,67 @@
 package io.trefoil.core.stabilization.client;
 
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.RetryDue;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/// The order in which partitions are worked on. Incomplete ones come first, because votes depend on
-/// them. Then come those that are not in sync, and last those that are only compared again as a
-/// check. A partition is in one queue at most.
+/// The partitions that wait for a comparison, by their kind of work. Of those that may differ, the
+/// incomplete ones come first, because votes depend on them. A partition is in one queue at most.
 public final class WorkQueue {
 
   /// How long a partition waits when none of its sources can be reached, or while a co-voter copies
   /// it from here.
   static final Duration RETRY = Duration.ofMillis(500);
 
+  /// The kinds of comparisons, the most urgent first.
+  public static final List<WorkKind> KINDS =
+      List.of(WorkKind.MISSING, WorkKind.DIFFERING, WorkKind.SCRUB);
+
+  private final SequencedSet<Integer> missing = new LinkedHashSet<>();
   private final SequencedSet<Integer> incomplete = new LinkedHashSet<>();
   private final SequencedSet<Integer> outOfSync = new LinkedHashSet<>();
   private final SequencedSet<Integer> scrub = new LinkedHashSet<>();
   private final Map<Integer, Long> postponed = new LinkedHashMap<>();
 
-  /// Puts a partition at the end of the queue that fits its state.
+  /// Partitions that differ although they count as in sync: their pending keys have overflowed.
+  BitSet overflowed = new BitSet();
+
+  /// Puts a partition at the end of the queue that fits its state, unless it waits there already.
   public void add(SyncState state) {
-    remove(state.partition);
-    if (state.needsComparison()) {
-      SequencedSet<Integer> place =
-          state.isInSync() ? scrub : state.isComplete() ? outOfSync : incomplete;
+    WorkKind kind = kindOf(state);
+    SequencedSet<Integer> place = place(kind, state.isComplete());
+    if (!state.needsComparison()) {
+      remove(state.partition);
+    } else if (!place.contains(state.partition)) {
+      remove(state.partition);
       place.add(state.partition);
     }
+  }
+
+  WorkKind kindOf(SyncState state) {
+    if (state.set.isMoving()) {
+      return WorkKind.MISSING;
+    }
+    return state.isInSync() && !overflowed.get(state.partition)
+        ? WorkKind.SCRUB
+        : WorkKind.DIFFERING;
+  }
+
+  private SequencedSet<Integer> place(WorkKind kind, boolean isComplete) {
+    if (kind == WorkKind.DIFFERING) {
+      return isComplete ? outOfSync : incomplete;
+    }
+    return kind == WorkKind.MISSING ? missing : scrub;
   }
 
   /// Takes a partition out of the queues for a while. One that waits already does not wait longer,
@@ -51,25 +79,27 @@ public final class WorkQueue {
 
   /// Removes a partition.
   public void remove(int partition) {
+    missing.remove(partition);
     incomplete.remove(partition);
     outOfSync.remove(partition);
     scrub.remove(partition);
     postponed.remove(partition);
   }
 
-  /// Whether there is nothing to work on now.
-  boolean isEmpty() {
-    return incomplete.isEmpty() && outOfSync.isEmpty() && scrub.isEmpty();
+  /// Whether there is something of a kind to work on now.
+  boolean has(WorkKind kind) {
+    return !place(kind, incomplete.isEmpty()).isEmpty();
   }
 
-  /// Takes the next partition.
-  Optional<Integer> poll() {
-    for (SequencedSet<Integer> place : List.of(incomplete, outOfSync, scrub)) {
-      if (!place.isEmpty()) {
-        return Optional.of(place.removeFirst());
-      }
-    }
-    return Optional.empty();
+  /// Takes the next partition of a kind that it [#has].
+  int take(WorkKind kind) {
+    return place(kind, incomplete.isEmpty()).removeFirst();
+  }
+
+  /// All partitions that wait, the postponed ones too.
+  Stream<Integer> all() {
+    return Stream.of(missing, incomplete, outOfSync, scrub, postponed.keySet())
+        .flatMap(Set::stream);
   }
 
   /// Puts back the partitions that have waited long enough.

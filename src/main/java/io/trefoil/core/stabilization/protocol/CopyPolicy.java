@@ -7,21 +7,20 @@ import java.time.Duration;
 ///
 /// @param bytesPerSecond the most that a node copies from others, in bytes of registers. Higher:
 ///   fully replicated sooner, but clients wait longer meanwhile
-/// @param clientPatience how long a client may wait before copying slows down. Lower: less effect
-///   on clients, fully replicated later
+/// @param percent the share of the time for all background work while there are clients. Lower:
+///   less effect on clients, fully replicated later
 /// @param scrubEvery the interval in which every partition is compared again as a check. Lower:
 ///   silent corruption is found sooner, all data is read more often
-public record CopyPolicy(long bytesPerSecond, Duration clientPatience, Duration scrubEvery) {
+public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
 
-  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; clients wait at most 25 ms
-  /// because of copying; all data is read and compared once an hour.
-  public static final CopyPolicy DEFAULT =
-      new CopyPolicy(64L << 20, Duration.ofMillis(25), Duration.ofHours(1));
+  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; clients keep half of the time;
+  /// all data is read and compared once an hour.
+  public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 50, Duration.ofHours(1));
 
   /// Refuses values with which copying would never progress or never pause.
   public CopyPolicy {
     Check.that(bytesPerSecond > 0, "something is copied each second");
-    Check.that(!clientPatience.isNegative(), "patience is not negative");
+    Check.that(percent > 0 && percent <= 100, "the share is between 1 and 100 percent");
     Check.that(scrubEvery.isPositive(), "a scrub takes some time");
   }
 }

@@ -1,5 +1,7 @@
 package io.trefoil.core.stabilization.protocol;
 
+import io.trefoil.core.pacing.WorkKind;
+
 /// The alarms of the stabilization machine.
 public sealed interface StabilizationAlarm {
 
@@ -14,8 +16,8 @@ public sealed interface StabilizationAlarm {
   /// The byte budget allows sessions to go on.
   record BudgetDue() implements StabilizationAlarm {}
 
-  /// Copying that was slowed down for clients may take its next step.
-  record ClientPriorityDue() implements StabilizationAlarm {}
+  /// The pause of a kind of work is over.
+  record PaceDue(WorkKind kind) implements StabilizationAlarm {}
 
   /// The next partition is due for a regular check.
   record ScrubDue() implements StabilizationAlarm {}

@@ -7,10 +7,11 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.register.protocol.PartitionCopy;
-import io.trefoil.core.stabilization.client.ClientPriority;
 import io.trefoil.core.stabilization.client.SyncSessions;
 import io.trefoil.core.stabilization.client.WorkQueue;
 import io.trefoil.core.stabilization.copy.CopyDigest;
@@ -18,6 +19,7 @@ import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
@@ -27,12 +29,13 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /// The source's side of a session: answers what this node's copies hold. A few questions are worked
 /// on at a time, others wait, and when the queue is full further ones are dropped. The client
@@ -45,10 +48,6 @@ public final class SyncServer {
   private static final int MAX_WORKING = 8;
   private static final int MAX_WAITING = 256;
 
-  /// Questions that have waited so long do not wait for this node's clients any more, and are
-  /// worked on one by one. Else the askers of large partitions would give up before their turn.
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
-
   /// After a comparison by this node, differences seen by the same co-voter are ignored for this
   /// time. Under load two copies always differ by the writes under way.
   private static final Duration RECENT = Duration.ofSeconds(10);
@@ -60,15 +59,19 @@ public final class SyncServer {
   private final WorkQueue queue;
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
-  private final ClientPriority priority;
+  private final Pacer pacer;
 
-  /// The questions that wait, with the time when each came, in nanoseconds.
-  private final SequencedMap<Question, Long> waiting = new LinkedHashMap<>();
+  private final SequencedSet<Question> waiting = new LinkedHashSet<>();
 
   private final SequencedSet<Question> working = new LinkedHashSet<>();
 
   /// A question. A repeated question is equal to the first.
-  private record Question(Peer from, StabilizationMessage message, SyncState state) {}
+  private record Question(Peer from, StabilizationMessage message, SyncState state) {
+
+    WorkKind kind() {
+      return state.set.isMoving() ? WorkKind.MISSING : WorkKind.DIFFERING;
+    }
+  }
 
   /// The progress of summing up a copy.
   ///
@@ -83,7 +86,8 @@ public final class SyncServer {
       SyncTable table,
       WorkQueue queue,
       SyncSessions sessions,
-      PartitionScanner scanner) {
+      PartitionScanner scanner,
+      Pacer pacer) {
     this.settings = settings;
     this.directory = directory;
     this.local = local;
@@ -91,7 +95,7 @@ public final class SyncServer {
     this.queue = queue;
     this.sessions = sessions;
     this.scanner = scanner;
-    this.priority = new ClientPriority(settings.policy().clientPatience(), local);
+    this.pacer = pacer;
   }
 
   /// A co-voter sent its sums and asks for those of this node.
@@ -104,7 +108,6 @@ public final class SyncServer {
       Question question = new Question(from, compare, state.get());
       if (answerFromMemory(question, compare, turn)) {
         waiting.remove(question);
-        priority.stepTaken();
       } else {
         enqueue(question, turn);
       }
@@ -154,7 +157,7 @@ public final class SyncServer {
 
   private void enqueue(Question question, StabilizationTurn turn) {
     if (!working.contains(question) && waiting.size() < MAX_WAITING) {
-      waiting.putIfAbsent(question, turn.nanos());
+      waiting.add(question);
     } else {
       letAskerGoFirst(question.state(), turn);
     }
@@ -162,9 +165,16 @@ public final class SyncServer {
 
   /// Takes up as many waiting questions as allowed.
   public void fill(StabilizationTurn turn) {
-    while (!waiting.isEmpty() && mayBegin(turn)) {
-      Question question = waiting.pollFirstEntry().getKey();
-      priority.stepTaken();
+    Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
+    Iterator<Question> next = waiting.iterator();
+    while (next.hasNext() && working.size() < MAX_WORKING) {
+      Question question = next.next();
+      WorkKind kind = question.kind();
+      if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
+        paused.add(kind);
+        continue;
+      }
+      next.remove();
       switch (question.message()) {
         case Compare compare -> {
           if (!answerFromMemory(question, compare, turn)) {
@@ -177,12 +187,6 @@ public final class SyncServer {
             Check.that(false, "only questions are worked on");
       }
     }
-  }
-
-  private boolean mayBegin(StabilizationTurn turn) {
-    boolean isOverdue = turn.nanos() - waiting.firstEntry().getValue() > LONGEST_WAIT.toNanos();
-    return isOverdue && working.isEmpty()
-        || working.size() < MAX_WORKING && !priority.mustWait(turn);
   }
 
   /// Sums up the rest of the copy and answers.
@@ -211,26 +215,11 @@ public final class SyncServer {
         new Selection.OfPartition(partition, fetch.after(), key -> isWanted(key, fetch.mask())),
         (registers, last, later) -> {
           var entries = registers.stream().map(stored -> stored.copiedIn(fetch.epoch())).toList();
-          priority.copied(entries.size(), StoredRegister.bytesOf(entries));
-          if (last) {
-            payForOtherBuckets(fetch);
-          }
           Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
           Ballot floor = local.floor(partition);
           answer(question, new Page(fetch.number(), fetch.after(), entries, next, floor), later);
         },
         turn);
-  }
-
-  /// A copy is stored by key and not by bucket, so the disk goes through all of it. The number of
-  /// skipped keys is an estimate: each wanted bucket has one key, and the rest are spread evenly.
-  private void payForOtherBuckets(Fetch fetch) {
-    long keys = local.keys(fetch.partition());
-    int wanted = Long.bitCount(fetch.mask());
-    if (keys > wanted) {
-      long skipped = (keys - wanted) * (BucketSums.BUCKETS - wanted) / BucketSums.BUCKETS;
-      priority.skipped(skipped, local.bytes(fetch.partition()) / keys * skipped);
-    }
   }
 
   private static boolean isWanted(Key key, long mask) {
@@ -283,7 +272,7 @@ public final class SyncServer {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
             if (isCurrent(state)) {
-              priority.read(registers.size(), StoredRegister.bytesOf(registers));
+              pacer.worked(question.kind(), turn.nanos(), later.now());
               part.read(registers, last, later);
             } else {
               unreadable(later);

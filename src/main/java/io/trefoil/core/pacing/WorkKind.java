@@ -1,0 +1,30 @@
+package io.trefoil.core.pacing;
+
+/// The kinds of background work, the most urgent first.
+public enum WorkKind {
+  /// Copies for new voters.
+  MISSING(32, "partitions"),
+  /// Comparisons of copies that may differ.
+  DIFFERING(8, "partitions"),
+  /// Repairs of keys that a voter may have missed.
+  PENDING(8, "keys"),
+  /// The removal of expired values. Nobody counts them, so the backlog is the sweep's delay.
+  EXPIRY(4, "seconds"),
+  /// The erasure of surplus copies.
+  ERASURE(2, "partitions"),
+  /// The removal of tombstones and promises that were left over.
+  ORPHANS(1, "keys"),
+  /// The regular check of all copies.
+  SCRUB(1, "partitions");
+
+  /// Kinds that work at the same time divide the share in these proportions.
+  final int weight;
+
+  /// In what its backlog is measured.
+  public final String unit;
+
+  WorkKind(int weight, String unit) {
+    this.weight = weight;
+    this.unit = unit;
+  }
+}

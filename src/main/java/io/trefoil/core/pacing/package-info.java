@@ -1,0 +1,2 @@
+/// Shares a node's time between its clients and its background work.
+package io.trefoil.core.pacing;
