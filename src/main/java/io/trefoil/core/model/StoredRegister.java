@@ -23,7 +23,8 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
     return new StoredRegister(key, register.copiedIn(epoch));
   }
 
-  /// The same without its ledger, and with an empty value of the same media type if there is one.
+  /// The same with an empty value of the same media type if there is one. Its ledger only says how
+  /// long outcomes are kept.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register
@@ -35,10 +36,9 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
                         full.value().map(value -> new Value(NOTHING, value.contentType())),
                         full.expiresAtMillis(),
                         full.base()));
+    var ledger = new Ledger(List.of(), 0, List.of(), register.ledger().outcomesUntilMillis());
     return new StoredRegister(
-        key,
-        new Register(register.promised(), register.accepted(), record, Ledger.EMPTY),
-        valueBytes());
+        key, new Register(register.promised(), register.accepted(), record, ledger), valueBytes());
   }
 
   /// Approximate size on disk or on the wire in bytes.

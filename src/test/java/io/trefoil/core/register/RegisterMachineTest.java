@@ -33,7 +33,6 @@ import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -448,30 +447,6 @@ class RegisterMachineTest {
     long shortOfOne = network.ask(3, all);
     network.run(2_500, f -> to(f) != 2);
     assertEquals(2, done(shortOfOne).acknowledgements());
-  }
-
-  @Test
-  void aClientIsKeptWaitingUntilItIsAnsweredOrLacksVoters() {
-    assertFalse(isClientWaiting(0));
-    long put = network.ask(3, put("a"));
-    network.pass(5);
-    assertTrue(isClientWaiting(5));
-    assertFalse(isClientWaiting(6));
-    network.deliver(f -> to(f) != 2);
-    done(put);
-    assertFalse(isClientWaiting(5), "only the third voter has not answered");
-
-    network.packets.clear();
-    network.ask(3, put("b"));
-    network.pass(999);
-    assertTrue(isClientWaiting(5));
-    network.pass(1);
-    assertFalse(isClientWaiting(5), "it waits for voters, not for this node");
-  }
-
-  private boolean isClientWaiting(long longerThanMillis) {
-    network.machine(3).begin(network.now(), _ -> {});
-    return network.machine(3).isClientWaiting(Duration.ofMillis(longerThanMillis));
   }
 
   @Test

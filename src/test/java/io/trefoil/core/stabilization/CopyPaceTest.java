@@ -73,7 +73,7 @@ class CopyPaceTest {
       net.run(Duration.ofMillis(50));
     }
 
-    long scrubbed = 2_000 - backlog(2).get(WorkKind.SCRUB);
+    long scrubbed = net.site(2).counted.keySet().stream().filter(each -> each < 2_000).count();
     assertTrue(scrubbed > 1 && scrubbed < 500, scrubbed + " beside 1,500 missing copies");
   }
 
