@@ -1,7 +1,14 @@
 package io.trefoil.core.register.replica;
 
+import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Receipt;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.register.replica.RegisterCache.Entry;
+import java.util.Optional;
 
 /// The reads that one replica has announced as served. Each is announced once, however often its
 /// messages are repeated. The oldest are forgotten.
@@ -23,5 +30,18 @@ final class AnnouncedOperations {
     }
     operations.add(operation);
     return true;
+  }
+
+  /// Announces the changes of a batch, whichever proposal has brought them here.
+  static void announceChanges(
+      Entry entry, Receipt receipt, Record record, long sinceNanos, RegisterTurn turn) {
+    Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
+    long nanos = turn.nanos() - sinceNanos;
+    for (int i = 0; i < receipt.kinds().size(); i++) {
+      boolean isDone = receipt.results().get(i).isSuccess();
+      turn.announce(
+          new Event.ReplicaServed(
+              receipt.kinds().get(i), entry.key, entry.partition, isDone, written, nanos));
+    }
   }
 }

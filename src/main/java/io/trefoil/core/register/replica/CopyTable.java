@@ -9,6 +9,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
@@ -196,5 +197,10 @@ public final class CopyTable {
             && !isDamaged(location.partition())
             && directory.partitionOf(location.key()) == location.partition();
     return votes ? voters.get().epoch() : 0;
+  }
+
+  /// Whether this node votes for a settled key, in any epoch.
+  boolean votesFor(Settled settled) {
+    return votingEpoch(new KeyLocation(settled.key(), settled.partition(), 0)) != 0;
   }
 }

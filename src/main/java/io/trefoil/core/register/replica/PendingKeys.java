@@ -142,17 +142,12 @@ public final class PendingKeys {
     }
   }
 
-  /// Whether a key is recorded as pending.
-  public boolean contains(Key key) {
-    return entries.containsKey(key);
-  }
-
-  /// Whether a settled record may be a tombstone: it is pending here and has no bytes, or it may
-  /// have overflowed.
+  /// Whether a settled record may be a tombstone: it is pending here and has no bytes, or it is not
+  /// recorded. Then it has overflowed, or it is settled because it has expired.
   boolean mayBeDeleted(Settled settled) {
     Entry entry = entries.get(settled.key());
     if (entry == null) {
-      return overflowedNanos.containsKey(settled.partition());
+      return true;
     }
     return entry.valueBytes == 0
         && entry.partition == settled.partition()

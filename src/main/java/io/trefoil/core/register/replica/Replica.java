@@ -1,5 +1,7 @@
 package io.trefoil.core.register.replica;
 
+import static io.trefoil.core.register.replica.AnnouncedOperations.announceChanges;
+
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
@@ -192,7 +194,7 @@ public final class Replica {
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
       Continuation release = later -> release(each, settle.holders(), later);
-      if ((pending.mayBeDeleted(each) || isSwept(each)) && store.find(each.key()).isEmpty()) {
+      if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty() && copies.votesFor(each)) {
         store.load(each.partition(), each.key(), 0, release, turn);
       } else {
         release.resume(turn);
@@ -203,23 +205,13 @@ public final class Replica {
     }
   }
 
-  /// A key of a copy here that is settled without being pending has probably expired.
-  private boolean isSwept(Settled settled) {
-    return !pending.contains(settled.key())
-        && copies.votingEpoch(
-                new KeyLocation(settled.key(), settled.partition(), settled.ballot().epoch()))
-            != 0;
-  }
-
   /// Does with a tombstone what its holders allow.
   private void release(Settled settled, Holders holders, RegisterTurn turn) {
     Optional<Entry> entry = store.find(settled.key());
-    switch (holders) {
-      case ALL ->
-          entry
-              .filter(held -> isForgettable(held, settled.ballot(), turn.now()))
-              .ifPresent(held -> collectSoon(held, turn));
-      case QUORUM -> entry.ifPresent(held -> unlist(held, settled.ballot(), turn));
+    if (holders == Holders.QUORUM) {
+      entry.ifPresent(held -> unlist(held, settled.ballot(), turn));
+    } else if (entry.isPresent() && isForgettable(entry.get(), settled.ballot(), turn.now())) {
+      collectSoon(entry.get(), turn);
     }
   }
 
@@ -263,13 +255,9 @@ public final class Replica {
     }
   }
 
-  /// An expired value with an old ballot has waited already, and needs no room in the collector.
   private void collectSoon(Entry entry, RegisterTurn turn) {
-    Ballot ballot = entry.latest.accepted();
-    long age = clock.wallMillis(turn.now()) - ballot.at().millis();
-    if (entry.latest.record().orElseThrow().value().isPresent()
-        && age > collector.delay().toMillis()) {
-      collectionDue(new Tombstone(entry.partition, entry.key, ballot, 0, 0), turn);
+    if (collector.hasWaited(entry.latest, clock.wallMillis(turn.now()))) {
+      collectionDue(new Tombstone(entry.partition, entry.key, entry.latest.accepted(), 0, 0), turn);
     } else {
       collectLater(entry, turn);
     }
@@ -426,7 +414,8 @@ public final class Replica {
     store.resize(entry);
     for (Receipt receipt : proposal.ledger().receipts()) {
       if (receipt.untilMillis() > wallMillis && !known.covers(receipt)) {
-        store.answer(entry, later -> announce(entry, receipt, record, sinceNanos, later), turn);
+        store.answer(
+            entry, later -> announceChanges(entry, receipt, record, sinceNanos, later), turn);
       }
     }
     return true;
@@ -438,19 +427,6 @@ public final class Replica {
     return copies.isNewer(entry.partition, entry.latest, next, wallMillis)
         || copies.isUnknownTo(entry.partition, entry.latest, next, wallMillis)
             && !displaced.isKept(entry.key, entry.latest.record().orElseThrow());
-  }
-
-  /// Announces the changes of a batch, whichever proposal has brought them here.
-  private static void announce(
-      Entry entry, Receipt receipt, Record record, long sinceNanos, RegisterTurn turn) {
-    Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));
-    long nanos = turn.nanos() - sinceNanos;
-    for (int i = 0; i < receipt.kinds().size(); i++) {
-      boolean isDone = receipt.results().get(i).isSuccess();
-      turn.announce(
-          new Event.ReplicaServed(
-              receipt.kinds().get(i), entry.key, entry.partition, isDone, written, nanos));
-    }
   }
 
   /// Whether a ballot comes from a clock that is far ahead. It is refused, so that such a clock

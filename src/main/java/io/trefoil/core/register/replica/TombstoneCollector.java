@@ -2,6 +2,7 @@ package io.trefoil.core.register.replica;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
@@ -51,6 +52,12 @@ public final class TombstoneCollector {
   /// How long a tombstone waits at least.
   Duration delay() {
     return delay;
+  }
+
+  /// Whether a register needs no delay, and so no room here: an expired value with an old ballot.
+  boolean hasWaited(Register register, long wallMillis) {
+    return register.record().orElseThrow().value().isPresent()
+        && wallMillis - register.accepted().millis() > delay.toMillis();
   }
 
   /// Whether no further tombstone is taken.
