@@ -58,6 +58,8 @@ class ManyPendingKeysTest {
     cluster.world.apply(new Fault.Reconnect());
     cluster.await(SOON, "it is stable", () -> DataLossGuard.isStable(cluster.world));
 
+    // Keys that are recorded, and only seconds old, do not keep a cluster from being stable.
+    cluster.await(SOON, "the recorded keys are repaired", () -> pendingKeys(cluster) == 0);
     Invariants.atRest(cluster.world);
     cluster.assertClean();
   }

@@ -66,6 +66,8 @@ public final class PendingRepair {
   /// Whether keys may be due that the last step has not taken.
   private boolean hasMore;
 
+  private boolean mayGoOn;
+
   private final Map<NodeId, CatchingUp> catchingUp = new LinkedHashMap<>();
 
   private IntPredicate isUnfinished = _ -> false;
@@ -118,15 +120,24 @@ public final class PendingRepair {
     return false;
   }
 
-  /// The regular time has come.
+  /// The regular time has come. A new backlog gets only one step until the next time: a voter that
+  /// has just returned may be about to fetch these keys.
   public void repairDue(RegisterTurn turn) {
+    mayGoOn = hasMore;
     hasMore = true;
-    backlogDue(turn);
+    step(turn);
+  }
+
+  /// A step or a pause has ended.
+  public void backlogDue(RegisterTurn turn) {
+    if (mayGoOn) {
+      step(turn);
+    }
   }
 
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
   /// with the same keys share the work.
-  public void backlogDue(RegisterTurn turn) {
+  private void step(RegisterTurn turn) {
     if (!hasMore || !steps.mayBegin(turn)) {
       return;
     }
