@@ -10,14 +10,14 @@ import java.util.List;
 
 /// Sends messages to one destination. Messages sent in one turn of the event loop are collected and
 /// leave together at its end, in as few datagrams as possible. Messages larger than a datagram use
-/// the stream, and so do those for which the [RateSchedule] has no token.
+/// the stream, and so do those for which the [TokenBucket] has no token.
 final class PeerChannel {
 
   private final Address destination;
   private final DatagramSender datagramSender;
   private final OutgoingStream stream;
   private final PacketSealer packetSealer;
-  private final RateSchedule pacer = new RateSchedule(System.nanoTime());
+  private final TokenBucket pacer = new TokenBucket(System.nanoTime());
   private final List<OutgoingMessage> collected = new ArrayList<>();
   private boolean used;
 

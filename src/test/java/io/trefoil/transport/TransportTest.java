@@ -205,7 +205,7 @@ class TransportTest {
     a.send(b.peer(), messages);
     eventually(() -> b.received.size() == 5_000);
 
-    assertTrue(a.traffic(Direction.OUT, SocketKind.DATAGRAM).packets() <= RateSchedule.BURST);
+    assertTrue(a.traffic(Direction.OUT, SocketKind.DATAGRAM).packets() <= TokenBucket.BURST);
     assertTrue(a.traffic(Direction.OUT, SocketKind.STREAM).packets() > 1);
   }
 

@@ -6,7 +6,7 @@ package io.trefoil.transport;
 /// A receiver's socket may buffer only a hundred full datagrams. An unpaced burst on a fast network
 /// would lose half of its datagrams there, and each loss costs a retransmission 20 ms later.
 /// Without a token a message goes over a stream, which is slightly slower and loses nothing.
-final class RateSchedule {
+final class TokenBucket {
 
   /// The size of the bucket. With a larger one, more datagrams are lost when several peers answer
   /// at once.
@@ -21,7 +21,7 @@ final class RateSchedule {
   /// A full bucket.
   ///
   /// @param nowNanos monotonic time
-  RateSchedule(long nowNanos) {
+  TokenBucket(long nowNanos) {
     this.emptyUntil = nowNanos - BURST * NANOS_EACH;
   }
 
