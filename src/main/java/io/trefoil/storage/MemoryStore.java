@@ -40,7 +40,7 @@ public final class MemoryStore implements Store {
     for (Write write : writes) {
       switch (write) {
         case Write.OfRegister(var change) -> keep(change);
-        case Write.OfMap _ -> {
+        case Write.OfMap _, Write.AtStop _ -> {
           // Only needed when a store is opened again, which never happens to this one.
         }
       }

@@ -6,6 +6,7 @@ import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import java.util.function.Function;
 
 /// Converts a node's state to bytes and back. The store gets these codecs from outside and knows no
@@ -17,13 +18,15 @@ import java.util.function.Function;
 /// @param maps the cluster map
 /// @param copies a replica's state of a partition as a whole
 /// @param stores how far another node's store had come
+/// @param saved what a clean stop saves
 public record StoreCodecs(
     Codec<Register> registers,
     Codec<GenesisVote> votes,
     Codec<CouncilVote> councilVotes,
     Codec<ClusterMap> maps,
     Codec<PartitionCopy> copies,
-    Codec<Remembered> stores) {
+    Codec<Remembered> stores,
+    Codec<SavedCopies> saved) {
 
   /// The codec of one type.
   ///

@@ -14,8 +14,10 @@ import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.RecordCodec;
+import io.trefoil.wire.codec.StabilizationCodec;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.map.ClusterMapCodec;
@@ -93,6 +95,11 @@ public final class StorageCodec {
             .setAddress(ModelCodec.encode(store.address()))
             .setStore(MapCodec.encode(store.progress()))
             .build());
+  }
+
+  /// Encodes what a clean stop saves.
+  public static byte[] encode(SavedCopies saved) {
+    return write(StabilizationCodec.encode(saved));
   }
 
   private static byte[] write(MessageLite wire) {
@@ -199,6 +206,16 @@ public final class StorageCodec {
               ModelCodec.decode(wire.getAddress()),
               MapCodec.decode(wire.getStore()));
         });
+  }
+
+  /// Decodes what a clean stop has saved.
+  ///
+  /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
+  public static SavedCopies decodeSaved(byte[] bytes) throws UnreadableStateException {
+    return read(
+        "the summary of the copies",
+        bytes,
+        in -> StabilizationCodec.decode(StorageProto.SavedCopies.parseFrom(in)));
   }
 
   private interface Reader<T> {

@@ -198,13 +198,11 @@ class LossesIT {
     int copies = observer.member(1, "node-6").orElseThrow().path("replicas").asInt();
     int ideal = 3 * PARTITIONS / 6;
     assertTrue(Math.abs(copies - ideal) <= ideal / 4, copies + " of an ideal " + ideal);
-    // The members' counts are estimates: a key that changes while its copy is read may be missed.
-    // The copies that moved to node 6 have about a sixth of all keys.
     long expected = 3 * clients.values();
     Awaitility.await()
-        .alias("the keys that the members report are about three copies of each")
+        .alias("the keys that the members report are three copies of each")
         .atMost(SOON)
-        .untilAsserted(() -> assertEquals(expected, reportedKeys(), expected / 50.0));
+        .untilAsserted(() -> assertEquals(expected, reportedKeys()));
     awaitEqualCopy();
   }
 

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,21 @@ public abstract class StoreContract {
 
     assertEquals(Samples.register(1), store.load(3, APPLE));
     assertEquals(Optional.of(Samples.register(1)), store.loadFromMemory(3, APPLE));
+  }
+
+  @Test
+  void namedKeysAreReadInPagesAndMissingOnesAreLeftOut() throws IOException {
+    store.commit(Stream.of("b", "c", "d").map(key -> Samples.write(3, key, 1)).toList(), true);
+    List<Key> keys = Stream.of("d", "a", "b").map(Key::new).toList();
+    var b = new StoredRegister(new Key("b"), Samples.register(1));
+    var d = new StoredRegister(new Key("d"), Samples.register(1));
+
+    assertEquals(
+        new ScanPage(List.of(b), false),
+        store.scan(Selection.OfKeys.behind(3, keys, Optional.empty()), 1));
+    assertEquals(
+        new ScanPage(List.of(d), true),
+        store.scan(Selection.OfKeys.behind(3, keys, Optional.of(b.key())), 1));
   }
 
   @Test

@@ -139,15 +139,23 @@ public final class RandomMessages {
               values.count(1),
               values.count(1),
               sums(),
-              values.ballot());
-      case Compare _ -> new Compared(values.bits(), values.count(1), sums(), values.ballotOrZero());
+              values.ballot(),
+              List.of(values.key()));
+      case Compare _ ->
+          new Compared(
+              values.bits(),
+              values.count(1),
+              sums(),
+              values.ballotOrZero(),
+              List.of(values.key(), values.key()));
       case Compared _ ->
           new Fetch(
               values.bits(),
               values.partition(),
               values.count(1),
               values.bits() | 1,
-              values.maybe(values::key));
+              values.maybe(values::key),
+              values.maybe(values::key).stream().toList());
       case Fetch _ ->
           new Page(
               values.bits(),

@@ -14,12 +14,15 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.stabilization.protocol.BucketSums;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.StorageProto;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +56,17 @@ class StorageCodecTest {
 
       assertEquals(store, StorageCodec.decodeRemembered(StorageCodec.encode(store)));
     }
+  }
+
+  @Test
+  void whatAStopSavesComesBackAsItWas() throws UnreadableStateException {
+    var values = new RandomValues(3);
+    long[] sums = new long[BucketSums.BUCKETS];
+    Arrays.setAll(sums, _ -> values.bits());
+    var copy = new SavedCopies.Copy(2, 3, BucketSums.of(sums), 4, 5, List.of(values.key()));
+    var saved = new SavedCopies(6, -1, List.of(copy));
+
+    assertEquals(saved, StorageCodec.decodeSaved(StorageCodec.encode(saved)));
   }
 
   @Test

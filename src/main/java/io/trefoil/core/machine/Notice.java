@@ -44,4 +44,7 @@ public sealed interface Notice {
   ///
   /// @param back the longest time until it is back
   record Restarting(Duration back) implements Notice {}
+
+  /// The last input of a run. The host still makes the writes durable that it was given.
+  record Stopped() implements Notice {}
 }

@@ -43,6 +43,8 @@ public enum Rule {
   /// A move ends only when a majority of the target has copied what a majority of the old voters
   /// had.
   CATCH_UP_FIRST,
+  /// The sums that a clean stop has saved are used only by the very next run.
+  USE_SAVED_SUMS_ONCE,
   /// A tombstone is removed only if every voter has it.
   COLLECT_WHAT_ALL_HOLD,
   /// When a tombstone is removed, the floor rises to its ballot.

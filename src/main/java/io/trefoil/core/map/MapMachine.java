@@ -356,6 +356,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           Notice.MapAdopted _,
           Notice.DiskMeasured _,
           Notice.Leaving _,
+          Notice.Stopped _,
           Notice.Restarting _,
           Notice.Commanded(Command.ListKeys _),
           Notice.Commanded(Command.Watch _),

@@ -229,7 +229,7 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
       case Notice.DiskMeasured(int usePercent, _) -> diskMeasured(usePercent);
       case Notice.Commanded(Command.ForceCouncil(_, List<NodeId> givenUp)) ->
           givenUp.forEach(member -> claimRules.giveUp(member, turn));
-      case Notice.Commanded _ -> {
+      case Notice.Commanded _, Notice.Stopped _ -> {
         // Operators command the map.
       }
       case Notice.Leaving() -> depart(MemberState.LEFT, Duration.ZERO, turn);

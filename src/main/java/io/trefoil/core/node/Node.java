@@ -79,6 +79,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final long start;
   private long writes;
   private boolean hasBeenReady;
+  private boolean isStopped;
 
   /// A node for one run.
   ///
@@ -130,6 +131,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     recoveredState.damaged().forEach(registers::damage);
     var copying = StabilizationSettings.of(recoveredState.run(), settings.copies(), rules);
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
+    recoveredState.saved().ifPresent(stabilizer::restore);
     this.listings = new ListingMachine(directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
@@ -231,6 +233,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   @Override
   public void on(Input<Envelope, Alarm> input, Now now, Sink<Envelope, Alarm, Write> out) {
+    if (isStopped) {
+      return;
+    }
     NodeTurn turn = new NodeTurn(now, out);
     registers.begin(now, EffectAdapter.REGISTERS.to(turn));
     last = now;
@@ -240,6 +245,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       stabilizer.drop(surplus.get(), now, EffectAdapter.STABILIZER.to(turn));
     }
     handleOwnMessages(turn);
+    if (input instanceof Input.Told(Notice.Stopped _)) {
+      // No write may follow this one (!).
+      isStopped = true;
+      out.emit(
+          new Effect.Persist<>(
+              TicketOwner.STABILIZATION.outer(0), new Write.AtStop(stabilizer.save())));
+    }
   }
 
   /// Passes messages between the machines until there are none left.

@@ -4,6 +4,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,7 @@ import java.util.Optional;
 /// @param map the last map
 /// @param copies the partitions of which the node has a copy
 /// @param damaged the partitions with unreadable data
+/// @param saved what a clean stop has saved, maybe not that of the last run
 public record RecoveredState(
     NodeId id,
     long run,
@@ -25,16 +27,25 @@ public record RecoveredState(
     PersistedVotes persistedVotes,
     Optional<ClusterMap> map,
     List<PartitionCopy> copies,
-    List<Integer> damaged) {
+    List<Integer> damaged,
+    Optional<SavedCopies> saved) {
 
   /// A new directory.
   public static RecoveredState fresh(NodeId id) {
     return new RecoveredState(
-        id, 1, 0, true, PersistedVotes.NONE, Optional.empty(), List.of(), List.of());
+        id,
+        1,
+        0,
+        true,
+        PersistedVotes.NONE,
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Optional.empty());
   }
 
   /// The same, hosted so that the last writes before a loss of power are lost.
   public RecoveredState unsynced() {
-    return new RecoveredState(id, run, writes, false, persistedVotes, map, copies, damaged);
+    return new RecoveredState(id, run, writes, false, persistedVotes, map, copies, damaged, saved);
   }
 }

@@ -2,6 +2,7 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 
 /// What a node writes to disk.
 public sealed interface Write {
@@ -10,13 +11,16 @@ public sealed interface Write {
   /// members would keep each other writing.
   default boolean isCounted() {
     return switch (this) {
-      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _) -> false;
+      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _ -> false;
       case OfMap _, OfRegister _ -> true;
     };
   }
 
   /// Maps, and votes on maps.
   record OfMap(MapWrite write) implements Write {}
+
+  /// The last write of a run.
+  record AtStop(SavedCopies saved) implements Write {}
 
   /// A register.
   record OfRegister(RegisterWrite write) implements Write {}

@@ -86,6 +86,7 @@ public final class RegisterMachine
   private final PendingKeys pending;
   private final KeyCounter counter = new KeyCounter();
   private final Retention retention;
+  private final TombstoneCollector collector;
   private final CopyTable copies;
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
@@ -114,7 +115,7 @@ public final class RegisterMachine
         new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
     var archive = new OutcomeArchive(copies, store, retention);
-    var collector = new TombstoneCollector(settings.collectAfter(), listBytes);
+    this.collector = new TombstoneCollector(settings.collectAfter(), listBytes);
     this.replica =
         new Replica(
             directory, clock, rules, copies, store, pending, archive, collector, retention,
@@ -266,8 +267,28 @@ public final class RegisterMachine
   }
 
   @Override
+  public Set<Key> suspects(int partition) {
+    return pending.suspects(partition);
+  }
+
+  @Override
+  public void suspect(int partition, List<Key> keys, long nanos) {
+    keys.forEach(key -> pending.suspect(partition, key, nanos));
+  }
+
+  @Override
+  public boolean isPendingSince(Key key, long nanos) {
+    return pending.isPendingSince(key, nanos);
+  }
+
+  @Override
   public void catchingUp(NodeId voter) {
     pendingRepair.waitFor(voter, turn.now());
+  }
+
+  @Override
+  public boolean isCatchingUp(NodeId voter) {
+    return pendingRepair.waitsFor(voter, turn.now());
   }
 
   @Override
@@ -406,6 +427,7 @@ public final class RegisterMachine
         trips.mapAdopted(turn);
       }
       case Notice.DiskMeasured(_, boolean isExhausted) -> replica.refuseValues(isExhausted);
+      case Notice.Stopped _ -> collector.suspectAll(pending, turn.nanos());
       case Notice.SeedsResolved _, Notice.Commanded _, Notice.Leaving _, Notice.Restarting _ -> {
         // Nothing changes about the registers.
       }

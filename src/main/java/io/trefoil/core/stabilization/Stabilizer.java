@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.model.NodeId;
@@ -21,6 +22,7 @@ import io.trefoil.core.stabilization.client.WorkQueue;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -44,6 +46,7 @@ import java.util.function.ObjLongConsumer;
 /// reading, which follow every write.
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
+  private final StabilizationSettings settings;
   private final ClusterDirectory directory;
   private final LocalCopies local;
   private final SyncTable table;
@@ -69,6 +72,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       LocalCopies local,
       Pacer pacer,
       StabilizationSettings settings) {
+    this.settings = settings;
     this.directory = directory;
     this.local = local;
     this.table = new SyncTable(self, directory, local, settings.rules());
@@ -79,6 +83,20 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
         new SyncServer(settings, directory, local, table, queue, sessions, scanner, pacer);
     this.eraser = new SurplusEraser(settings, local, table, scanner, pacer);
     this.scrubber = new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory);
+  }
+
+  /// What the next run may know of the copies, if this one writes nothing more.
+  public SavedCopies save() {
+    return new SavedCopies(settings.run(), scrubber.last(), table.save());
+  }
+
+  /// Takes over what was saved, before the first input. If there was another run since, that may
+  /// have written and crashed, and nothing is taken over (!).
+  public void restore(SavedCopies saved) {
+    if (saved.run() + 1 == settings.run() || !settings.rules().contains(Rule.USE_SAVED_SUMS_ONCE)) {
+      saved.copies().forEach(table::restore);
+      scrubber.resumeBehind(saved.lastScrubbed());
+    }
   }
 
   /// The state of this node's copies, for the council.
@@ -220,7 +238,11 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
         eraser.mapAdopted();
       }
       case Notice.DiskMeasured measured -> isDiskFull = measured.isFull();
-      case Notice.Commanded _, Notice.SeedsResolved _, Notice.Leaving _, Notice.Restarting _ -> {
+      case Notice.Commanded _,
+          Notice.SeedsResolved _,
+          Notice.Leaving _,
+          Notice.Stopped _,
+          Notice.Restarting _ -> {
         // Copies depend on the map alone.
       }
     }

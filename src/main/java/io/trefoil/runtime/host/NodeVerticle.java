@@ -353,6 +353,7 @@ public final class NodeVerticle extends AbstractVerticle {
   }
 
   private Future<Void> close() {
+    host.deliver(new Notice.Stopped());
     host.stop();
     return transport
         .close()

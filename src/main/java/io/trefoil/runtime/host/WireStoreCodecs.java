@@ -19,7 +19,8 @@ public final class WireStoreCodecs {
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeCouncilVote)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeMap)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeCopy)),
-        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeRemembered)));
+        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeRemembered)),
+        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeSaved)));
   }
 
   private interface Decoder<T> {

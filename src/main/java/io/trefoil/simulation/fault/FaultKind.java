@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// The kinds of faults, each with its beginning and its end.
 public enum FaultKind {
@@ -69,6 +70,8 @@ public enum FaultKind {
 
   /// A process announces that it will be back, stops, and is started again.
   STOP,
+  /// All processes do that at once.
+  STOP_ALL,
   /// A stranger sends false claims and false maps.
   FORGE;
 
@@ -143,6 +146,12 @@ public enum FaultKind {
       case LEAVE -> episode(new Fault.Order(host, Standing.LEAVING), new Fault.Stop(host, true));
       case REPLICATE -> replicate(random.nextBoolean());
       case STOP -> episode(new Fault.Stop(host, false), new Fault.Restart(host));
+      case STOP_ALL ->
+          new Episode(
+              IntStream.range(0, hosts)
+                  .<Fault>mapToObj(each -> new Fault.Stop(each, false))
+                  .toList(),
+              powerCut(hosts).end());
       case FORGE -> new Episode(List.of(new Fault.Forge(host)), List.of());
     };
   }

@@ -150,6 +150,7 @@ public enum FaultMix {
       FaultKind.CRASH,
       FaultKind.CRASH,
       FaultKind.STOP,
+      FaultKind.STOP_ALL,
       FaultKind.WIPE,
       FaultKind.WIPE,
       FaultKind.DECAY,

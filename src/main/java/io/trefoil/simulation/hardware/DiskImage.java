@@ -13,6 +13,7 @@ import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class DiskImage {
   private CouncilVote councilVote = CouncilVote.NONE;
   private WriteCounter writes = new WriteCounter(0);
   private boolean isVoid;
+  private Optional<SavedCopies> saved = Optional.empty();
   private Optional<ClusterMap> map = Optional.empty();
 
   DiskImage() {
@@ -48,6 +50,7 @@ final class DiskImage {
     other.writes = new WriteCounter(writes.counted());
     other.isVoid = isVoid;
     other.map = map;
+    other.saved = saved;
     return other;
   }
 
@@ -61,6 +64,10 @@ final class DiskImage {
 
   List<PartitionCopy> copies() {
     return List.copyOf(copies.values());
+  }
+
+  Optional<SavedCopies> saved() {
+    return saved;
   }
 
   /// The registers.
@@ -87,6 +94,7 @@ final class DiskImage {
     writes.add(write);
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> write(change);
+      case Write.AtStop(SavedCopies last) -> saved = Optional.of(last);
       case Write.OfMap(GenesisVote vote) -> genesisVote = vote;
       case Write.OfMap(CouncilVote vote) -> councilVote = vote;
       case Write.OfMap(MapWrite.Remembered store) -> stores.put(store.node(), store);

@@ -123,7 +123,8 @@ public final class VirtualDisk {
         durable.votes(),
         durable.map(),
         durable.copies(),
-        List.copyOf(damaged));
+        List.copyOf(damaged),
+        durable.saved());
   }
 
   /// Makes some partitions that have keys unreadable, chosen at random.
@@ -138,8 +139,9 @@ public final class VirtualDisk {
   public Optional<Integer> damageIn(Selection selection) {
     Optional<Integer> found =
         switch (selection) {
-          case Selection.OfPartition(int partition, _, _) ->
-              Optional.of(partition).filter(unreadable::contains);
+          case Selection.OfKeys(_, var keys) when keys.isEmpty() -> Optional.empty();
+          case Selection.InPartition part ->
+              Optional.of(part.partition()).filter(unreadable::contains);
           case Selection.ByKey(KeyScope.OfPartition(int partition), _, _) ->
               Optional.of(partition).filter(unreadable::contains);
           case Selection.ByKey _, Selection.ByExpiry _ ->

@@ -21,6 +21,7 @@ public final class Invariants {
     world.observe(new EpochsOnlyGrow(world));
     world.observe(new LeasesLapse(world));
     world.observe(new PromisesAreKept(world));
+    world.observe(new SavedSumsAreTrue(world));
     world.observe(new OneRecordPerBallot(world));
     world.observe(new DrawsAreNeverRepeated(world));
   }

@@ -91,6 +91,7 @@ public final class Trace implements Observer {
       case Notice.Leaving _ -> 5;
       case Notice.Restarting _ -> 6;
       case Notice.DiskMeasured _ -> 7;
+      case Notice.Stopped _ -> 8;
     };
   }
 

@@ -310,13 +310,21 @@ public final class World {
     int boot = host.boot;
     host.stopping = true;
     tell(host, forGood ? new Notice.Leaving() : new Notice.Restarting(MAX_ABSENCE));
-    after(
-        STOP_DELAY,
-        () -> {
-          if (host.boot == boot) {
-            eventLoop.crash(host);
-          }
-        });
+    after(STOP_DELAY, () -> finish(host, boot));
+  }
+
+  /// Gives a process its last input, and ends it when its writes are durable.
+  private void finish(Host host, int boot) {
+    if (host.boot == boot) {
+      tell(host, new Notice.Stopped());
+      at(
+          host.syncedAt,
+          () -> {
+            if (host.boot == boot) {
+              eventLoop.crash(host);
+            }
+          });
+    }
   }
 
   private void wipe(Host host) {

@@ -156,7 +156,7 @@ final class IndexTable {
               after.map(IndexTable::expiryRow),
               row -> row[0] == EXPIRIES && ByteBuffer.wrap(row).getLong(1) <= untilMillis,
               source);
-      case Selection.OfPartition _, Selection.ByKey(KeyScope.OfPartition _, _, _) ->
+      case Selection.InPartition _, Selection.ByKey(KeyScope.OfPartition _, _, _) ->
           throw new IllegalArgumentException("a partition is read without the index");
     };
   }

@@ -40,6 +40,9 @@ final class NodeStateTable {
   /// The name of the cluster map.
   static final byte[] MAP = name("map");
 
+  /// The name of what a clean stop has saved. The next start removes it.
+  static final byte[] SAVED = name("saved");
+
   /// The name of the number of writes.
   static final byte[] WRITES = name("writes");
 
@@ -92,11 +95,13 @@ final class NodeStateTable {
       throw new UnusableDirectoryException(
           path, "was started " + MAX_RUN + " times, which is the limit: empty it");
     }
+    RecoveredState state = state(id, run);
     try (WriteBatch batch = new WriteBatch()) {
       batch.put(database.node(), RUN, bytes(run));
+      batch.delete(database.node(), SAVED);
       database.write(batch, true);
     }
-    return state(id, run);
+    return state;
   }
 
   private RecoveredState state(byte[] id, long run) throws RocksDBException {
@@ -109,7 +114,8 @@ final class NodeStateTable {
         votes(),
         map(),
         copies(),
-        damaged());
+        damaged(),
+        Optional.ofNullable(get(SAVED)).map(codecs.saved().decode()));
   }
 
   /// Returns the state without counting a start.

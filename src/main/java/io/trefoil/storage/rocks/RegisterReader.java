@@ -11,6 +11,7 @@ import io.trefoil.storage.StoreCodecs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,6 +82,7 @@ final class RegisterReader implements IndexScan.Source {
     return switch (selection) {
       case Selection.OfPartition part ->
           scan(part, registers -> ScanPage.take(registers, maxBytes));
+      case Selection.OfKeys(int partition, List<Key> keys) -> load(partition, keys, maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), Optional<Key> after, int most) ->
           scan(
               new Selection.OfPartition(partition, after),
@@ -88,6 +90,21 @@ final class RegisterReader implements IndexScan.Source {
       case Selection.ByKey(_, _, int most) -> scanIndex(selection, most, maxBytes);
       case Selection.ByExpiry(_, _, int most) -> scanIndex(selection, most, maxBytes);
     };
+  }
+
+  private ScanPage load(int partition, List<Key> keys, int maxBytes) throws IOException {
+    List<StoredRegister> found = new ArrayList<>();
+    Iterator<Key> rest = keys.iterator();
+    long bytes = 0;
+    while (rest.hasNext() && (found.isEmpty() || bytes < maxBytes)) {
+      Key key = rest.next();
+      Register register = load(partition, key);
+      if (!register.equals(Register.EMPTY)) {
+        found.add(new StoredRegister(key, register));
+        bytes += found.getLast().bytes();
+      }
+    }
+    return new ScanPage(found, !rest.hasNext());
   }
 
   private ScanPage scan(Selection.OfPartition part, Function<RegisterScan, ScanPage> take)

@@ -215,6 +215,8 @@ public final class RocksStore implements Store {
   private void put(WriteBatch batch, Write write) throws RocksDBException {
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> put(batch, change);
+      case Write.AtStop(var saved) ->
+          batch.put(database.node(), NodeStateTable.SAVED, codecs.saved().encode().apply(saved));
       case Write.OfMap(MapWrite.GenesisVote vote) ->
           batch.put(database.node(), NodeStateTable.VOTE, codecs.votes().encode().apply(vote));
       case Write.OfMap(MapWrite.CouncilVote vote) ->

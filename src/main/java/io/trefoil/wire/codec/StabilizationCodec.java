@@ -3,10 +3,12 @@ package io.trefoil.wire.codec;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
@@ -14,6 +16,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.wire.proto.StabilizationProto;
+import io.trefoil.wire.proto.StorageProto;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -58,6 +61,7 @@ public final class StabilizationCodec {
         .setEpoch(compare.epoch())
         .setRun(compare.run())
         .addAllSums(encode(compare.sums()))
+        .addAllWithout(texts(compare.without()))
         .setFloor(ModelCodec.encode(compare.floor()))
         .build();
   }
@@ -71,14 +75,16 @@ public final class StabilizationCodec {
         ModelCodec.epoch(wire.getEpoch()),
         wire.getRun(),
         sums(wire.getSumsList()),
-        ModelCodec.decode(wire.getFloor()));
+        ModelCodec.decode(wire.getFloor()),
+        fewKeys(wire.getWithoutList()));
   }
 
   private static StabilizationProto.ComparedCopies encode(Compared compared) {
     var wire =
         StabilizationProto.ComparedCopies.newBuilder()
             .setRun(compared.run())
-            .addAllSums(encode(compared.sums()));
+            .addAllSums(encode(compared.sums()))
+            .addAllSuspects(texts(compared.suspects()));
     if (!compared.floor().equals(Ballot.ZERO)) {
       wire.setFloor(ModelCodec.encode(compared.floor()));
     }
@@ -89,7 +95,11 @@ public final class StabilizationCodec {
       throws UndecodableException {
     unless(wire.getRun() > 0, "run");
     return new Compared(
-        number, wire.getRun(), sums(wire.getSumsList()), ModelCodec.decode(wire.getFloor()));
+        number,
+        wire.getRun(),
+        sums(wire.getSumsList()),
+        ModelCodec.decode(wire.getFloor()),
+        fewKeys(wire.getSuspectsList()));
   }
 
   private static StabilizationProto.FetchPage encode(Fetch fetch) {
@@ -97,7 +107,8 @@ public final class StabilizationCodec {
         StabilizationProto.FetchPage.newBuilder()
             .setPartition(fetch.partition())
             .setEpoch(fetch.epoch())
-            .setMask(fetch.mask());
+            .setMask(fetch.mask())
+            .addAllKeys(texts(fetch.keys()));
     fetch.after().ifPresent(key -> wire.setAfter(key.text()));
     return wire.build();
   }
@@ -110,7 +121,8 @@ public final class StabilizationCodec {
         ModelCodec.partition(wire.getPartition()),
         ModelCodec.epoch(wire.getEpoch()),
         wire.getMask(),
-        ModelCodec.key(wire.hasAfter(), wire.getAfter()));
+        ModelCodec.key(wire.hasAfter(), wire.getAfter()),
+        fewKeys(wire.getKeysList()));
   }
 
   private static StabilizationProto.CopyPage encode(Page page) {
@@ -173,6 +185,55 @@ public final class StabilizationCodec {
         Register.accepting(accepted, record, RecordCodec.ledger(wire.getRecord(), accepted));
     Ballot promised = accepted.max(ModelCodec.decode(wire.getPromised()));
     return new StoredRegister(ModelCodec.key(wire.getKey()), register.promising(promised));
+  }
+
+  /// Encodes what a clean stop saves.
+  public static StorageProto.SavedCopies encode(SavedCopies saved) {
+    var wire = StorageProto.SavedCopies.newBuilder();
+    for (SavedCopies.Copy copy : saved.copies()) {
+      wire.addCopies(
+          StorageProto.SavedCopy.newBuilder()
+              .setPartition(copy.partition())
+              .setEpoch(copy.epoch())
+              .addAllSums(encode(copy.sums()))
+              .setKeys(copy.keys())
+              .setBytes(copy.bytes())
+              .addAllSuspects(texts(copy.suspects())));
+    }
+    return wire.setRun(saved.run()).setLastScrubbed(saved.lastScrubbed()).build();
+  }
+
+  /// Decodes what a clean stop has saved.
+  public static SavedCopies decode(StorageProto.SavedCopies wire) throws UndecodableException {
+    List<SavedCopies.Copy> copies = new ArrayList<>();
+    for (StorageProto.SavedCopy copy : wire.getCopiesList()) {
+      copies.add(
+          new SavedCopies.Copy(
+              ModelCodec.partition(copy.getPartition()),
+              ModelCodec.epoch(copy.getEpoch()),
+              sums(copy.getSumsList()),
+              copy.getKeys(),
+              copy.getBytes(),
+              keys(copy.getSuspectsList())));
+    }
+    return new SavedCopies(wire.getRun(), wire.getLastScrubbed(), copies);
+  }
+
+  private static List<String> texts(List<Key> keys) {
+    return keys.stream().map(Key::text).toList();
+  }
+
+  private static List<Key> fewKeys(List<String> wire) throws UndecodableException {
+    unless(wire.size() <= StabilizationMessage.MOST_KEYS, "keys");
+    return keys(wire);
+  }
+
+  private static List<Key> keys(List<String> wire) throws UndecodableException {
+    List<Key> keys = new ArrayList<>(wire.size());
+    for (String text : wire) {
+      keys.add(ModelCodec.key(text));
+    }
+    return keys;
   }
 
   private static List<Long> encode(BucketSums sums) {

@@ -115,7 +115,7 @@ class CopyPaceTest {
     assertTrue(net.site(1).isFullyReplicated(0));
     net.site(1).put(0, "new", value(1, 1, 10));
 
-    var question = new Compare(99, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO);
+    var question = new Compare(99, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO, List.of());
     net.site(1).take(new Input.Heard<>(net.site(2).peer(), question));
 
     assertTrue(net.site(1).isFullyReplicated(0));

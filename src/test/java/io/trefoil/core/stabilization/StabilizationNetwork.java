@@ -18,6 +18,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.pacing.Pacer;
@@ -123,6 +124,7 @@ public final class StabilizationNetwork
     /// By partition: since when a key is pending that a comparison clears.
     final Map<Integer, Long> pendingNanos = new TreeMap<>();
 
+    final Map<Integer, Set<Key>> suspects = new TreeMap<>();
     final Set<Integer> overflowed = new TreeSet<>();
 
     /// By partition: an overflow ends only by comparisons that began at this time or later.
@@ -142,6 +144,7 @@ public final class StabilizationNetwork
     boolean hasClients;
     private Pacer pacer;
     int scans;
+    private int openWrites;
     private final List<WriteListener> listeners = new ArrayList<>();
     private List<ReplicaSet> view = List.of();
 
@@ -158,7 +161,9 @@ public final class StabilizationNetwork
       Key key = new Key(text);
       Register before = held(partition).getOrDefault(key, Register.EMPTY);
       listeners.forEach(listener -> listener.writeBegan(partition, key, before, register));
+      openWrites++;
       return () -> {
+        openWrites--;
         disk.computeIfAbsent(partition, _ -> new TreeMap<>()).put(key, register);
         listeners.forEach(listener -> listener.writeEnded(partition));
       };
@@ -175,8 +180,28 @@ public final class StabilizationNetwork
     }
 
     @Override
+    public Set<Key> suspects(int partition) {
+      return suspects.computeIfAbsent(partition, _ -> new TreeSet<>());
+    }
+
+    @Override
+    public void suspect(int partition, List<Key> keys, long nanos) {
+      suspects(partition).addAll(keys);
+    }
+
+    @Override
+    public boolean isPendingSince(Key key, long nanos) {
+      return false;
+    }
+
+    @Override
     public void catchingUp(NodeId voter) {
       // The registers look after their repairs.
+    }
+
+    @Override
+    public boolean isCatchingUp(NodeId voter) {
+      return false;
     }
 
     @Override
@@ -240,20 +265,18 @@ public final class StabilizationNetwork
     @Override
     protected Input<StabilizationMessage, StabilizationAlarm> read(
         Effect.Scan<StabilizationMessage, StabilizationAlarm, Void> scan) {
-      if (!(scan.selection()
-          instanceof Selection.OfPartition(int partition, var after, var wanted))) {
-        throw new AssertionError("stabilization goes by partitions");
-      }
+      int partition = ((Selection.InPartition) scan.selection()).partition();
       scans++;
+      if (openWrites > 0) {
+        // A scan waits for earlier writes, and these never end. Nobody waits for this ticket.
+        return new Input.Persisted<>(0);
+      }
       if (unreadable.contains(partition)) {
         return new Input.Unreadable<>(scan.ticket(), partition);
       }
-      var rows = held(partition);
-      var rest =
-          after.map(key -> rows.tailMap(key, false)).orElse(rows).entrySet().stream()
-              .filter(row -> wanted.test(row.getKey()))
-              .map(row -> new StoredRegister(row.getKey(), row.getValue()));
-      ScanPage page = ScanPage.take(rest.iterator(), scan.maxBytes());
+      var rows = new RegisterTable();
+      held(partition).forEach((key, register) -> rows.put(partition, key, register));
+      ScanPage page = rows.page(scan.selection(), Set.of(), scan.maxBytes());
       return new Input.Scanned<>(scan.ticket(), page.registers(), page.last());
     }
 

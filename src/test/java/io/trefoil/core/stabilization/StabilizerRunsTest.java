@@ -4,6 +4,7 @@ import static io.trefoil.core.stabilization.StabilizationNetwork.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.Seeds;
@@ -62,6 +63,10 @@ class StabilizerRunsTest {
   private static void fill(StabilizationNetwork net, int partition, ReplicaSet set) {
     for (int key = 0; key < 30; key++) {
       for (NodeId voter : set.all()) {
+        // Suspects may be wrong or missing.
+        if (net.random.nextInt(PARTITIONS) < partition) {
+          net.site((int) voter.bits()).suspects(partition).add(new Key("key" + key));
+        }
         if (net.random.nextBoolean()) {
           long draw = net.random.nextLong(1, 4);
           var register =

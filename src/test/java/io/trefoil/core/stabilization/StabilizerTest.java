@@ -351,7 +351,7 @@ class StabilizerTest {
         1,
         net.sent.stream()
             .filter(s -> s.from().id().equals(id(1)))
-            .filter(s -> s.message() instanceof Fetch(_, _, _, _, var after) && after.isEmpty())
+            .filter(s -> s.message() instanceof Fetch(_, _, _, _, var after, _) && after.isEmpty())
             .map(s -> s.message().number())
             .distinct()
             .count(),
@@ -457,7 +457,7 @@ class StabilizerTest {
     net.site(1).put(0, "a", value(1, 1, 10));
     net.sent.clear();
     for (int number = 1; number <= 10; number++) {
-      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO);
+      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO, List.of());
       net.site(1).take(new Input.Heard<>(net.site(2).peer(), question));
       net.run(Duration.ofMillis(100));
     }

@@ -30,7 +30,7 @@ class WaitingQuestionsTest {
     net.map(ReplicaSet.of(1, ids(1, 2, 3)));
     net.site(1).start();
     for (int number = 1; number <= 1_000; number++) {
-      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO);
+      var question = new Compare(number, 0, 1, 1, BucketSums.EMPTY, Ballot.ZERO, List.of());
       take(new Input.Heard<>(net.site(2).peer(), question));
     }
 

@@ -25,6 +25,7 @@ import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Refused;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.TestCluster;
@@ -34,7 +35,10 @@ import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.KeyView;
+import io.trefoil.storage.StoreSettings;
+import io.trefoil.storage.rocks.RocksStore;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -68,6 +72,21 @@ class NodeVerticleTest {
       assertInstanceOf(
           Refused.class, cluster.insist("b", new Put(APPLE, RED, new Condition.Absent())));
       assertEquals(List.of(), cluster.broken);
+    }
+  }
+
+  @Test
+  void aNodeThatIsShutDownSavesItsSumsForTheNextRun() throws Exception {
+    try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a")) {
+      cluster.startAll();
+      cluster.stop("a");
+    }
+
+    var settings = new StoreSettings(folder.resolve("a"), "orchard", 0);
+    try (var store = RocksStore.open(settings, WireStoreCodecs.create(), new SecureRandom())) {
+      SavedCopies saved = store.recovered().saved().orElseThrow();
+      assertEquals(store.recovered().run() - 1, saved.run());
+      assertFalse(saved.copies().isEmpty());
     }
   }
 

@@ -19,6 +19,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.PartitionCopy;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.IndexCodecs;
@@ -79,6 +80,15 @@ class RocksStoreTest extends StoreContract {
     assertEquals(2, reopen().recovered().run());
     assertEquals(3, reopen().recovered().run());
     assertEquals(id, store.recovered().id());
+  }
+
+  @Test
+  void whatAStopSavesIsThereForOneStart() throws IOException {
+    var saved = new SavedCopies(1, 7, List.of());
+    store.commit(List.of(new Write.AtStop(saved)), true);
+
+    assertEquals(Optional.of(saved), reopen().recovered().saved());
+    assertEquals(Optional.empty(), reopen().recovered().saved());
   }
 
   @Test

@@ -116,6 +116,13 @@ public final class RegisterTable {
     return switch (selection) {
       case Selection.OfPartition(int partition, var after, var wanted) ->
           ScanPage.take(stored(partition, after, wanted), maxBytes);
+      case Selection.OfKeys(int partition, var keys) ->
+          ScanPage.take(
+              keys.stream()
+                  .filter(partition(partition)::containsKey)
+                  .map(key -> new StoredRegister(key, get(partition, key)))
+                  .iterator(),
+              maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), var after, int most) ->
           ScanPage.takeKeys(stored(partition, after, _ -> true), most, maxBytes);
       case Selection.ByKey(KeyScope.WithPrefix scope, var after, int most) ->

@@ -1,18 +1,37 @@
 package io.trefoil.core.model.table;
 
 import io.trefoil.core.model.Key;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Which registers are read from a store, and in which order.
 public sealed interface Selection {
 
+  /// Whole registers of one partition, by key.
+  sealed interface InPartition extends Selection {
+    int partition();
+  }
+
+  /// The registers of some keys, as far as there are any. Nothing else is read.
+  ///
+  /// @param keys in their order
+  record OfKeys(int partition, List<Key> keys) implements InPartition {
+
+    /// Those of some keys that come behind another one, if that is given.
+    public static OfKeys behind(int partition, Collection<Key> keys, Optional<Key> after) {
+      Predicate<Key> isLeft = key -> after.isEmpty() || key.compareTo(after.get()) > 0;
+      return new OfKeys(partition, keys.stream().filter(isLeft).sorted().toList());
+    }
+  }
+
   /// Registers of a partition, by key.
   ///
   /// @param after begin behind this key; empty to begin with the first
   /// @param wanted which keys; any thread may ask it. The other registers are not decoded
   record OfPartition(int partition, Optional<Key> after, Predicate<Key> wanted)
-      implements Selection {
+      implements InPartition {
 
     /// All registers of a partition.
     public OfPartition(int partition, Optional<Key> after) {

@@ -8,6 +8,7 @@ import io.trefoil.core.model.StoredRegister;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /// This node's copies of whole partitions, as stabilization uses them: it compares them with those
@@ -80,9 +81,22 @@ public interface LocalCopies extends CopyDamage {
   /// monotonic clock; empty if none is pending.
   OptionalLong pendingSinceNanos(int partition);
 
+  /// The keys of a partition in which another voter may differ, as far as they are known here. They
+  /// only save work: the sums prove what differs.
+  Set<Key> suspects(int partition);
+
+  /// Adds to [#suspects], until the copy is found equal up to that time on the monotonic clock.
+  void suspect(int partition, List<Key> keys, long nanos);
+
+  /// Whether a key is pending, and stays so if its copy is found equal before that time.
+  boolean isPendingSince(Key key, long nanos);
+
   /// Takes note that a restarted voter compares its copies. It fetches what it has missed, which is
   /// cheaper than a repair of each key. So these repairs wait for a moment.
   void catchingUp(NodeId voter);
+
+  /// Whether that was noted a moment ago.
+  boolean isCatchingUp(NodeId voter);
 
   /// Names the partitions whose voters have comparisons left to do here. These clear the keys that
   /// are pending from an earlier epoch, so such keys are not repaired one by one meanwhile.

@@ -97,6 +97,11 @@ public final class PendingRepair {
         (first, last) -> new CatchingUp(first.beganNanos, last.untilNanos));
   }
 
+  /// Whether that moment still lasts.
+  public boolean waitsFor(NodeId voter, Now now) {
+    return catchingUp.containsKey(voter) && catchingUp.get(voter).untilNanos > now.nanos();
+  }
+
   /// The same as [io.trefoil.core.register.protocol.LocalCopies#awaitComparisons].
   public void awaitComparisons(IntPredicate isUnfinished) {
     this.isUnfinished = isUnfinished;

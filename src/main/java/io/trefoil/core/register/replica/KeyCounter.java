@@ -6,9 +6,8 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.ByPartition;
 
-/// Counts the keys with a value on this node, and their bytes. The numbers are estimates: they
-/// follow each write, and are corrected whenever a whole copy is read. They begin at 0 when a node
-/// starts.
+/// Counts the keys with a value on this node, and their bytes. The numbers follow each write, and
+/// are set whenever a whole copy is read. After a crash they begin at 0.
 public final class KeyCounter {
 
   private final ByPartition<Amount> byPartition = new ByPartition<>(Amount::new);

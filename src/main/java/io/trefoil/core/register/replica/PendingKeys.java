@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// The keys that one replica accepted and that are not yet known to be on every voter, oldest
 /// first. Bounded: beyond the bound the oldest keys are no longer recorded, and their partitions
 /// must be compared as a whole. Not the newest: then every partition that is written would
-/// overflow, again and again.
+/// overflow, again and again. Only the names of such keys stay, as suspects for that comparison.
 public final class PendingKeys {
 
   /// About what one recorded key takes.
@@ -52,12 +52,14 @@ public final class PendingKeys {
   /// By partition: the latest time of a key that is no longer recorded.
   private final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
 
+  private final PackedKeys suspects;
   private final int capacity;
 
-  /// @param capacityBytes about how much memory the recorded keys may take
+  /// @param capacityBytes about how much memory the recorded keys and the suspects may take
   /// @param most how many keys are recorded at most
   public PendingKeys(long capacityBytes, int most) {
-    this.capacity = (int) Math.min(most, capacityBytes / ENTRY_BYTES);
+    this.capacity = (int) Math.min(most, capacityBytes / 2 / ENTRY_BYTES);
+    this.suspects = new PackedKeys(capacityBytes / 2);
   }
 
   /// A key was accepted here under a ballot.
@@ -71,6 +73,7 @@ public final class PendingKeys {
     if (entries.size() > capacity) {
       Entry oldest = entries.firstEntry().getValue();
       overflowedNanos.merge(oldest.partition, oldest.sinceNanos, Math::max);
+      suspect(oldest.partition, oldest.key, oldest.sinceNanos);
       remove(oldest);
     }
   }
@@ -92,6 +95,7 @@ public final class PendingKeys {
   /// is gone.
   public void settle(int partition, long untilNanos) {
     overflowedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last);
+    suspects.clear(partition, untilNanos);
     for (Key key : List.copyOf(keys.getOrDefault(partition, Collections.emptySet()))) {
       Entry entry = entries.get(key);
       if (entry.sinceNanos <= untilNanos) {
@@ -140,6 +144,23 @@ public final class PendingKeys {
     if (entries.remove(entry.key, entry)) {
       entries.put(entry.key, entry.at(now.nanos(), entry.firstNanos));
     }
+  }
+
+  /// The keys of a partition that are pending, have overflowed, or were given to [#suspect].
+  public Set<Key> suspects(int partition) {
+    Set<Key> all = suspects.of(partition);
+    all.addAll(keys.getOrDefault(partition, Collections.emptySet()));
+    return all;
+  }
+
+  /// Another voter may differ in this key, until its partition is settled up to that time.
+  public void suspect(int partition, Key key, long nanos) {
+    suspects.add(partition, key, nanos);
+  }
+
+  /// Whether a key is recorded as pending with that time or a later one.
+  public boolean isPendingSince(Key key, long nanos) {
+    return entries.containsKey(key) && entries.get(key).sinceNanos >= nanos;
   }
 
   /// Whether a settled record may be a tombstone: it is pending here and has no bytes, or it is not

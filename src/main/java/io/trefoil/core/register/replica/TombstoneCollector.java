@@ -81,6 +81,11 @@ public final class TombstoneCollector {
     tombstones.add(tombstone);
   }
 
+  /// Makes suspects of all that wait: the other voters forget them while this node is away.
+  public void suspectAll(PendingKeys pending, long nanos) {
+    tombstones.forEach(each -> pending.suspect(each.partition(), each.key(), nanos));
+  }
+
   /// Passes on those that have waited long enough.
   void due(Consumer<Tombstone> collector, RegisterTurn turn) {
     while (!tombstones.isEmpty() && tombstones.peek().dueNanos() <= turn.nanos()) {

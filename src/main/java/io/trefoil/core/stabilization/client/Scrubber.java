@@ -29,6 +29,7 @@ public final class Scrubber {
   private final LocalCopies local;
   private final ClusterDirectory directory;
   private int last = -1;
+  private boolean isResumed;
 
   public Scrubber(
       Duration every,
@@ -43,9 +44,25 @@ public final class Scrubber {
     this.queue = queue;
   }
 
+  /// The partition that was scrubbed last; -1 if none was.
+  public int last() {
+    return last;
+  }
+
+  /// Goes on where the last run stopped. The first step is at the start, so even the shortest runs
+  /// get on.
+  public void resumeBehind(int partition) {
+    last = partition;
+    isResumed = true;
+  }
+
   /// Sets the first alarms.
   public void start(StabilizationTurn turn) {
-    wakeForScrub(turn);
+    if (isResumed) {
+      scrubDue(turn);
+    } else {
+      wakeForScrub(turn);
+    }
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
   }
 
@@ -81,8 +98,9 @@ public final class Scrubber {
     }
   }
 
+  /// A restarted voter needs no prompt: it fetches what it has missed, and then compares again.
   private boolean canCatchUp(NodeId voter) {
-    return directory.isReachable(voter) && !directory.isFull(voter);
+    return directory.isReachable(voter) && !directory.isFull(voter) && !local.isCatchingUp(voter);
   }
 
   private void scrub(SyncState state) {

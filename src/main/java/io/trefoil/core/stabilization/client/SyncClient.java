@@ -5,7 +5,6 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -34,13 +33,16 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The client's side of a session: reads its own copy, compares it with the source's, and copies
-/// what differs page by page. The next page is requested when the last one is durable.
+/// what differs page by page ([Difference]). The next page is requested when the last one is
+/// durable.
 ///
 /// When the sums are equal, or all pages of the differing buckets are durable, everything that the
 /// source had accepted before the session is here. The reason: the source answers in the same epoch
@@ -102,29 +104,45 @@ public final class SyncClient {
   public void fill(StabilizationTurn turn) {
     askForPages(turn);
     for (var next = sessions.openNext(turn); next.isPresent(); next = sessions.openNext(turn)) {
-      SyncSession session = next.get();
-      table
-          .sumsOf(session.state)
-          .ifPresentOrElse(
-              sums -> compare(session, sums, turn), () -> read(session, Optional.empty(), turn));
+      sumAndCompare(next.get(), turn);
     }
   }
 
   /// A source answered with its sums.
   public void compared(Peer from, Compared compared, StabilizationTurn turn) {
     Optional<SyncSession> found = sessions.find(compared.number(), from);
-    if (found.isEmpty() || !(found.get().step instanceof Comparing(BucketSums own))) {
+    if (found.isEmpty() || !(found.get().step instanceof Comparing(BucketSums own, _))) {
       return;
     }
     SyncSession session = found.get();
-    session.sourceRun = compared.run();
-    long mask = own.differing(compared.sums());
+    session.sourceRun = session.sourceRun == 0 ? compared.run() : session.sourceRun;
+    long mask = own.differing(compared.sums()) & session.difference.mask();
     if (mask != 0) {
       session.state.markOutOfSync(session.source);
-      fetch(session, new Fetching(mask, Optional.empty()), turn);
+      differs(session, mask, compared.suspects(), turn);
     } else {
-      sessions.foundEqual(session.state, session.source, session.begunNanos);
-      install(session, new Arrival(List.of(), compared.floor(), 0, Optional.empty()), turn);
+      if (session.difference.provesEqual()) {
+        sessions.foundEqual(session.state, session.source, session.begunNanos);
+      }
+      install(session, List.of(), compared.floor(), later -> sessions.finish(session, later), turn);
+    }
+  }
+
+  /// While the voters change, whole copies are missing, and no suspects are tried. Otherwise those
+  /// of the source become suspects here, too, because a third voter may lack them.
+  private void differs(SyncSession session, long mask, List<Key> theirs, StabilizationTurn turn) {
+    int partition = session.state.partition;
+    Set<Key> suspects = new LinkedHashSet<>(local.suspects(partition));
+    List<Key> unknown = theirs.stream().filter(key -> !suspects.contains(key)).toList();
+    local.suspect(partition, unknown, session.begunNanos - 1);
+    suspects.addAll(unknown);
+    List<Key> wanted = session.difference.narrow(mask, suspects);
+    if (session.state.set.isMoving() || session.difference.needsBuckets()) {
+      fetch(session, new Fetching(mask, Optional.empty(), List.of()), turn);
+    } else if (wanted.isEmpty()) {
+      compareAgain(session, turn);
+    } else {
+      fetch(session, new Fetching(mask, Optional.empty(), wanted), turn);
     }
   }
 
@@ -132,8 +150,8 @@ public final class SyncClient {
   public void page(Peer from, Page page, StabilizationTurn turn) {
     Optional<SyncSession> found = sessions.find(page.number(), from);
     if (found.isEmpty()
-        || !(found.get().step instanceof Fetching(long mask, var after))
-        || !after.equals(page.after())) {
+        || !(found.get().step instanceof Fetching step)
+        || !step.after().equals(page.after())) {
       return;
     }
     SyncSession session = found.get();
@@ -143,7 +161,9 @@ public final class SyncClient {
     pacer.copied(bytes - settings.pageBytes(), turn.now());
     usualPageBytes =
         Math.clamp(bytes, usualPageBytes - usualPageBytes / FULL_PAGES, settings.pageBytes());
-    install(session, new Arrival(page.entries(), page.floor(), mask, page.next()), turn);
+    Optional<Key> next = page.next();
+    install(
+        session, page.entries(), page.floor(), later -> proceed(session, step, next, later), turn);
   }
 
   /// The source has another epoch of the partition. The session fails, and the node with the older
@@ -155,9 +175,9 @@ public final class SyncClient {
   /// The received registers are durable.
   public void persisted(long ticket, StabilizationTurn turn) {
     Optional<SyncSession> session = sessions.installing(ticket);
-    if (session.isPresent() && session.get().step instanceof Installing(_, long mask, var next)) {
+    if (session.isPresent() && session.get().step instanceof Installing(_, var then)) {
       pacer.worked(session.get().kind, session.get().sinceNanos, turn.now());
-      proceed(session.get(), mask, next, turn);
+      then.accept(turn);
     }
   }
 
@@ -204,19 +224,50 @@ public final class SyncClient {
     }
   }
 
-  /// The content of a source's answer.
-  ///
-  /// @param next the key behind which the next page begins; empty if there is none
-  private record Arrival(
-      List<StoredRegister> entries, Ballot floor, long mask, Optional<Key> next) {}
+  private void compareAgain(SyncSession session, StabilizationTurn turn) {
+    session.hasPage = false;
+    sessions.renumber(session, turn);
+    sumAndCompare(session, turn);
+  }
 
-  private void read(SyncSession session, Optional<Key> after, StabilizationTurn turn) {
+  private void sumAndCompare(SyncSession session, StabilizationTurn turn) {
+    List<Key> without =
+        session.difference.leaveOut(key -> local.isPendingSince(key, session.begunNanos));
+    Optional<BucketSums> kept = table.sumsOf(session.state);
+    if (kept.isPresent() && without.isEmpty()) {
+      compare(session, new Comparing(kept.get(), without), turn);
+    } else {
+      CopyDigest digest = table.beginDigest(session.state, without);
+      session.hasReadAll |= digest.isWhole();
+      read(
+          session,
+          digest,
+          later -> compare(session, new Comparing(digest.sums(), without), later),
+          turn);
+    }
+  }
+
+  private void read(
+      SyncSession session,
+      CopyDigest digest,
+      Consumer<StabilizationTurn> then,
+      StabilizationTurn turn) {
+    session.enter(new Reading(), turn);
+    turn.cancel(new RepeatDue(session.number));
     PartitionScanner.Listener listener =
         new PartitionScanner.Listener() {
           @Override
           public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
             pacer.worked(session.kind, turn.nanos(), later.now());
-            partRead(session, registers, last, later);
+            if (!sessions.isOpen(session)) {
+              return;
+            }
+            table.addToDigest(digest, registers, last);
+            if (last) {
+              then.accept(later);
+            } else {
+              SyncClient.this.read(session, digest, then, later);
+            }
           }
 
           @Override
@@ -226,55 +277,57 @@ public final class SyncClient {
             }
           }
         };
-    scanner.read(new Selection.OfPartition(session.state.partition, after), listener, turn);
+    scanner.read(digest.rest(), listener, turn);
   }
 
-  private void partRead(
-      SyncSession session, List<StoredRegister> registers, boolean last, StabilizationTurn turn) {
-    if (!sessions.isOpen(session) || !(session.step instanceof Reading(CopyDigest before))) {
-      return;
-    }
-    CopyDigest read = table.addToDigest(session.state, before, registers, last);
-    session.enter(new Reading(read), turn);
-    if (last) {
-      compare(session, read.sums(), turn);
-    } else {
-      read(session, PartitionScanner.lastKey(registers), turn);
-    }
-  }
-
-  private void compare(SyncSession session, BucketSums sums, StabilizationTurn turn) {
+  private void compare(SyncSession session, Comparing step, StabilizationTurn turn) {
     if (session.state.isSoleVoter()) {
       sessions.foundEqual(session.state, session.source, session.begunNanos);
       sessions.finish(session, turn);
     } else {
-      session.enter(new Comparing(sums), turn);
+      session.enter(step, turn);
       ask(session, turn);
     }
   }
 
-  private void install(SyncSession session, Arrival arrival, StabilizationTurn turn) {
+  private void install(
+      SyncSession session,
+      List<StoredRegister> entries,
+      Ballot floor,
+      Consumer<StabilizationTurn> then,
+      StabilizationTurn turn) {
     int partition = session.state.partition;
-    if (arrival.entries().isEmpty()
-        && !PartitionCopy.raises(arrival.floor(), local.floor(partition))) {
-      proceed(session, arrival.mask(), arrival.next(), turn);
+    if (entries.isEmpty() && !PartitionCopy.raises(floor, local.floor(partition))) {
+      then.accept(turn);
     } else {
       long ticket = scanner.ticket();
-      session.enter(new Installing(ticket, arrival.mask(), arrival.next()), turn);
+      session.enter(new Installing(ticket, then), turn);
       turn.wake(new RepeatDue(session.number), LONGEST_INSTALL);
-      local.install(partition, arrival.entries(), arrival.floor(), ticket);
+      local.install(partition, entries, floor, ticket);
     }
   }
 
-  private void proceed(SyncSession session, long mask, Optional<Key> next, StabilizationTurn turn) {
+  private void proceed(
+      SyncSession session, Fetching done, Optional<Key> next, StabilizationTurn turn) {
     if (next.isPresent()) {
-      fetch(session, new Fetching(mask, next), turn);
+      fetch(session, new Fetching(done.mask(), next, done.keys()), turn);
+    } else if (!done.keys().isEmpty()) {
+      compareAgain(session, turn);
+    } else if (areSumsInDoubt(session)) {
+      table.forgetSums(session.state);
+      CopyDigest anew = table.beginDigest(session.state, List.of());
+      read(session, anew, later -> sessions.finish(session, later), turn);
     } else {
-      if (mask != 0) {
-        table.doubtSums(session.state, session.writesBefore);
-      }
       sessions.finish(session, turn);
     }
+  }
+
+  /// If buckets differed and fetching them changed nothing here, the disk may have silently lost
+  /// something. At the end of a move, the copy is read anyway.
+  private boolean areSumsInDoubt(SyncSession session) {
+    return !session.hasReadAll
+        && !session.state.set.isMoving()
+        && table.writes(session.state) == session.writesBefore;
   }
 
   private void fetch(SyncSession session, Fetching step, StabilizationTurn turn) {
@@ -289,20 +342,21 @@ public final class SyncClient {
     Peer source = directory.peer(session.source);
     long epoch = state.set.epoch();
     switch (session.step) {
-      case Comparing(BucketSums sums) -> turn.send(source, question(session, sums));
-      case Fetching(long mask, Optional<Key> after) ->
-          turn.send(source, new Fetch(session.number, state.partition, epoch, mask, after));
+      case Comparing step -> turn.send(source, question(session, step));
+      case Fetching(long mask, Optional<Key> after, List<Key> keys) ->
+          turn.send(source, new Fetch(session.number, state.partition, epoch, mask, after, keys));
       case Reading _, Installing _ ->
           Check.that(false, "a session that reads or installs asks no question");
     }
     wakeForRepeat(session, turn);
   }
 
-  private Compare question(SyncSession session, BucketSums sums) {
+  private Compare question(SyncSession session, Comparing step) {
     int partition = session.state.partition;
     long epoch = session.state.set.epoch();
     Ballot floor = local.floor(partition);
-    return new Compare(session.number, partition, epoch, settings.run(), sums, floor);
+    return new Compare(
+        session.number, partition, epoch, settings.run(), step.sums(), floor, step.without());
   }
 
   private void wakeForRepeat(SyncSession session, StabilizationTurn turn) {

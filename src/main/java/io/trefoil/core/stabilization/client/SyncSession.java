@@ -3,24 +3,33 @@ package io.trefoil.core.stabilization.client;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.pacing.WorkKind;
-import io.trefoil.core.stabilization.copy.CopyDigest;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// One comparison of a local copy with a source's, and the copying of what is missing.
 final class SyncSession {
 
-  final long number;
+  /// That of its present comparison, so that no late answer to an earlier one counts.
+  long number;
+
   final SyncState state;
   final NodeId source;
   final WorkKind kind;
+  final Difference difference = new Difference();
   Step step;
   final long begunNanos;
   long sinceNanos;
   int repeats;
+
+  /// The source's run at its first answer; 0 before.
   long sourceRun;
+
+  /// Whether it has read the whole copy.
+  boolean hasReadAll;
 
   /// How many writes of the copy had begun before this session.
   final long writesBefore;
@@ -32,22 +41,23 @@ final class SyncSession {
   sealed interface Step {
 
     /// The local copy is being read.
-    record Reading(CopyDigest digest) implements Step {}
+    record Reading() implements Step {}
 
     /// The source was asked for its sums.
-    record Comparing(BucketSums sums) implements Step {}
+    record Comparing(BucketSums sums, List<Key> without) implements Step {}
 
     /// The source was asked for a page, or will be when the budget allows it.
     ///
     /// @param mask the buckets that differ
     /// @param after the page begins behind this key
-    record Fetching(long mask, Optional<Key> after) implements Step {}
+    /// @param keys if there are any, only these are fetched
+    record Fetching(long mask, Optional<Key> after, List<Key> keys) implements Step {}
 
     /// The received registers are being made durable.
     ///
     /// @param ticket the number under which their durability is reported
-    /// @param next the key behind which the next page begins; empty if this was the last page
-    record Installing(long ticket, long mask, Optional<Key> next) implements Step {}
+    /// @param then what the session does next
+    record Installing(long ticket, Consumer<StabilizationTurn> then) implements Step {}
   }
 
   SyncSession(
@@ -55,10 +65,10 @@ final class SyncSession {
       SyncState state,
       NodeId source,
       WorkKind kind,
-      CopyDigest none,
+      long writesBefore,
       long begunNanos) {
-    this.step = new Step.Reading(none);
-    this.writesBefore = none.writes();
+    this.step = new Step.Reading();
+    this.writesBefore = writesBefore;
     this.begunNanos = begunNanos;
     this.number = number;
     this.state = state;
@@ -75,6 +85,6 @@ final class SyncSession {
 
   /// Whether the session waits for that ticket.
   boolean isInstalling(long ticket) {
-    return step instanceof Step.Installing(long own, _, _) && own == ticket;
+    return step instanceof Step.Installing(long own, _) && own == ticket;
   }
 }

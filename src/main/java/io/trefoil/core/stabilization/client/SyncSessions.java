@@ -83,6 +83,14 @@ public final class SyncSessions {
     return ++numbers;
   }
 
+  /// Gives a session a new number.
+  void renumber(SyncSession session, StabilizationTurn turn) {
+    turn.cancel(new RepeatDue(session.number));
+    open.remove(session.number);
+    session.number = number();
+    open.put(session.number, session);
+  }
+
   /// An open session.
   Optional<SyncSession> find(long number) {
     return Optional.ofNullable(open.get(number));
@@ -184,8 +192,7 @@ public final class SyncSessions {
       return Optional.empty();
     }
     SyncSession session =
-        new SyncSession(
-            number(), state, source.get(), kind, table.beginDigest(state), turn.nanos());
+        new SyncSession(number(), state, source.get(), kind, table.writes(state), turn.nanos());
     open.put(session.number, session);
     state.compared(session.source, turn.nanos());
     local.copying(state.partition, true);

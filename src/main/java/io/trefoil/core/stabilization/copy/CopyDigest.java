@@ -1,32 +1,97 @@
 package io.trefoil.core.stabilization.copy;
 
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.ring.Token;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
-/// A summary of the part of a copy that was read so far.
+/// Finds the sums that a copy had at one moment, without some of its keys, while writes go on. If
+/// the copy's sums are kept, only these keys are read. Otherwise all of it is.
 ///
-/// @param sums the sums of its registers
-/// @param keys the number of registers that hold a value
-/// @param bytes approximately how many bytes these take
-/// @param writes how many writes of the copy had begun before the reading
-public record CopyDigest(BucketSums sums, long keys, long bytes, long writes) {
+/// A scan shows every write that began before that moment, so the result is durable. It may or may
+/// not show a later write. So a key that is written before the scan has passed it is taken with the
+/// state that this write replaces, and is skipped when the scan comes to it.
+public final class CopyDigest {
 
-  /// This digest with some more registers.
-  ///
-  /// @param epoch the voters' epoch
-  CopyDigest plus(List<StoredRegister> registers, long epoch) {
-    List<StoredRegister> copied = new ArrayList<>(registers.size());
-    long moreKeys = keys;
-    long moreBytes = bytes;
+  final int partition;
+  private final long epoch;
+  private final boolean isWhole;
+
+  /// Sums, keys with a value, and their bytes after all writes so far, if all of the copy is read.
+  final long[] latest = new long[BucketSums.BUCKETS];
+
+  long keys;
+  long bytes;
+
+  private final long[] sums;
+  private final SortedSet<Key> without;
+  private final Set<Key> written = new LinkedHashSet<>();
+  private Optional<Key> passed = Optional.empty();
+
+  CopyDigest(int partition, long epoch, Optional<BucketSums> kept, List<Key> without) {
+    this.partition = partition;
+    this.epoch = epoch;
+    this.isWhole = kept.isEmpty();
+    this.sums = kept.orElse(BucketSums.EMPTY).toArray();
+    this.without = new TreeSet<>(without);
+  }
+
+  /// Whether all of the copy is read.
+  public boolean isWhole() {
+    return isWhole;
+  }
+
+  /// What is still to be read.
+  public Selection.InPartition rest() {
+    return isWhole
+        ? new Selection.OfPartition(partition, passed)
+        : Selection.OfKeys.behind(partition, without, passed);
+  }
+
+  /// The result, once the last part is read.
+  public BucketSums sums() {
+    return BucketSums.of(sums);
+  }
+
+  void read(List<StoredRegister> registers) {
     for (StoredRegister stored : registers) {
-      copied.add(stored.copiedIn(epoch));
-      if (stored.register().record().filter(record -> record.value().isPresent()).isPresent()) {
-        moreKeys++;
-        moreBytes += stored.bytes();
+      if (!written.contains(stored.key())) {
+        take(stored.key(), stored.register());
       }
     }
-    return new CopyDigest(sums.plus(copied), moreKeys, moreBytes, writes);
+    passed = PartitionScanner.lastKey(registers);
+  }
+
+  void writeBegan(Key key, Register before, Register after) {
+    if (passed.filter(last -> key.compareTo(last) <= 0).isEmpty() && written.add(key)) {
+      take(key, before);
+    }
+    addToLatest(key, before, -1);
+    addToLatest(key, after, 1);
+  }
+
+  private void take(Key key, Register register) {
+    int times = (isWhole ? 1 : 0) - (without.contains(key) ? 1 : 0);
+    sums[BucketSums.bucket(key)] += times * addToLatest(key, register, 1);
+  }
+
+  /// @return the hash of the register
+  private long addToLatest(Key key, Register register, int times) {
+    long token = Token.of(key);
+    long hash = BucketSums.hash(token, register.copiedIn(epoch));
+    latest[BucketSums.bucket(token)] += times * hash;
+    if (register.record().filter(record -> record.value().isPresent()).isPresent()) {
+      keys += times;
+      bytes += times * new StoredRegister(key, register).bytes();
+    }
+    return hash;
   }
 }

@@ -6,11 +6,13 @@ import io.trefoil.core.model.table.ByPartition;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.ring.Token;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// The sums of this node's copies. They are read from disk once, and then follow every write, so
 /// that a comparison need not read the copy again (decision 0044). They are forgotten when the
-/// voters change, and at each scrub.
+/// voters change, and at each scrub. A clean stop saves them (decision 0077).
 public final class KeptSums implements LocalCopies.WriteListener {
 
   private static final long[] UNKNOWN = {};
@@ -26,15 +28,21 @@ public final class KeptSums implements LocalCopies.WriteListener {
 
     long begunWrites;
     long durableWrites;
+
+    /// Those that are being read.
+    final List<CopyDigest> digests = new ArrayList<>(0);
   }
 
   /// The sums of a copy. Empty if they are not known, or while a write of that copy is not durable:
   /// other nodes must not rely on what a crash can undo (!).
   public Optional<BucketSums> find(int partition) {
     Copy copy = of(partition);
-    return copy.sums != UNKNOWN && copy.durableWrites == copy.begunWrites
-        ? Optional.of(BucketSums.of(copy.sums))
-        : Optional.empty();
+    return copy.durableWrites == copy.begunWrites ? latest(partition) : Optional.empty();
+  }
+
+  /// The sums that a copy has once all its writes are durable; empty if they are not known.
+  Optional<BucketSums> latest(int partition) {
+    return Optional.of(of(partition).sums).filter(sums -> sums != UNKNOWN).map(BucketSums::of);
   }
 
   /// How many writes of a copy have begun in this run.
@@ -42,16 +50,42 @@ public final class KeptSums implements LocalCopies.WriteListener {
     return of(partition).begunWrites;
   }
 
-  /// Keeps sums that were read from disk, unless the copy was written meanwhile. The disk may or
-  /// may not have shown such a write.
-  ///
-  /// @param writes the result of [#writes] when the reading began
-  public void keep(int partition, long epoch, long writes, BucketSums sums) {
+  /// Keeps the sums that a copy had when this run began, unless it was written since.
+  void startWith(int partition, long epoch, BucketSums sums) {
     Copy copy = of(partition);
-    if (copy.begunWrites == writes) {
+    if (copy.begunWrites == 0) {
       copy.sums = sums.toArray();
       copy.epoch = epoch;
     }
+  }
+
+  /// Forgets what is of another epoch of the voters.
+  void enter(int partition, long epoch) {
+    Copy copy = of(partition);
+    if (copy.epoch != epoch) {
+      copy.epoch = epoch;
+      copy.digests.clear();
+      forget(partition);
+    }
+  }
+
+  /// Begins to find the sums that a copy has now, without some keys.
+  CopyDigest begin(int partition, List<Key> without) {
+    var digest = new CopyDigest(partition, of(partition).epoch, latest(partition), without);
+    of(partition).digests.add(digest);
+    return digest;
+  }
+
+  /// The last part for a digest was read.
+  ///
+  /// @return whether it has read the whole copy, whose sums are kept from now on
+  boolean end(CopyDigest digest) {
+    Copy copy = of(digest.partition);
+    boolean isKept = copy.digests.remove(digest) && digest.isWhole();
+    if (isKept) {
+      copy.sums = digest.latest;
+    }
+    return isKept;
   }
 
   /// Forgets the sums of a copy, so that its next comparison reads the disk.
@@ -63,6 +97,9 @@ public final class KeptSums implements LocalCopies.WriteListener {
   public void writeBegan(int partition, Key key, Register before, Register after) {
     Copy copy = of(partition);
     copy.begunWrites++;
+    for (CopyDigest digest : copy.digests) {
+      digest.writeBegan(key, before, after);
+    }
     if (copy.sums != UNKNOWN) {
       long token = Token.of(key);
       copy.sums[BucketSums.bucket(token)] +=

@@ -45,7 +45,7 @@ public final class PartitionScanner {
   }
 
   /// Reads the first part of a selection.
-  public void read(Selection.OfPartition selection, Listener listener, StabilizationTurn turn) {
+  public void read(Selection.InPartition selection, Listener listener, StabilizationTurn turn) {
     long ticket = ticket();
     readings.put(ticket, new Reading(selection.partition(), listener));
     turn.scan(ticket, selection, partBytes);

@@ -2,12 +2,14 @@ package io.trefoil.core.stabilization.copy;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.CopyReport;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalCopies;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import io.trefoil.core.stabilization.protocol.SavedCopies;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -19,6 +21,9 @@ import java.util.Set;
 
 /// The sync states of all partitions that this node votes for.
 public final class SyncTable {
+
+  /// How many suspects are saved. They take memory during all of the next run.
+  private static final int MOST_SAVED_KEYS = 65_536;
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -56,34 +61,51 @@ public final class SyncTable {
     return kept.find(state.partition);
   }
 
-  /// The digest of a copy whose reading begins now.
-  public CopyDigest beginDigest(SyncState state) {
-    return new CopyDigest(BucketSums.EMPTY, 0, 0, kept.writes(state.partition));
+  /// Begins to find the sums that a copy has now, without some keys.
+  public CopyDigest beginDigest(SyncState state, List<Key> without) {
+    return kept.begin(state.partition, without);
   }
 
-  /// Takes the next part of a copy that is read from end to end.
+  /// Takes the next part of what a digest needs.
   ///
   /// @param last whether it is the last part
-  /// @return the digest with that part
-  public CopyDigest addToDigest(
-      SyncState state, CopyDigest before, List<StoredRegister> registers, boolean last) {
-    CopyDigest digest = before.plus(registers, state.set.epoch());
-    local.read(state.partition, registers);
-    if (last) {
-      local.counted(state.partition, digest.keys(), digest.bytes());
-      kept.keep(state.partition, state.set.epoch(), digest.writes(), digest.sums());
+  public void addToDigest(CopyDigest digest, List<StoredRegister> registers, boolean last) {
+    digest.read(registers);
+    local.read(digest.partition, registers);
+    if (last && kept.end(digest)) {
+      local.counted(digest.partition, digest.keys, digest.bytes);
     }
-    return digest;
   }
 
-  /// A copy differed from another one, which has been fetched. If that changed nothing here, the
-  /// kept sums may be wrong, because the disk has silently lost something. They are read again.
-  ///
-  /// @param writesBefore as in [CopyDigest], from before the comparison
-  public void doubtSums(SyncState state, long writesBefore) {
-    if (kept.writes(state.partition) == writesBefore) {
-      forgetSums(state);
+  /// How many writes of a copy have begun in this run.
+  public long writes(SyncState state) {
+    return kept.writes(state.partition);
+  }
+
+  /// What is known of the copies once all writes so far are durable.
+  public List<SavedCopies.Copy> save() {
+    List<SavedCopies.Copy> saved = new ArrayList<>();
+    int room = MOST_SAVED_KEYS;
+    for (SyncState state : copies.values()) {
+      int partition = state.partition;
+      Optional<BucketSums> sums = kept.latest(partition);
+      if (sums.isPresent()) {
+        List<Key> suspects = local.suspects(partition).stream().limit(room).toList();
+        room -= suspects.size();
+        long keys = local.keys(partition);
+        saved.add(
+            new SavedCopies.Copy(
+                partition, state.set.epoch(), sums.get(), keys, local.bytes(partition), suspects));
+      }
     }
+    return saved;
+  }
+
+  /// Takes over what the last run knew of a copy. To be called before the first write.
+  public void restore(SavedCopies.Copy saved) {
+    kept.startWith(saved.partition(), saved.epoch(), saved.sums());
+    local.counted(saved.partition(), saved.keys(), saved.bytes());
+    local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
   }
 
   /// Has a copy read from disk for its next comparison.
@@ -126,7 +148,7 @@ public final class SyncTable {
         changed.add(partition);
         find(partition).filter(this::wasComplete).ifPresent(this::remember);
         copies.remove(partition);
-        kept.forget(partition);
+        kept.enter(partition, epoch.orElse(0L));
         voted.set(partition, set.isPresent());
         int number = partition;
         set.ifPresent(voters -> copies.put(number, copy(number, voters)));
@@ -223,7 +245,7 @@ public final class SyncTable {
 
   private SyncState copy(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
-      kept.keep(partition, voters.epoch(), 0, BucketSums.EMPTY);
+      kept.startWith(partition, voters.epoch(), BucketSums.EMPTY);
       return SyncState.ofFounder(partition, voters, self, unfinished);
     }
     boolean trusted = !rules.contains(Rule.CATCH_UP_FIRST) && voters.old().contains(self);

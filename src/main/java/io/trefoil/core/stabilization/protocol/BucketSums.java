@@ -44,6 +44,11 @@ public final class BucketSums {
     return bucket(Token.of(key));
   }
 
+  /// Whether a key is in one of some buckets, of which each has one bit.
+  public static boolean isIn(long mask, Key key) {
+    return (mask >>> bucket(key) & 1) == 1;
+  }
+
   /// These sums with some more registers.
   public BucketSums plus(List<StoredRegister> registers) {
     long[] more = sums.clone();

@@ -11,7 +11,10 @@ import java.util.Optional;
 /// between questions.
 public sealed interface StabilizationMessage {
 
-  /// The number of the client's session, never repeated, not even after a restart.
+  /// How many keys a message names at most.
+  int MOST_KEYS = 1_024;
+
+  /// The number of the client's comparison, never repeated, not even after a restart.
   long number();
 
   /// Client to source: the client's sums; asks for the source's.
@@ -19,21 +22,32 @@ public sealed interface StabilizationMessage {
   /// @param epoch the client's epoch of the partition
   /// @param run the client's run
   /// @param floor the client's floor for the partition
-  record Compare(long number, int partition, long epoch, long run, BucketSums sums, Ballot floor)
+  /// @param without the keys that both leave out of their sums
+  record Compare(
+      long number,
+      int partition,
+      long epoch,
+      long run,
+      BucketSums sums,
+      Ballot floor,
+      List<Key> without)
       implements StabilizationMessage {}
 
   /// Source to client: the source's sums.
   ///
   /// @param run the source's run
   /// @param floor the source's floor for the partition
-  record Compared(long number, long run, BucketSums sums, Ballot floor)
+  /// @param suspects keys that may be the reason why the sums differ
+  record Compared(long number, long run, BucketSums sums, Ballot floor, List<Key> suspects)
       implements StabilizationMessage {}
 
   /// Client to source: asks for the registers in some buckets.
   ///
   /// @param mask bit i stands for bucket i
   /// @param after the answer begins behind this key; empty for the first page
-  record Fetch(long number, int partition, long epoch, long mask, Optional<Key> after)
+  /// @param keys if there are any, only these are asked for
+  record Fetch(
+      long number, int partition, long epoch, long mask, Optional<Key> after, List<Key> keys)
       implements StabilizationMessage {}
 
   /// Source to client: a page of the registers in these buckets.

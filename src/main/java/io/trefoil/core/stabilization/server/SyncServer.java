@@ -76,8 +76,7 @@ public final class SyncServer {
   /// The progress of summing up a copy.
   ///
   /// @param sinceNanos when it began
-  /// @param after the key behind which it goes on
-  private record Summing(CopyDigest digest, long sinceNanos, Optional<Key> after) {}
+  private record Summing(CopyDigest digest, long sinceNanos) {}
 
   public SyncServer(
       StabilizationSettings settings,
@@ -120,7 +119,7 @@ public final class SyncServer {
   private boolean answerFromMemory(Question question, Compare compare, StabilizationTurn turn) {
     SyncState state = question.state();
     Optional<BucketSums> known =
-        isCurrent(state) && !local.isDamaged(state.partition)
+        isCurrent(state) && !local.isDamaged(state.partition) && compare.without().isEmpty()
             ? table.sumsOf(state)
             : Optional.empty();
     known.ifPresent(sums -> answerWithSums(question, compare, sums, turn.nanos(), turn));
@@ -175,11 +174,15 @@ public final class SyncServer {
         continue;
       }
       next.remove();
+      if (!isCurrent(question.state())) {
+        answer(question, new EpochMismatch(question.message().number(), 0), turn);
+        continue;
+      }
       switch (question.message()) {
         case Compare compare -> {
           if (!answerFromMemory(question, compare, turn)) {
-            CopyDigest none = table.beginDigest(question.state());
-            sum(question, compare, new Summing(none, turn.nanos(), Optional.empty()), turn);
+            CopyDigest none = table.beginDigest(question.state(), compare.without());
+            sum(question, compare, new Summing(none, turn.nanos()), turn);
           }
         }
         case Fetch fetch -> sendPage(question, fetch, turn);
@@ -190,29 +193,28 @@ public final class SyncServer {
   }
 
   /// Sums up the rest of the copy and answers.
-  private void sum(Question question, Compare compare, Summing before, StabilizationTurn turn) {
+  private void sum(Question question, Compare compare, Summing summing, StabilizationTurn turn) {
     read(
         question,
-        new Selection.OfPartition(compare.partition(), before.after()),
+        summing.digest().rest(),
         (registers, last, later) -> {
-          CopyDigest digest = table.addToDigest(question.state(), before.digest(), registers, last);
+          table.addToDigest(summing.digest(), registers, last);
           if (last) {
-            answerWithSums(question, compare, digest.sums(), before.sinceNanos(), later);
+            answerWithSums(question, compare, summing.digest().sums(), summing.sinceNanos(), later);
             working.remove(question);
           } else {
-            Optional<Key> after = PartitionScanner.lastKey(registers);
-            sum(question, compare, new Summing(digest, before.sinceNanos(), after), later);
+            sum(question, compare, summing, later);
           }
         },
         turn);
   }
 
-  /// Reads a page of the requested buckets, and answers.
+  /// Reads a page of the requested buckets or keys, and answers.
   private void sendPage(Question question, Fetch fetch, StabilizationTurn turn) {
     int partition = fetch.partition();
     read(
         question,
-        new Selection.OfPartition(partition, fetch.after(), key -> isWanted(key, fetch.mask())),
+        wanted(fetch),
         (registers, last, later) -> {
           var entries = registers.stream().map(stored -> stored.copiedIn(fetch.epoch())).toList();
           Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
@@ -222,8 +224,20 @@ public final class SyncServer {
         turn);
   }
 
-  private static boolean isWanted(Key key, long mask) {
-    return (mask >>> BucketSums.bucket(key) & 1) == 1;
+  private static Selection.InPartition wanted(Fetch fetch) {
+    return fetch.keys().isEmpty()
+        ? new Selection.OfPartition(
+            fetch.partition(), fetch.after(), key -> BucketSums.isIn(fetch.mask(), key))
+        : Selection.OfKeys.behind(fetch.partition(), fetch.keys(), fetch.after());
+  }
+
+  private List<Key> suspects(SyncState state, long mask) {
+    return mask == 0 || state.set.isMoving()
+        ? List.of()
+        : local.suspects(state.partition).stream()
+            .filter(key -> BucketSums.isIn(mask, key))
+            .limit(StabilizationMessage.MOST_KEYS)
+            .toList();
   }
 
   /// Answers with this node's sums, and uses the client's sums for this node's own state. If both
@@ -236,8 +250,11 @@ public final class SyncServer {
     SyncState state = question.state();
     NodeId client = question.from().id();
     Ballot floor = local.floor(state.partition);
-    turn.send(question.from(), new Compared(compare.number(), settings.run(), own, floor));
-    if (!own.equals(compare.sums())) {
+    long mask = own.differing(compare.sums());
+    turn.send(
+        question.from(),
+        new Compared(compare.number(), settings.run(), own, floor, suspects(state, mask)));
+    if (mask != 0 || !compare.without().isEmpty()) {
       if (!wasComparedRecently(state, client, turn)) {
         state.markOutOfSync(client);
       }
@@ -265,7 +282,7 @@ public final class SyncServer {
   /// Reads the next part, unless the voters have changed meanwhile, because then the copy may be
   /// erased.
   private void read(
-      Question question, Selection.OfPartition selection, Part part, StabilizationTurn turn) {
+      Question question, Selection.InPartition selection, Part part, StabilizationTurn turn) {
     SyncState state = question.state();
     PartitionScanner.Listener listener =
         new PartitionScanner.Listener() {

@@ -9,11 +9,26 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PendingKeysTest {
 
-  private final PendingKeys pending = new PendingKeys(4 * PendingKeys.ENTRY_BYTES, 100);
+  private final PendingKeys pending = new PendingKeys(8 * PendingKeys.ENTRY_BYTES, 100);
+
+  @Test
+  void suspectsAreBoundedAndGoWhenTheirPartitionIsSettled() {
+    List<Key> keys =
+        Stream.of("a", "b", "c", "d").map(each -> new Key("€" + each.repeat(300))).toList();
+    keys.forEach(key -> pending.suspect(7, key, 5));
+    pending.settle(7, 4);
+    assertEquals(keys.subList(0, 3), List.copyOf(pending.suspects(7)));
+
+    pending.settle(7, 5);
+    pending.suspect(7, keys.getLast(), 6);
+    assertEquals(Set.of(keys.getLast()), pending.suspects(7));
+  }
 
   @Test
   void aPartitionSettlesUpToATimeAndTheOthersStay() {

@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.RegisterTable;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.stabilization.protocol.BucketSums;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -25,7 +29,8 @@ class KeptSumsTest {
   void theyStayEqualToThoseOfTheDisk() {
     SplittableRandom random = new SplittableRandom(1);
     write("before", value(1, 1, 10));
-    kept.keep(0, EPOCH, kept.writes(0), read());
+    kept.enter(0, EPOCH);
+    finish(kept.begin(0, List.of()), () -> {});
     for (int draw = 2; draw < 2_000; draw++) {
       String key = "k" + random.nextInt(50);
       long epoch = 1 + random.nextInt(2);
@@ -44,18 +49,52 @@ class KeptSumsTest {
   }
 
   @Test
-  void aReadingDuringAWriteIsNotKept() {
-    long writes = kept.writes(0);
-    BucketSums sums = read();
-    write("a", value(1, 1, 10));
-    kept.keep(0, EPOCH, writes, sums);
+  void aDigestIsOfItsBeginningWhateverIsWrittenMeanwhile() {
+    SplittableRandom random = new SplittableRandom(1);
+    Runnable anyWrite =
+        () ->
+            write(
+                "k" + random.nextInt(9),
+                random.nextInt(3) == 0 ? Register.EMPTY : value(1, random.nextInt(1, 999), 10));
+    kept.enter(0, EPOCH);
+    for (int round = 0; round < 500; round++) {
+      if (random.nextBoolean()) {
+        kept.forget(0);
+      }
+      List<Key> without = List.of(new Key("k2"), new Key("k" + random.nextInt(9)));
+      BucketSums before = read(without);
+      CopyDigest digest = kept.begin(0, without);
+      finish(digest, anyWrite);
+      assertEquals(before, digest.sums());
+      assertEquals(Optional.of(read()), kept.find(0));
+    }
+  }
 
+  @Test
+  void aDigestOfAnEarlierEpochIsNotKept() {
+    CopyDigest digest = kept.begin(0, List.of());
+    kept.enter(0, EPOCH);
+    finish(digest, () -> {});
     assertEquals(Optional.empty(), kept.find(0));
+  }
+
+  /// Reads one register at a time. Each part shows one write, and misses another.
+  private void finish(CopyDigest digest, Runnable write) {
+    ScanPage page;
+    do {
+      write.run();
+      var table = new RegisterTable();
+      disk.forEach((key, register) -> table.put(0, key, register));
+      page = table.page(digest.rest(), Set.of(), 1);
+      write.run();
+      digest.read(page.registers());
+    } while (!page.last());
+    kept.end(digest);
   }
 
   @Test
   void theyCanBeForgotten() {
-    kept.keep(0, EPOCH, 0, read());
+    kept.startWith(0, EPOCH, read());
     assertEquals(Optional.of(read()), kept.find(0));
     kept.forget(0);
 
@@ -66,12 +105,18 @@ class KeptSumsTest {
     Key key = new Key(text);
     kept.writeBegan(0, key, disk.getOrDefault(key, Register.EMPTY), register);
     disk.put(key, register);
+    disk.remove(key, Register.EMPTY);
     kept.writeEnded(0);
   }
 
   private BucketSums read() {
+    return read(List.of());
+  }
+
+  private BucketSums read(List<Key> without) {
     return BucketSums.EMPTY.plus(
         disk.entrySet().stream()
+            .filter(row -> !without.contains(row.getKey()))
             .map(row -> new StoredRegister(row.getKey(), row.getValue().copiedIn(EPOCH)))
             .toList());
   }
