@@ -341,8 +341,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   private void told(Notice notice, MapTurn turn) {
     if (notice instanceof Notice.SeedsResolved(var seeds)) {
       puller.resolved(seeds.stream().filter(seed -> !seed.equals(me.address())).toList());
-    }
-    if (notice instanceof Notice.Started) {
+    } else if (notice instanceof Notice.Started) {
       councilClient.started(map, turn);
     }
     switch (notice) {

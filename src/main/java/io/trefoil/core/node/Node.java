@@ -246,11 +246,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
     handleOwnMessages(turn);
     if (input instanceof Input.Told(Notice.Stopped _)) {
-      // No write may follow this one (!).
-      isStopped = true;
-      out.emit(
-          new Effect.Persist<>(
-              TicketOwner.STABILIZATION.outer(0), new Write.AtStop(stabilizer.save())));
+      isStopped = true; // No write may follow this one (!).
+      Write saved = new Write.AtStop(stabilizer.save());
+      out.emit(new Effect.Persist<>(TicketOwner.STABILIZATION.outer(0), saved));
     }
   }
 
