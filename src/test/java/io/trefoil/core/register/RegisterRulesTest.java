@@ -208,6 +208,7 @@ class RegisterRulesTest extends RegisterScript {
   @RuleTest(Rule.PREPARE_BEFORE_EXPIRING)
   void aProposerWhoseClockJumpsAheadEndsNoValue() {
     write(put("a").expiringAfter(600_000), 0, 1, 2);
+    network.run(1_100); // The sweep rests after its first round, so the read comes before it.
     setClocks(3_600_000, 0);
     ask(GET, 0, 1, 2);
     assertEquals("a", read(1, 2));
