@@ -110,14 +110,14 @@ persistence:
     whenDeleted: Retain
     whenScaled: Retain
 
-# -- CPU and memory of each pod. A third to a half of the memory limit is heap. RocksDB, its caches and the
-# system's cache need the rest.
+# -- CPU and memory of each pod. The node shares out the memory limit, which must be at least 384Mi.
+# It fills its cache, so request as much as the limit. Below 1Gi, leave 100Mi to the preStop hook: settings.memory.
 resources:
   requests: {cpu: 500m, memory: 1Gi}
-  limits: {memory: 2Gi}
+  limits: {memory: 1Gi}
 
 # -- JVM flags (JAVA_TOOL_OPTIONS). They replace the image's own flags; an image made by Dockerfile.aot has some.
-# The native executable ignores them: its heap is half of the memory limit.
+# The native executable ignores them.
 javaOptions: ""
 # -- More arguments of `trefoil serve`, for example ["-Dquarkus.log.level=DEBUG"].
 extraArgs: []

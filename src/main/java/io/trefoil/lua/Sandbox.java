@@ -21,6 +21,9 @@ import java.util.function.Supplier;
 ///   A script that catches this error gets it again with its next instruction.
 public final class Sandbox {
 
+  /// How many bytes a script may allocate.
+  public static final int MOST_BYTES = LuaHeap.MOST_BYTES;
+
   /// The longest script. The compiler cannot be interrupted, and its time can grow with the square.
   public static final int MOST_SOURCE_BYTES = 16 * 1024;
 

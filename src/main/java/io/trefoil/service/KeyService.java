@@ -15,6 +15,7 @@ import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /// The only way from a client's protocol to the keys. Each method checks the caller's rights on the
 /// parsed operation, applies the limits, and then asks the node.
@@ -92,7 +94,8 @@ public class KeyService {
   @Produces
   @Singleton
   static ClientMemory memoryOfThisProcess() {
-    return ClientMemory.of(Runtime.getRuntime().maxMemory(), System::nanoTime);
+    return ClientMemory.of(
+        MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heap(), System::nanoTime);
   }
 
   /// Gives a request memory for its body, until its work has ended.

@@ -7,4 +7,14 @@ import java.nio.file.Path;
 /// @param directory the data directory; created if it is missing
 /// @param cluster the cluster's name; the data directory of another cluster is refused
 /// @param reserveBytes how much of the disk must stay free; 0 for no reserve
-public record StoreSettings(Path directory, String cluster, long reserveBytes) {}
+/// @param memoryBytes for its cache and its write buffers together
+public record StoreSettings(Path directory, String cluster, long reserveBytes, long memoryBytes) {
+
+  /// The memory of a store that a tool opens, not a node.
+  public static final long TOOL_BYTES = 80L << 20;
+
+  /// The settings for a tool.
+  public StoreSettings(Path directory, String cluster, long reserveBytes) {
+    this(directory, cluster, reserveBytes, TOOL_BYTES);
+  }
+}

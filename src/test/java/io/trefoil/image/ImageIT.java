@@ -74,8 +74,8 @@ class ImageIT {
   }
 
   @Test
-  void halfOfTheMemoryIsHeapAndARunWithoutEnoughOfItEnds() throws IOException {
-    assertTrue(image.texts("Entrypoint").contains("-XX:MaxRAMPercentage=50"));
+  void theNodeSizesItsHeapAndARunWithoutEnoughOfItEnds() throws IOException {
+    assertFalse(image.texts("Entrypoint").toString().matches(".*(MaxRAM|-Xm).*"));
     assertTrue(image.texts("Entrypoint").contains("-XX:Flags=java.flags"));
     List<String> flags = Files.readAllLines(image.root().resolve("work/java.flags"));
     assertTrue(flags.contains("+ExitOnOutOfMemoryError"));
@@ -116,6 +116,7 @@ class ImageIT {
     try (Container node = serve(List.of())) {
       node.stop();
       assertEquals(ENDED_BY_SIGTERM, node.exitCode(), node.log());
+      assertTrue(node.log().contains("Memory: 512 MiB"), node.log());
       assertTrue(node.log().contains("Sockets are served by NIO"), node.log());
       assertTrue(node.log().contains("trefoil stopped in"), node.log());
       assertTrue(Files.isDirectory(data.resolve("store")));

@@ -51,6 +51,22 @@ class PackagedIT {
   }
 
   @Test
+  void tooLittleMemoryStopsTheStart() throws Exception {
+    assertEquals(1, run(serve("-Dtrefoil.memory=100M")));
+    assertEquals("trefoil: trefoil.memory is 100 MiB; a node needs at least 384 MiB.\n", err());
+  }
+
+  /// The line would go on if the heap were not that of the plan.
+  @Test
+  void theHeapFollowsASettingInAFile() throws Exception {
+    Path config = Files.createDirectory(folder.resolve("config"));
+    Files.writeString(config.resolve("application.properties"), "trefoil.memory=700M");
+    runIn("cd '" + folder + "'; exec \"$@\"", "serve", "--http-port=0", "--data=/dev/null/none");
+    assertTrue(
+        Pattern.compile("Memory: 700 MiB: .* store \\d+\n").matcher(out()).find(), out() + err());
+  }
+
+  @Test
   void aMisspeltVariableStopsTheStart() throws Exception {
     var shell = "TREFOIL_LEESE=3s exec \"$@\"";
     assertEquals(1, runIn(shell, serve("-Dtrefoil.storage.engine=memory")));

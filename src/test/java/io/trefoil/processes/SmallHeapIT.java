@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node with 256 MiB of heap, whose clients read more than that at once.
+/// A node with the default heap, whose clients read more than that at once.
 @Timeout(900)
 class SmallHeapIT {
 

@@ -23,6 +23,7 @@ import io.trefoil.runtime.host.NodeServices;
 import io.trefoil.runtime.host.NodeVerticle;
 import io.trefoil.runtime.settings.FixedSettings;
 import io.trefoil.runtime.settings.LiveSetting;
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.NodeConfiguration;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.storage.SyncPolicy;
@@ -197,7 +198,8 @@ public final class TestCluster implements AutoCloseable {
         SyncPolicy.ALWAYS,
         false,
         true,
-        1 + List.copyOf(peers.keySet()).indexOf(name) % 2);
+        1 + List.copyOf(peers.keySet()).indexOf(name) % 2,
+        MemoryPlan.of(512 << 20, false, false));
   }
 
   @Override

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A budget of 100 bytes, of which one client may have 75.
@@ -24,6 +26,20 @@ class BudgetTest {
     Budget.Hold hold = budget.take(client, bytes);
     hold.evictable(() -> evicted.add(client + bytes));
     return hold;
+  }
+
+  @Test
+  void theBudgetsOfEveryPlanLeaveAnEighthOfItsHeap() {
+    for (long total = 384 << 20; total < 1L << 40; total += total / 3) {
+      MemoryPlan plan = MemoryPlan.of(total, false, false);
+      ClientMemory all = ClientMemory.of(plan.heap(), () -> 0);
+      long clients =
+          Stream.of(all.uploads(), all.reads(), all.answers(), all.files(), all.pipelines())
+              .mapToLong(Budget::capacity)
+              .sum();
+      assertTrue(
+          clients + plan.registers().bytes() + plan.peers() <= plan.heap() / 8 * 7, plan::toString);
+    }
   }
 
   @Test

@@ -169,7 +169,7 @@ class DamagedFilesTest {
 
   private static void flush(Path used) throws Exception {
     try (DataDirectory directory = DataDirectory.open(used);
-        RocksDatabase files = RocksDatabase.open(directory);
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20);
         FlushOptions waiting = new FlushOptions()) {
       files.db().flush(waiting);
     }

@@ -3,6 +3,7 @@ package io.trefoil.api.memory;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.channel.Channel;
 import io.quarkus.runtime.configuration.MemorySize;
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.vertx.core.http.HttpServerOptions;
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -40,8 +41,10 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
   public synchronized void postInitializeServerChildChannel(Channel channel) {
     if (addresses == null) {
       int all = setting("quarkus.http.limits.max-connections", Integer.MAX_VALUE);
+      int heavy = MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heavyConnections();
       addresses =
-          new AddressLimit(all, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
+          new AddressLimit(
+              all, heavy, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
       options = optionsForHeads();
     }
     addresses.count(channel);

@@ -6,6 +6,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.files.FileErrors;
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.Replication;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,13 +100,6 @@ public final class LocalCommand implements Callable<Integer> {
   private boolean memory;
 
   @Option(
-      names = "--heap",
-      paramLabel = "SIZE",
-      defaultValue = "256m",
-      description = "The maximum heap size of each node. Default: ${DEFAULT-VALUE}.")
-  private String heap;
-
-  @Option(
       names = "--patience",
       paramLabel = "SECONDS",
       defaultValue = "60",
@@ -128,7 +122,7 @@ public final class LocalCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try {
       new LocalRun(console, output.json(), ClusterFile.defaultLink(System.getenv()))
-          .run(plan(), NodeCommandLine.ofThisProcess(heap), fresh, patience());
+          .run(plan(), NodeCommandLine.ofThisProcess(), fresh, patience());
       return ExitCode.OK.code();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
@@ -140,6 +134,8 @@ public final class LocalCommand implements Callable<Integer> {
   private LocalPlan plan() {
     OptionCheck.noSecret(settings);
     Map<String, String> all = new LinkedHashMap<>();
+    // In a container, each node would take all of its memory.
+    all.put(MemoryPlan.KEY, System.getenv().getOrDefault("TREFOIL_MEMORY", MemoryPlan.USUAL));
     if (memory) {
       all.put("trefoil.storage.engine", "memory");
     }

@@ -18,19 +18,9 @@ import java.util.stream.Collectors;
 public record NodeCommandLine(List<String> command, boolean hasFastAes) {
 
   /// Options for Java, in addition to those in [#FLAGS]. RocksDB needs native access, and protobuf
-  /// needs memory access. The serial collector uses the least memory with a small heap. An eighth
-  /// of the heap is for new objects: with more, a node is larger and its pauses are longer.
+  /// needs memory access.
   private static final List<String> JVM_FLAGS =
-      List.of(
-          "-XX:+UseSerialGC",
-          "-XX:NewRatio=7",
-          "--enable-native-access=ALL-UNNAMED",
-          "--sun-misc-unsafe-memory-access=allow");
-
-  /// Large pages save up to a tenth of the CPU time. Java knows them only on Linux, and would warn
-  /// where they are switched off.
-  private static final List<String> LINUX_FLAGS =
-      List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
+      List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
   /// The file next to the jar that has the options of Java for every node.
   private static final String FLAGS = "java.flags";
@@ -39,23 +29,17 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
 
   /// The command for the program that is running now.
   ///
-  /// @param heap the maximum heap size of each node, as for `-Xmx`
   /// @throws IllegalStateException if this program runs neither as an executable nor from its jar
-  public static NodeCommandLine ofThisProcess(String heap) {
+  public static NodeCommandLine ofThisProcess() {
     List<String> command = new ArrayList<>();
     boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
     if (isNative) {
       command.add(ProcessHandle.current().info().command().orElseThrow());
-      command.add("-Xmx" + heap);
     } else {
       Path jar = jar(System.getProperty("java.class.path"));
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.add("-Xmx" + heap);
       command.add("-XX:Flags=" + jar.resolveSibling(FLAGS));
       command.addAll(JVM_FLAGS);
-      if (System.getProperty("os.name").equals("Linux")) {
-        command.addAll(LINUX_FLAGS);
-      }
       Path cache = jar.resolveSibling(AOT_CACHE);
       if (Files.exists(cache)) {
         command.add("-XX:AOTCache=" + cache);

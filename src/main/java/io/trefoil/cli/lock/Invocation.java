@@ -115,7 +115,7 @@ record Invocation(List<String> words, List<String> environment, List<Integer> de
     }
   }
 
-  private static String bytes(String text) {
+  static String bytes(String text) {
     return new String(text.getBytes(UTF_8), ISO_8859_1);
   }
 }

@@ -88,12 +88,7 @@ final class Libc {
   ///
   /// @return its process id, or minus the number of the error
   int spawn(Invocation invocation, int group) {
-    int closeOnExec = isLinux() ? 0x5451 : 0x20006601;
-    for (int descriptor : Invocation.openDescriptors()) {
-      if (!invocation.descriptors().contains(descriptor)) {
-        call("ioctl", descriptor, closeOnExec);
-      }
-    }
+    passOnly(invocation);
     try (Arena arena = Arena.ofConfined()) {
       long attributes = arena.allocate(JAVA_LONG, STRUCTURE_LONGS).address();
       long noSignals = arena.allocate(JAVA_LONG, STRUCTURE_LONGS).address();
@@ -109,6 +104,28 @@ final class Libc {
       int error = call("posix_spawnp", pid.address(), program, 0, attributes, words, environment);
       call("posix_spawnattr_destroy", attributes);
       return error == 0 ? pid.get(JAVA_INT, 0) : -error;
+    }
+  }
+
+  /// Replaces the program of this process. Returns only if that fails.
+  void exec(Invocation invocation) {
+    passOnly(invocation);
+    try (Arena arena = Arena.ofConfined()) {
+      long program = arena.allocateFrom(invocation.words().getFirst(), ISO_8859_1).address();
+      call(
+          "execve",
+          program,
+          strings(arena, invocation.words()),
+          strings(arena, invocation.environment()));
+    }
+  }
+
+  private void passOnly(Invocation invocation) {
+    int closeOnExec = isLinux() ? 0x5451 : 0x20006601;
+    for (int descriptor : Invocation.openDescriptors()) {
+      if (!invocation.descriptors().contains(descriptor)) {
+        call("ioctl", descriptor, closeOnExec);
+      }
     }
   }
 

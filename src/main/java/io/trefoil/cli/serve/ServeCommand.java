@@ -1,12 +1,13 @@
 package io.trefoil.cli.serve;
 
 import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.ProcessExit;
-import io.trefoil.runtime.settings.ConnectionLimit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,11 +122,15 @@ public final class ServeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     OptionCheck.noSecret(settings);
-    ConnectionLimit.set();
     if (output.json()) {
       LOG_TO_STANDARD_ERROR.forEach(name -> System.setProperty(name, "true"));
     }
     settings.forEach(System::setProperty);
+    try {
+      PlannedHeap.ensure();
+    } catch (ConfigurationException wrong) {
+      throw new CommandFailedException(ExitCode.REFUSED, wrong.getMessage());
+    }
     if (stopWith != null) {
       stopWithProcess(stopWith);
     }

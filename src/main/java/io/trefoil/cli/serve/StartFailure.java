@@ -6,6 +6,7 @@ import io.smallrye.config.ConfigValidationException;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.runtime.settings.InvalidSettingException;
 import java.net.BindException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,7 @@ final class StartFailure {
             case QuarkusBindException portInUse -> List.of(portInUse(portInUse.getPort()));
             case ConfigValidationException error -> problems(error);
             case ConfigurationException error -> List.of(simplify(error.getMessage()));
+            case InvalidSettingException error -> List.of(error.getMessage());
             case BindException portInUse ->
                 List.of("a port is already in use: " + portInUse.getMessage());
             case IllegalArgumentException error when isSettingError(error) ->

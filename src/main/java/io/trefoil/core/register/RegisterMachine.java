@@ -107,15 +107,14 @@ public final class RegisterMachine
     this.pacer = pacer;
     this.rules = settings.rules();
     RegisterMemory memory = settings.memory();
-    long listBytes = memory.bytes() / 6;
-    this.pending = new PendingKeys(listBytes, memory.pendingKeys());
+    this.pending = new PendingKeys(memory.bytes() / 3, memory.pendingKeys());
     this.retention = new Retention(clock, settings.idempotency(), rules);
     this.copies = new CopyTable(self, directory, rules, settings.copies());
     this.store =
         new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
     var archive = new OutcomeArchive(copies, store, retention);
-    this.collector = new TombstoneCollector(settings.collectAfter(), listBytes);
+    this.collector = new TombstoneCollector(settings.collectAfter(), memory.bytes() / 6);
     this.replica =
         new Replica(
             directory, clock, rules, copies, store, pending, archive, collector, retention,

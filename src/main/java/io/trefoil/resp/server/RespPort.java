@@ -152,6 +152,7 @@ public class RespPort {
           "trefoil.resp.port (--resp-port): the node cannot listen at %s:%d: %s"
               .formatted(options.getHost(), options.getPort(), failure.getCause().getMessage()));
     }
+    ClientConnections.setLightPort(options.isSsl() ? 0 : port().orElseThrow());
     LOG.infof(
         "The Redis protocol is served at %s:%d%s",
         options.getHost(), port().orElseThrow(), options.isSsl() ? ", with TLS" : "");

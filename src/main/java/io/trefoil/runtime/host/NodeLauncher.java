@@ -19,6 +19,7 @@ import io.trefoil.runtime.settings.EnvironmentCheck;
 import io.trefoil.runtime.settings.HttpPort;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.LocalHost;
+import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.NodeConfiguration;
 import io.trefoil.runtime.settings.SettingsReader;
 import io.trefoil.runtime.settings.TrefoilSettings;
@@ -90,6 +91,7 @@ public class NodeLauncher {
       EnvironmentCheck.check(System.getenv());
       SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
       configuration = new SettingsReader(config, new LocalHost()).read(http());
+      logMemory(configuration.memory(), MemoryPlan.wanted(config));
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }
@@ -126,6 +128,14 @@ public class NodeLauncher {
     for (String logger : List.of("", OperationLog.CATEGORY)) {
       logs.addAll(LogQueue.before(java.util.logging.Logger.getLogger(logger)));
     }
+  }
+
+  /// Java rounds the size of its heap a little.
+  private static void logMemory(MemoryPlan actual, MemoryPlan wanted) {
+    boolean isPlanned = Math.abs(actual.heap() - wanted.heap()) < wanted.heap() / 16;
+    LOG.infof(
+        "Memory: %s",
+        isPlanned ? wanted : actual + ". Java's options set this heap, not " + MemoryPlan.KEY);
   }
 
   private static void warnOfFewDescriptors(FileDescriptors descriptors) {

@@ -37,7 +37,6 @@ import io.trefoil.storage.Store;
 import io.trefoil.storage.rocks.RocksStore;
 import io.trefoil.transport.PeerNetwork;
 import io.trefoil.transport.message.TransportSettings;
-import io.trefoil.wire.codec.WireLimits;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -65,13 +64,8 @@ public final class NodeVerticle extends AbstractVerticle {
 
   private static final long WAIT_STEP_MILLIS = 50;
 
-  /// The transport's memory is this share of the heap, but enough for two of the largest packets.
-  private static final int HEAP_SHARE = 8;
-
   /// The most connections that other nodes may open.
   private static final int MOST_STREAMS = 4_096;
-
-  private static final long LARGEST_PACKETS = 2L * WireLimits.SEALED_PACKET_BYTES;
 
   private final NodeConfiguration configuration;
   private final NodeServices services;
@@ -165,7 +159,7 @@ public final class NodeVerticle extends AbstractVerticle {
             recoveredState.run(),
             configuration.keys(),
             configuration.cipher(),
-            Math.max(LARGEST_PACKETS, Runtime.getRuntime().maxMemory() / HEAP_SHARE),
+            configuration.memory().peers(),
             Math.min(MOST_STREAMS, FileDescriptors.ofThisProcess().forPeers()));
     return PeerNetwork.open(context, sockets, configuration.loops())
         .map(

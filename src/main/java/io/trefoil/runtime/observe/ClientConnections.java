@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Singleton
 public class ClientConnections implements VertxOptionsCustomizer {
 
+  /// Static, because its reader is made by Netty.
+  private static volatile int lightPort;
+
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicInteger limit = new AtomicInteger();
 
@@ -36,6 +39,16 @@ public class ClientConnections implements VertxOptionsCustomizer {
   /// Counts connections of another protocol than HTTP: 1 for a new one, -1 for a closed one.
   public void add(int change) {
     open.addAndGet(change);
+  }
+
+  /// Names the port that speaks neither HTTP nor TLS, so that its connections take little memory.
+  public static void setLightPort(int port) {
+    lightPort = port;
+  }
+
+  /// Whether this is that port.
+  public static boolean isLight(int port) {
+    return port == lightPort;
   }
 
   void register(@Observes StartupEvent event, MeterRegistry meters, VertxHttpConfig http) {

@@ -5,8 +5,10 @@ import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
+import io.trefoil.storage.FileDescriptors;
 
-/// Replaces three defaults of Quarkus:
+/// Replaces four defaults of Quarkus:
+/// - `quarkus.http.limits.max-connections`: as many as the [MemoryPlan] allows.
 /// - `quarkus.http.host`: a node listens on all interfaces if it has tokens or is open, else for
 ///   this machine only.
 /// - `quarkus.vertx.event-loops-pool-size`: one event loop for two processors serves HTTP. The node
@@ -25,6 +27,7 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
 
     private static final long serialVersionUID = 1L;
     private static final String HOST = "quarkus.http.host";
+    private static final String CONNECTIONS = "quarkus.http.limits.max-connections";
     private static final String LOOPS = "quarkus.vertx.event-loops-pool-size";
     private static final String INTROSPECTION = "quarkus.oidc.token.allow-jwt-introspection";
 
@@ -37,6 +40,7 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
       }
       return switch (name) {
         case HOST -> ConfigValue.builder().withName(name).withValue(host(context)).build();
+        case CONNECTIONS -> ConfigValue.builder().withName(name).withValue(connections()).build();
         case LOOPS -> ConfigValue.builder().withName(name).withValue(loops()).build();
         case INTROSPECTION ->
             context.restart("quarkus.oidc.client-id") == null
@@ -44,6 +48,11 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
                 : given;
         default -> given;
       };
+    }
+
+    private static String connections() {
+      long heap = Runtime.getRuntime().maxMemory();
+      return Integer.toString(MemoryPlan.connections(heap, FileDescriptors.ofThisProcess()));
     }
 
     private static String loops() {

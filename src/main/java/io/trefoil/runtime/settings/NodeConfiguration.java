@@ -28,6 +28,7 @@ import java.util.Set;
 /// @param acceptsOldDisks whether nodes may vote whose disk is an earlier copy
 /// @param operationsLog whether each operation is logged
 /// @param loops how many event loops run the protocols and serve the peers
+/// @param memory how the memory is shared out
 public record NodeConfiguration(
     NodeSettings node,
     FixedSettings fixed,
@@ -40,7 +41,8 @@ public record NodeConfiguration(
     SyncPolicy sync,
     boolean acceptsOldDisks,
     boolean operationsLog,
-    int loops) {
+    int loops,
+    MemoryPlan memory) {
 
   /// The rules of the protocols that are in force.
   public Set<Rule> rules() {
@@ -49,7 +51,7 @@ public record NodeConfiguration(
 
   /// The settings of a store on disk.
   public StoreSettings store() {
-    return new StoreSettings(dataDir, node.cluster(), reserveBytes);
+    return new StoreSettings(dataDir, node.cluster(), reserveBytes, memory.store());
   }
 
   /// The node's settings once its sockets are bound.

@@ -1,6 +1,5 @@
 package io.trefoil.runtime.settings;
 
-import io.quarkus.runtime.ImageMode;
 import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
@@ -8,7 +7,6 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
-import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -23,13 +21,6 @@ import java.util.regex.Pattern;
 /// Checks the settings and converts them into a [NodeConfiguration]. An invalid value is refused
 /// with a message that names its key.
 public final class SettingsReader {
-
-  /// The registers in memory, and what is remembered of them, take a quarter of the heap.
-  private static final int SHARE_OF_HEAP = 4;
-
-  /// How many registers the executable keeps in memory. Its garbage collector is slow, and the node
-  /// stands still while it moves them (decision 0043).
-  private static final int CACHED_NATIVELY = 4_096;
 
   private static final int PROCESSORS_FOR_TWO_LOOPS = 8;
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
@@ -64,8 +55,9 @@ public final class SettingsReader {
     checkTracing();
     exposure.check(http.host(), seeds());
     exposure.log();
+    MemoryPlan memory = MemoryPlan.ofThisProcess(config);
     return new NodeConfiguration(
-        node(http),
+        node(http, memory),
         new FixedSettings(settings.cluster().partitions(), settings.ring().tokens()),
         listen(),
         keys,
@@ -76,7 +68,8 @@ public final class SettingsReader {
         sync(),
         settings.recovery().acceptOldDisks(),
         settings.operationsLog(),
-        loops());
+        loops(),
+        memory);
   }
 
   /// A second loop adds work. It pays only if processors are free, and several nodes may share
@@ -86,7 +79,7 @@ public final class SettingsReader {
     return settings.loops().orElse(usual);
   }
 
-  private NodeSettings node(HttpPort http) {
+  private NodeSettings node(HttpPort http, MemoryPlan memory) {
     Address advertised = advertise();
     return new NodeSettings(
         named("trefoil.cluster.name", settings.cluster().name()),
@@ -101,7 +94,7 @@ public final class SettingsReader {
         settings.ring().tokens().orElse(ClusterMap.DEFAULT_TOKENS),
         settings.limits().openOperations(),
         remembered(settings.idempotencyTime()),
-        memory(),
+        memory.registers(),
         membership(),
         policy(),
         copies());
@@ -247,12 +240,6 @@ public final class SettingsReader {
           "is " + count + "; it must be a power of two, such as " + Integer.highestOneBit(count));
     }
     return new Partitions(count);
-  }
-
-  private static RegisterMemory memory() {
-    var memory = RegisterMemory.of(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
-    boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
-    return isNative ? memory.withCachedRegisters(CACHED_NATIVELY) : memory;
   }
 
   private MembershipSettings membership() {

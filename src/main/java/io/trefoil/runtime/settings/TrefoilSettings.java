@@ -76,6 +76,11 @@ public interface TrefoilSettings {
   @WithDefault("1s")
   Duration shutdownDelay();
 
+  /// All memory of the node, such as `512M` or `4G`; at least `384M`. If not set: the container's
+  /// limit, else `512M`. The heap, the store's cache and all budgets follow from it. More makes a
+  /// large store faster.
+  Optional<String> memory();
+
   /// Event loops for the protocols and the peers. If not set: two with eight processors or more,
   /// else one. With two, packets are read and sent beside the protocols. That costs more CPU in
   /// all, so use it only with four free cores or more.

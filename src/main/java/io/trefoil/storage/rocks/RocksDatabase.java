@@ -2,6 +2,7 @@ package io.trefoil.storage.rocks;
 
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.FileDescriptors;
+import io.trefoil.storage.StoreSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,12 +34,11 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
 /// An open RocksDB database, with all native objects that must be closed together with it.
 public final class RocksDatabase implements AutoCloseable {
-
-  private static final long BLOCK_CACHE_BYTES = 32L << 20;
 
   /// The cache has two parts. A table's filter and index grow with its keys. If one is larger than
   /// a part, it is never kept, but read again for every key.
@@ -104,9 +104,12 @@ public final class RocksDatabase implements AutoCloseable {
 
   /// Opens the database of a directory; creates it if it is missing.
   ///
+  /// @param memoryBytes for its cache and its write buffers together
   /// @throws RocksDBException if it is damaged or holds less than was synced
-  public static RocksDatabase open(DataDirectory directory) throws RocksDBException, IOException {
-    return open(directory, RocksDB::open, LONGEST_OPENING);
+  public static RocksDatabase open(DataDirectory directory, long memoryBytes)
+      throws RocksDBException, IOException {
+    SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
+    return open(directory, synced, RocksDB::open, LONGEST_OPENING, memoryBytes);
   }
 
   /// Opens the database of a directory for reading. Nothing is changed: not even the log is
@@ -115,7 +118,8 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException as [#open]
   static RocksDatabase openReadOnly(DataDirectory directory) throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.readOnly(directory.watermarkFile());
-    return open(directory, synced, RocksDB::openReadOnly, LONGEST_OPENING);
+    return open(
+        directory, synced, RocksDB::openReadOnly, LONGEST_OPENING, StoreSettings.TOOL_BYTES);
   }
 
   /// A way to open a database.
@@ -132,13 +136,23 @@ public final class RocksDatabase implements AutoCloseable {
   /// @param limit when to give up
   public static RocksDatabase open(DataDirectory directory, Opener opener, Duration limit)
       throws RocksDBException, IOException {
-    return open(directory, SyncWatermark.open(directory.watermarkFile()), opener, limit);
+    return open(
+        directory,
+        SyncWatermark.open(directory.watermarkFile()),
+        opener,
+        limit,
+        StoreSettings.TOOL_BYTES);
   }
 
   private static RocksDatabase open(
-      DataDirectory directory, SyncWatermark synced, Opener opener, Duration limit)
+      DataDirectory directory,
+      SyncWatermark synced,
+      Opener opener,
+      Duration limit,
+      long memoryBytes)
       throws RocksDBException, IOException {
-    Cache cache = new LRUCache(BLOCK_CACHE_BYTES, BLOCK_CACHE_PART_BITS);
+    Cache cache = new LRUCache(memoryBytes, BLOCK_CACHE_PART_BITS);
+    var buffers = new WriteBufferManager(memoryBytes / 2, cache);
     BloomFilter filter = new BloomFilter(BLOOM_BITS_PER_KEY);
     Options common = new Options();
     var deletions =
@@ -153,9 +167,9 @@ public final class RocksDatabase implements AutoCloseable {
         familyOptions(common, cache, filter)
             .setWriteBufferSize(INDEX_BUFFER_BYTES)
             .setLevel0FileNumCompactionTrigger(INDEX_FILES);
-    DBOptions options = options();
+    DBOptions options = options().setWriteBufferManager(buffers);
     List<AutoCloseable> natives =
-        List.of(options, family, indexFamily, common, deletions, filter, cache);
+        List.of(options, family, indexFamily, common, deletions, filter, buffers, cache);
     List<ColumnFamilyDescriptor> families =
         List.of(
             new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),

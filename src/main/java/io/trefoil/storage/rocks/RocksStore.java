@@ -86,7 +86,7 @@ public final class RocksStore implements Store {
           new DiskSpaceGuard(path, settings.reserveBytes(), System::nanoTime);
       diskSpaceGuard.check();
       RocksLibrary.load(directory.libraryFolder());
-      database = RocksDatabase.open(directory);
+      database = RocksDatabase.open(directory, settings.memoryBytes());
       RecoveredState recoveredState =
           new NodeStateTable(path, database, codecs).start(settings.cluster(), random);
       RocksStore store =

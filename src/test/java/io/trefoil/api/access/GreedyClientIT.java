@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// One client tries to use up the memory of a node with 256 MiB of heap. No request of another
+/// One client tries to use up the memory of a node with the default heap. No request of another
 /// client fails, and the node tells its operator.
 @Timeout(900)
 class GreedyClientIT {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.trefoil.runtime.observe.ClientConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ class AddressLimitTest {
 
   private static final int NO_PORT = 0;
 
-  private AddressLimit limit = new AddressLimit(4, NO_PORT, NO_PORT);
+  private AddressLimit limit = new AddressLimit(4, 100, NO_PORT, NO_PORT);
   private final NioEventLoopGroup loops = new NioEventLoopGroup(1);
   private final List<NioSocketChannel> accepted = new ArrayList<>();
   private ServerSocketChannel server;
@@ -56,7 +57,8 @@ class AddressLimitTest {
 
   @Test
   void peersAreNotCounted() throws IOException {
-    limit = new AddressLimit(1, ((InetSocketAddress) server.getLocalAddress()).getPort(), NO_PORT);
+    limit =
+        new AddressLimit(1, 100, ((InetSocketAddress) server.getLocalAddress()).getPort(), NO_PORT);
     try (Socket first = new Socket();
         Socket second = new Socket()) {
       connect(first);
@@ -75,9 +77,23 @@ class AddressLimitTest {
     try (ServerSocketChannel other = server;
         Socket first = new Socket();
         Socket second = new Socket()) {
-      limit = new AddressLimit(1, NO_PORT, isForHealth ? other.socket().getLocalPort() : NO_PORT);
+      limit =
+          new AddressLimit(1, 100, NO_PORT, isForHealth ? other.socket().getLocalPort() : NO_PORT);
       connect(first);
       listen();
+      connect(second);
+      awaitOpen(open);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 2"})
+  void lightConnectionsNeedNoRoomForHeads(boolean isLight, int open) throws IOException {
+    limit = new AddressLimit(100, 1, NO_PORT, NO_PORT);
+    ClientConnections.setLightPort(isLight ? server.socket().getLocalPort() : NO_PORT);
+    try (Socket first = new Socket();
+        Socket second = new Socket()) {
+      connect(first);
       connect(second);
       awaitOpen(open);
     }
@@ -101,7 +117,7 @@ class AddressLimitTest {
 
   @Test
   void clientsOfManyAddressesHaveALimitTogether() throws IOException {
-    limit = new AddressLimit(2, NO_PORT, NO_PORT);
+    limit = new AddressLimit(2, 100, NO_PORT, NO_PORT);
     List<Socket> clients = new ArrayList<>();
     try {
       for (int i = 1; i <= 4; i++) {

@@ -92,7 +92,7 @@ class BoundedMemoryTest {
 
   @Test
   void tombstonesWithOutcomesGoAlthoughFewRegistersFitInMemory() {
-    network = new RegisterNetwork(4, Rule.ALL, 6 * 2_000);
+    network = new RegisterNetwork(4, Rule.ALL, 3 * 2_000);
     for (int i = 0; i < KEYS; i++) {
       Operation delete = new Operation.Delete(key(i), new Condition.Always());
       network.ask(3, new Request(delete, Request.Ack.QUORUM, i + 1L, 2_000));

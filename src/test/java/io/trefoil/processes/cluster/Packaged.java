@@ -1,5 +1,6 @@
 package io.trefoil.processes.cluster;
 
+import io.trefoil.runtime.settings.MemoryPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +48,8 @@ public final class Packaged {
         .start();
   }
 
-  /// Starts one of several nodes on this machine, with a small heap like `trefoil local`. All
-  /// output goes to one file.
+  /// Starts one of several nodes on this machine, with the default heap. All output goes to one
+  /// file.
   ///
   /// @param prefix words before the command, such as those that run it in another network namespace
   static Process startNode(List<String> prefix, Path log, List<String> arguments)
@@ -56,7 +57,7 @@ public final class Packaged {
     List<String> command = new ArrayList<>(prefix);
     List<String> program = command();
     command.add(program.getFirst());
-    command.add("-Xmx256m");
+    command.add("-Xmx" + MemoryPlan.of(512 << 20, false, false).heap());
     command.addAll(program.subList(1, program.size()));
     command.addAll(arguments);
     return new ProcessBuilder(command)

@@ -28,7 +28,7 @@ class RocksDatabaseTest {
       throws Exception {
     try (DataDirectory directory = DataDirectory.open(folder.resolve("data"))) {
       RocksLibrary.load(directory.libraryFolder());
-      try (RocksDatabase files = RocksDatabase.open(directory)) {
+      try (RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
         fill(files);
         byte[] key = RegisterKey.of(0, new Key("key 300000"));
         byte[] value = files.db().get(key);
@@ -43,7 +43,7 @@ class RocksDatabaseTest {
   void theSpaceOfDeletedValuesComesBackSoon(@TempDir Path folder) throws Exception {
     try (DataDirectory directory = DataDirectory.open(folder.resolve("data"))) {
       RocksLibrary.load(directory.libraryFolder());
-      try (RocksDatabase files = RocksDatabase.open(directory)) {
+      try (RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
         var random = new Random(1);
         byte[] value = new byte[LARGE];
         for (int i = 0; i < 100; i++) {

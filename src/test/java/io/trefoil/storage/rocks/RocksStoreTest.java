@@ -229,7 +229,7 @@ class RocksStoreTest extends StoreContract {
     assertEquals(List.of(), keys());
     store.close();
     try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
-        RocksDatabase files = RocksDatabase.open(directory)) {
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
       files.db().put(files.node(), NodeStateTable.NO_INDEX, new byte[0]);
     }
     store = open(folder.resolve("one"));
@@ -238,7 +238,7 @@ class RocksStoreTest extends StoreContract {
 
   private void withoutIndex() throws Exception {
     try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
-        RocksDatabase files = RocksDatabase.open(directory)) {
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
       files.db().deleteRange(files.index(), new byte[] {0}, new byte[] {(byte) 0xff});
     }
   }
@@ -304,7 +304,7 @@ class RocksStoreTest extends StoreContract {
   @Test
   void dataWithoutIdentityIsRefused() throws Exception {
     try (DataDirectory directory = DataDirectory.open(folder.resolve("bare"))) {
-      try (RocksDatabase files = RocksDatabase.open(directory)) {
+      try (RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
         files.db().put(RegisterKey.of(1, APPLE), new byte[] {1});
       }
     }
@@ -319,7 +319,7 @@ class RocksStoreTest extends StoreContract {
   void undecodableRegisterIsDamageThatIsRemembered() throws Exception {
     store.close();
     try (DataDirectory directory = DataDirectory.open(folder.resolve("one"))) {
-      try (RocksDatabase files = RocksDatabase.open(directory)) {
+      try (RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
         files.db().put(RegisterKey.of(1, APPLE), new byte[] {1});
       }
     }
@@ -342,7 +342,7 @@ class RocksStoreTest extends StoreContract {
     store.commit(List.of(Samples.write(1, "apple", 1), Samples.write(2, "pear", 2)), true);
     store.close();
     try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
-        RocksDatabase files = RocksDatabase.open(directory)) {
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
       files.db().put(RegisterKey.of(1, APPLE), new byte[] {1});
     }
     store = open(folder.resolve("one"));

@@ -115,7 +115,7 @@ class StoreCheckTest {
   void aTableWithAWrongChecksumIsFoundWithItsPartition() throws Exception {
     commit(Samples.write(new Adopted(Samples.map(3))), Samples.write(0, "a", 1));
     try (DataDirectory directory = DataDirectory.open(folder.resolve("data"));
-        RocksDatabase files = RocksDatabase.open(directory);
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20);
         FlushOptions waiting = new FlushOptions()) {
       files.db().flush(waiting);
     }
@@ -155,7 +155,7 @@ class StoreCheckTest {
 
   private void raw(byte[] place, byte[] stored) throws Exception {
     try (DataDirectory directory = DataDirectory.open(folder.resolve("data"));
-        RocksDatabase files = RocksDatabase.open(directory)) {
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
       files.db().put(place, stored);
     }
   }

@@ -79,6 +79,8 @@ final class ClusterSite {
     // In the project's folder, a node would read the application's .env and config/.
     ProcessBuilder command = new ProcessBuilder(words).directory(work.toFile());
     command.environment().keySet().removeIf(FOREIGN.asMatchPredicate());
+    // In a container, each node would take all of its memory. A setting replaces this.
+    command.environment().put("TREFOIL_MEMORY", "512M");
     return command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log));
   }
 

@@ -12,7 +12,6 @@ import java.util.zip.ZipInputStream;
 final class ServerProgram {
   static final String PROPERTY = "trefoil.testkit.server";
   private static final String JAR = "quarkus-run.jar";
-  private static final String HEAP = "-Xmx512m";
 
   private ServerProgram() {}
 
@@ -31,7 +30,7 @@ final class ServerProgram {
       return jar(ServerJava.find(), server.toRealPath());
     }
     if (Files.isRegularFile(server) && Files.isExecutable(server)) {
-      return List.of(server.toAbsolutePath().toString(), HEAP);
+      return List.of(server.toAbsolutePath().toString());
     }
     throw new IllegalStateException(
         "%s names %s, which is neither an executable nor a folder with %s"
@@ -42,7 +41,6 @@ final class ServerProgram {
   private static List<String> jar(Path java, Path app) {
     return List.of(
         java.toString(),
-        HEAP,
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
         "-XX:Flags=" + app.resolve("java.flags"),

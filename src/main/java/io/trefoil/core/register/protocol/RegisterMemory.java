@@ -8,12 +8,16 @@ package io.trefoil.core.register.protocol;
 /// @param pendingKeys how many pending keys it records at most
 public record RegisterMemory(long bytes, int cachedRegisters, int pendingKeys) {
 
+  /// Enough for busy keys, and for a change until it is settled. Others come from the store's
+  /// cache, where they take less room and cost the collector nothing (decision 0075).
+  private static final int CACHED = 4_096;
+
   /// The memory of a node in the simulator.
   public static final RegisterMemory DEFAULT = of(128L << 20);
 
-  /// Memory that is bounded only by its bytes.
+  /// So many bytes: a half for values, a third for pending keys, and a sixth for tombstones.
   public static RegisterMemory of(long bytes) {
-    return new RegisterMemory(bytes, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    return new RegisterMemory(bytes, CACHED, Integer.MAX_VALUE);
   }
 
   /// The same with at most so many cached registers.

@@ -5,10 +5,9 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// The registers one replica has in memory: those used last, bounded by bytes and in number, and
 /// always those whose newest state is not on disk yet.
@@ -46,9 +45,6 @@ public final class RegisterCache {
   /// The others. They cannot be evicted.
   private final Map<Key, Entry> writing = new LinkedHashMap<>();
 
-  /// Both by partition, so that one can be removed without looking at the others.
-  private final Map<Integer, Set<Entry>> partitions = new LinkedHashMap<>();
-
   private final long capacityBytes;
   private final int mostWritten;
   private long bytes;
@@ -72,7 +68,6 @@ public final class RegisterCache {
     Check.that(
         written.put(key, entry) == null && !writing.containsKey(key),
         () -> "a register is loaded once: " + key);
-    partitions.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).add(entry);
     resize(entry);
     return entry;
   }
@@ -103,28 +98,20 @@ public final class RegisterCache {
   /// Forgets a register whose newest state is on disk.
   void remove(Entry entry) {
     if (written.remove(entry.key, entry)) {
-      removed(entry);
+      bytes -= entry.bytes;
     }
   }
 
   /// Forgets all registers of a partition.
   void removeAll(int partition) {
-    Set<Entry> all = partitions.remove(partition);
-    if (all != null) {
-      for (Entry entry : all) {
-        written.remove(entry.key);
-        writing.remove(entry.key);
-        bytes -= entry.bytes;
+    for (Map<Key, Entry> entries : List.of(written, writing)) {
+      for (Iterator<Entry> all = entries.values().iterator(); all.hasNext(); ) {
+        Entry entry = all.next();
+        if (entry.partition == partition) {
+          all.remove();
+          bytes -= entry.bytes;
+        }
       }
-    }
-  }
-
-  private void removed(Entry entry) {
-    bytes -= entry.bytes;
-    Set<Entry> others = partitions.get(entry.partition);
-    others.remove(entry);
-    if (others.isEmpty()) {
-      partitions.remove(entry.partition);
     }
   }
 
@@ -148,7 +135,7 @@ public final class RegisterCache {
       Entry entry = eldest.next();
       if (entry != kept) {
         eldest.remove();
-        removed(entry);
+        bytes -= entry.bytes;
       }
     }
   }
