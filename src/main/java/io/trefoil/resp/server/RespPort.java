@@ -17,10 +17,6 @@ import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.quarkus.vertx.http.runtime.VertxHttpBuildTimeConfig;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.quarkus.vertx.http.runtime.options.HttpServerOptionsUtils;
-import io.trefoil.core.model.Value;
-import io.trefoil.redis.Bytes;
-import io.trefoil.redis.Reply;
-import io.trefoil.redis.program.Program;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SessionServices;
 import io.trefoil.runtime.observe.ClientConnections;
@@ -37,7 +33,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +41,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /// Listens at `trefoil.resp.port`, with the host and on the event loops of HTTP. If HTTP has a
@@ -112,19 +106,7 @@ public class RespPort {
               .setIdleTimeout(0);
     }
     options.setHost(http.host()).setPort(port.getAsInt() == 0 ? ANY_PORT : port.getAsInt());
-    loadLua();
     listen((VertxInternal) vertx, options.setTcpKeepAlive(true));
-  }
-
-  /// Runs a script here. The first one loads so much code that the node's loop would stand still.
-  private static void loadLua() {
-    List<Bytes> words =
-        Stream.of("EVAL", "return redis.call('INCR', KEYS[1])", "1", "key").map(Bytes::of).toList();
-    var program = new Program(words.getLast(), List.of(words), 2, 0, Value.MOST_BYTES);
-    Reply.Encoded reply = program.run(Optional.empty(), 1).replies().getFirst();
-    if (reply.isError()) {
-      LOG.warnf("A trial script failed: %s", reply.line());
-    }
   }
 
   void listen(VertxInternal vertx, NetServerOptions options) {

@@ -9,6 +9,10 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
+import io.trefoil.core.model.Value;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Reply;
+import io.trefoil.redis.program.Program;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.NodeStatus;
@@ -34,8 +38,10 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jboss.logging.Logger;
@@ -127,6 +133,20 @@ public class NodeLauncher {
     }
     for (String logger : List.of("", OperationLog.CATEGORY)) {
       logs.addAll(LogQueue.before(java.util.logging.Logger.getLogger(logger)));
+    }
+    if (settings.resp().port().isPresent()) {
+      loadLua();
+    }
+  }
+
+  /// Runs a script here. The first one loads so much code that the node's loop would stand still.
+  private static void loadLua() {
+    List<Bytes> words =
+        Stream.of("EVAL", "return redis.call('INCR', KEYS[1])", "1", "key").map(Bytes::of).toList();
+    var program = new Program(words.getLast(), List.of(words), 2, 0, Value.MOST_BYTES);
+    Reply.Encoded reply = program.run(Optional.empty(), 1).replies().getFirst();
+    if (reply.isError()) {
+      LOG.warnf("A trial script failed: %s", reply.line());
     }
   }
 
