@@ -31,7 +31,7 @@ class MetricsTest {
           "trefoil_partitions_damaged",
           "trefoil_copy_bytes_total",
           "trefoil_pending_keys",
-          "trefoil_backlog",
+          "trefoil_backlog{kind=\"missing\",unit=\"partitions\"}",
           "trefoil_forced_recoveries_total{kind=\"council\"}",
           "trefoil_forced_recoveries_total{kind=\"partition\"}",
           "trefoil_outcome_unknown_total",
