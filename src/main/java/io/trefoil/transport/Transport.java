@@ -39,7 +39,7 @@ import org.jboss.logging.Logger;
 /// Messages that one turn of the event loop sends to one peer leave together at its end
 /// ([PeerChannel]). Delivery is not guaranteed: a message may be lost, duplicated or late. Invalid
 /// packets are counted and dropped.
-public final class Transport implements PeerNetwork {
+public final class Transport {
 
   private static final Logger LOG = Logger.getLogger(Transport.class);
   private static final int CONNECT_MILLIS = 1_000;
@@ -119,23 +119,21 @@ public final class Transport implements PeerNetwork {
     return this;
   }
 
-  @Override
+  /// The address at which peers reach this node: [TransportSettings#advertise], with the actual
+  /// port.
   public Address address() {
     return address;
   }
 
-  @Override
+  /// Starts delivery. Packets that arrived before are dropped.
+  ///
+  /// @param packetListener must not throw
   public void start(PacketListener packetListener) {
     packetReceiver.deliverTo(packetListener);
   }
 
-  /// This loop reads the sockets itself, so there is nothing to wait for.
-  @Override
-  public void afterReading(Runnable task) {
-    task.run();
-  }
-
-  @Override
+  /// Sends a message, which may be lost. A message to this node itself is delivered later, without
+  /// the network.
   public void send(Peer to, Envelope envelope) {
     if (closed) {
       return;
@@ -220,12 +218,12 @@ public final class Transport implements PeerNetwork {
     addresses.sweep();
   }
 
-  @Override
+  /// What was sent and received so far. Can be called on any thread.
   public TransportStats stats() {
     return transportCounters.snapshot();
   }
 
-  @Override
+  /// Closes the sockets and all streams.
   public Future<Void> close() {
     Promise<Void> done = Promise.promise();
     context.runOnContext(_ -> closeSockets().onComplete(done));

@@ -14,29 +14,24 @@ import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.PauseLog;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// With packaged processes: three nodes are restarted one after the other, one is frozen, proposers
 /// fail, and two are lost for good. Each test continues where the last one ended.
 /// `-Dtrefoil.rounds=2` freezes for 30 s instead of 12.
-@ParameterizedClass(name = "with {0} loops")
-@ValueSource(ints = {1, 2})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RestartsIT {
 
@@ -49,8 +44,6 @@ class RestartsIT {
 
   private static final Duration EVICTION = FREEZE.plusSeconds(30);
 
-  @Parameter int loops;
-
   @TempDir private static Path folder;
 
   private static RunningCluster cluster;
@@ -59,15 +52,14 @@ class RestartsIT {
 
   private final TestConsole captured = new TestConsole();
 
-  @BeforeParameterizedClassInvocation
-  static void start(int loops) throws IOException {
+  @BeforeAll
+  static void start() throws IOException {
     cluster =
         RunningCluster.start(
             3,
-            Files.createDirectory(folder.resolve("loops-" + loops)),
+            folder,
             "trefoil.eviction-delay=" + EVICTION.toSeconds() + "s",
             "trefoil.lease=2s",
-            "trefoil.loops=" + loops,
             "trefoil.cluster.partitions=64");
     observer = new ClusterObserver(node -> cluster.endpoints(node));
     clients = new CheckingClients(cluster.endpoints(1, 2, 3));
@@ -75,7 +67,7 @@ class RestartsIT {
     observer.awaitStable(ALL);
   }
 
-  @AfterParameterizedClassInvocation
+  @AfterAll
   static void stop() {
     if (clients != null) {
       clients.close();

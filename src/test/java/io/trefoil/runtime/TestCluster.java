@@ -40,8 +40,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.context.spi.ContextManagerProvider;
 
-/// Several nodes in this process, on loopback, with real sockets and real disks. Every second node
-/// has two event loops.
+/// Several nodes in this process, on loopback, with real sockets and real disks.
 public final class TestCluster implements AutoCloseable {
 
   /// Mutiny looks for it when it is first used, and fails if two threads do that at once.
@@ -198,7 +197,6 @@ public final class TestCluster implements AutoCloseable {
         SyncPolicy.ALWAYS,
         false,
         true,
-        1 + List.copyOf(peers.keySet()).indexOf(name) % 2,
         MemoryPlan.of(512 << 20, false, false));
   }
 

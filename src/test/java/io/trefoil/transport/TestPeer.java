@@ -35,16 +35,15 @@ final class TestPeer implements PacketListener {
 
   final List<Heard> received = Collections.synchronizedList(new ArrayList<>());
   final List<String> rejected = Collections.synchronizedList(new ArrayList<>());
-  final List<String> failures = Collections.synchronizedList(new ArrayList<>());
   final Context context;
-  final PeerNetwork transport;
+  final Transport transport;
   final NodeId id;
   private final long cluster;
 
   /// Runs on the event loop after each message.
   volatile Runnable onMessage = () -> {};
 
-  private TestPeer(Context context, PeerNetwork transport, NodeId id, long cluster) {
+  private TestPeer(Context context, Transport transport, NodeId id, long cluster) {
     this.context = context;
     this.transport = transport;
     this.id = id;
@@ -53,7 +52,7 @@ final class TestPeer implements PacketListener {
     context.runOnContext(
         _ -> {
           transport.start(this);
-          transport.afterReading(started::complete);
+          started.complete();
         });
     join(started.future());
   }
@@ -107,18 +106,9 @@ final class TestPeer implements PacketListener {
             4_096));
   }
 
-  /// A peer whose sockets have an event loop of their own.
-  static TestPeer openWithTwoLoops(Vertx vertx, long id, int port) {
-    return open(vertx, settings(id, port, CLUSTER, ClusterKeys.NONE, 64 << 20), 2);
-  }
-
   private static TestPeer open(Vertx vertx, TransportSettings settings) {
-    return open(vertx, settings, 1);
-  }
-
-  private static TestPeer open(Vertx vertx, TransportSettings settings, int loops) {
     Context context = vertx.getOrCreateContext();
-    PeerNetwork transport = join(PeerNetwork.open(context, settings, loops));
+    Transport transport = join(Transport.open(context, settings));
     return new TestPeer(context, transport, settings.self(), settings.cluster());
   }
 
@@ -139,11 +129,6 @@ final class TestPeer implements PacketListener {
   @Override
   public void packetRejected(String reason) {
     rejected.add(reason);
-  }
-
-  @Override
-  public void failed(String reason) {
-    failures.add(reason);
   }
 
   Peer peer() {

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
@@ -22,9 +21,6 @@ import org.jboss.logging.Logger;
 /// long as there is something to read, and fires the alarms afterwards. On a busy node there is
 /// always something to read. So this delays alarms by a quarter of a second at most: some of them
 /// keep the node's lease.
-///
-/// Another loop may read the sockets. The timer then passes through that loop. So if it is behind,
-/// the alarms are late by as much, and no answer is missed that only waits there.
 ///
 /// Used on one event loop.
 ///
@@ -57,7 +53,6 @@ final class AlarmClock<A> {
   private final Vertx vertx;
   private final LongSupplier nanos;
   private final LongSupplier messagesReceived;
-  private final Executor afterReading;
   private final AlarmHandler<A> handler;
   private final Map<A, Entry<A>> byAlarm = new HashMap<>();
   private final TreeSet<Entry<A>> byTime =
@@ -75,17 +70,11 @@ final class AlarmClock<A> {
   ///
   /// @param nanos monotonic time, from 0 up
   /// @param messagesReceived how many messages have arrived so far
-  /// @param afterReading runs a task on this loop once the sockets were read
   AlarmClock(
-      Vertx vertx,
-      LongSupplier nanos,
-      LongSupplier messagesReceived,
-      Executor afterReading,
-      AlarmHandler<A> handler) {
+      Vertx vertx, LongSupplier nanos, LongSupplier messagesReceived, AlarmHandler<A> handler) {
     this.vertx = vertx;
     this.nanos = nanos;
     this.messagesReceived = messagesReceived;
-    this.afterReading = afterReading;
     this.handler = handler;
   }
 
@@ -122,10 +111,7 @@ final class AlarmClock<A> {
     vertx.cancelTimer(timer);
     timerDue = dueNanos;
     long wait = dueNanos - nanos.getAsLong();
-    timer =
-        vertx.setTimer(
-            Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)),
-            _ -> afterReading.execute(this::wake));
+    timer = vertx.setTimer(Math.max(1, Math.ceilDiv(wait, NANOS_PER_MILLI)), _ -> wake());
   }
 
   private void wake() {

@@ -6,7 +6,6 @@ import io.trefoil.runtime.observe.NodeListener;
 import io.trefoil.storage.Store;
 import io.trefoil.storage.SyncPolicy;
 import io.vertx.core.Context;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 /// @param store takes the writes; closed together with the host
 /// @param sync when writes are synced to disk
 /// @param network sends a message to a peer
-/// @param afterReading runs a task on the event loop once the sockets were read
 /// @param listener observes what the node does
 /// @param onFailure takes the reason, a sentence, when the node has failed and must not continue
 record HostContext(
@@ -24,6 +22,5 @@ record HostContext(
     Store store,
     SyncPolicy sync,
     BiConsumer<Peer, Envelope> network,
-    Executor afterReading,
     NodeListener listener,
     Consumer<String> onFailure) {}

@@ -64,12 +64,7 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     this.node = node;
     this.hostContext = around;
     this.alarms =
-        new AlarmClock<>(
-            around.context().owner(),
-            this::nanos,
-            () -> packets,
-            around.afterReading(),
-            this::alarmFired);
+        new AlarmClock<>(around.context().owner(), this::nanos, () -> packets, this::alarmFired);
     this.commits =
         new CommitLoop(
             around.store(),
@@ -134,11 +129,6 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
             }
           });
     }
-  }
-
-  /// Runs a task on the event loop once the sockets were read, which another loop may do.
-  void afterReading(Runnable task) {
-    hostContext.afterReading().execute(task);
   }
 
   /// Sends a message that is not of the node's machines, unless the node has ended.

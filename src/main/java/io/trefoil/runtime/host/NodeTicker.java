@@ -91,7 +91,7 @@ final class NodeTicker {
       resolution.run();
     }
     ticks++;
-    host.afterReading(status::heartbeat);
+    status.heartbeat();
     disk.measure();
     report();
     Stability now = stability();

@@ -35,7 +35,7 @@ import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.MemoryStore;
 import io.trefoil.storage.Store;
 import io.trefoil.storage.rocks.RocksStore;
-import io.trefoil.transport.PeerNetwork;
+import io.trefoil.transport.Transport;
 import io.trefoil.transport.message.TransportSettings;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Future;
@@ -72,7 +72,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private final SecureRandom random = new SecureRandom();
   private Node node;
   private NodeHost host;
-  private PeerNetwork transport;
+  private Transport transport;
   private NodeTicker ticker;
   private int seenReplication;
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
@@ -161,7 +161,7 @@ public final class NodeVerticle extends AbstractVerticle {
             configuration.cipher(),
             configuration.memory().peers(),
             Math.min(MOST_STREAMS, FileDescriptors.ofThisProcess().forPeers()));
-    return PeerNetwork.open(context, sockets, configuration.loops())
+    return Transport.open(context, sockets)
         .map(
             bound -> {
               transport = bound;
@@ -189,13 +189,8 @@ public final class NodeVerticle extends AbstractVerticle {
         new NodeHost(
             node,
             new HostContext(
-                context,
-                store,
-                configuration.sync(),
-                transport::send,
-                transport::afterReading,
-                listener,
-                onFailure));
+                context, store, configuration.sync(), transport::send, listener, onFailure));
+
     warnOfDamage(recoveredState.damaged());
     callHandler =
         new CallHandler(vertx, configuration.node(), node, host, commands, watches, reports);

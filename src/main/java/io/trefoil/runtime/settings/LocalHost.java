@@ -23,11 +23,6 @@ public class LocalHost {
     }
   }
 
-  /// How many processors this process may use.
-  int processors() {
-    return Runtime.getRuntime().availableProcessors();
-  }
-
   /// The literal address under which other machines reach this one: the first that is not loopback,
   /// IPv4 before IPv6. Loopback if there is no other.
   String address() {

@@ -27,7 +27,6 @@ import java.util.Set;
 /// @param sync when writes are synced to disk
 /// @param acceptsOldDisks whether nodes may vote whose disk is an earlier copy
 /// @param operationsLog whether each operation is logged
-/// @param loops how many event loops run the protocols and serve the peers
 /// @param memory how the memory is shared out
 public record NodeConfiguration(
     NodeSettings node,
@@ -41,7 +40,6 @@ public record NodeConfiguration(
     SyncPolicy sync,
     boolean acceptsOldDisks,
     boolean operationsLog,
-    int loops,
     MemoryPlan memory) {
 
   /// The rules of the protocols that are in force.

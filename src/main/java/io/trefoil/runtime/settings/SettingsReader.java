@@ -10,7 +10,6 @@ import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
-import io.trefoil.transport.PeerNetwork;
 import io.trefoil.wire.packet.ClusterKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import java.util.regex.Pattern;
 /// with a message that names its key.
 public final class SettingsReader {
 
-  private static final int PROCESSORS_FOR_TWO_LOOPS = 8;
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
   private static final Pattern NAME = Pattern.compile("[^\\s\\p{Cntrl}]{1,128}");
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+|[0-9A-Fa-f:.%]+");
@@ -68,15 +66,7 @@ public final class SettingsReader {
         sync(),
         settings.recovery().acceptOldDisks(),
         settings.operationsLog(),
-        loops(),
         memory);
-  }
-
-  /// A second loop adds work. It pays only if processors are free, and several nodes may share
-  /// them.
-  private int loops() {
-    int usual = machine.processors() >= PROCESSORS_FOR_TWO_LOOPS ? PeerNetwork.MOST_LOOPS : 1;
-    return settings.loops().orElse(usual);
   }
 
   private NodeSettings node(HttpPort http, MemoryPlan memory) {

@@ -5,7 +5,6 @@ import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithParentName;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.ring.Partitions;
-import io.trefoil.transport.PeerNetwork;
 import io.trefoil.wire.packet.SealCipher;
 import io.vertx.core.http.ClientAuth;
 import java.nio.file.Path;
@@ -80,12 +79,6 @@ public interface TrefoilSettings {
   /// limit, else `512M`. The heap, the store's cache and all budgets follow from it. More makes a
   /// large store faster.
   Optional<String> memory();
-
-  /// Event loops for the protocols and the peers. If not set: two with eight processors or more,
-  /// else one. With two, packets are read and sent beside the protocols. That costs more CPU in
-  /// all, so use it only with four free cores or more.
-  @Bounds(min = "1", max = "" + PeerNetwork.MOST_LOOPS)
-  OptionalInt loops();
 
   /// A port that serves only health and metrics, always with plain HTTP. The Helm chart uses 9000.
   @Bounds(min = "1", max = "65535")

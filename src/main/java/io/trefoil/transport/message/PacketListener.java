@@ -6,9 +6,6 @@ import io.trefoil.core.node.Envelope;
 /// Receives messages from peers, always on the same event loop.
 public interface PacketListener {
 
-  /// A packet of this size was read. Its messages or its rejection follow.
-  default void packetRead(int bytes) {}
-
   /// A message arrived. Messages for another node are dropped, except those of membership: it
   /// answers them.
   ///
@@ -19,9 +16,4 @@ public interface PacketListener {
   ///
   /// @param reason a short label for the metric
   void packetRejected(String reason);
-
-  /// Sending or receiving has a defect, and the node must end.
-  ///
-  /// @param reason a sentence for the operator
-  void failed(String reason);
 }

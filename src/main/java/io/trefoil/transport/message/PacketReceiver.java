@@ -42,9 +42,6 @@ public final class PacketReceiver {
   /// Decodes a packet and counts it.
   public DecodedPacket decode(SocketKind socketKind, byte[] bytes) {
     transportCounters.packet(Direction.IN, socketKind, bytes.length);
-    if (packetListener.isPresent()) {
-      packetListener.get().packetRead(bytes.length);
-    }
     return PacketCodec.decode(bytes, cluster, packetOpener);
   }
 

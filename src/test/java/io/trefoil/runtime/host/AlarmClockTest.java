@@ -33,39 +33,11 @@ class AlarmClockTest {
           vertx,
           now::get,
           heard::get,
-          this::afterReading,
           (alarm, late) -> {
             rung.add(alarm + " late " + late / MILLI + " heard " + heard);
             whenRung.run();
             whenRung = () -> {};
           });
-
-  /// What another loop does before it lets the clock wake.
-  private volatile Runnable otherLoop = () -> {};
-
-  private void afterReading(Runnable task) {
-    loop.runOnContext(
-        _ -> {
-          otherLoop.run();
-          task.run();
-        });
-  }
-
-  @Test
-  void anAlarmIsAsLateAsTheLoopThatReadsTheSockets() {
-    otherLoop =
-        () -> {
-          now.set(51 * MILLI);
-          heard.set(7);
-        };
-    onLoop(
-        () -> {
-          clock.set("probe", Duration.ofMillis(1));
-          now.set(MILLI);
-        });
-
-    awaitRung("probe late 50 heard 7");
-  }
 
   @AfterEach
   void close() {

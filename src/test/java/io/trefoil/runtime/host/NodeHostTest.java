@@ -75,7 +75,6 @@ class NodeHostTest {
               new MemoryStore(() -> 5),
               SyncPolicy.ALWAYS,
               (_, _) -> inputs.add("sent"),
-              Runnable::run,
               listener,
               broken::add));
 
@@ -211,7 +210,6 @@ class NodeHostTest {
                 new MemoryStore(() -> 5),
                 SyncPolicy.ALWAYS,
                 (_, _) -> {},
-                Runnable::run,
                 listener,
                 broken::add));
     onLoop(

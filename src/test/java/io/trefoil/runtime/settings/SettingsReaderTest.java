@@ -31,16 +31,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingsReaderTest {
 
   /// A machine with one network, whose name server knows one other host.
-  private static LocalHost machine(int processors) {
+  private static LocalHost machine() {
     return new LocalHost() {
       @Override
       String name() {
         return "birch";
-      }
-
-      @Override
-      int processors() {
-        return processors;
       }
 
       @Override
@@ -63,15 +58,6 @@ class SettingsReaderTest {
         return literal.equals("10.0.0.7") || literal.startsWith("127.");
       }
     };
-  }
-
-  @ParameterizedTest
-  @CsvSource({"7, , 1", "8, , 2", "64, , 2", "2, 2, 2", "8, 1, 1"})
-  void theLoopsFollowTheProcessorsUnlessTheyAreSet(int processors, String set, int loops) {
-    Map<String, String> given = set == null ? Map.of() : Map.of("trefoil.loops", set);
-    var http = new HttpPort("127.0.0.1", 8080, false, false);
-
-    assertEquals(loops, read(http, given, machine(processors)).loops());
   }
 
   @ParameterizedTest
@@ -286,7 +272,6 @@ class SettingsReaderTest {
           trefoil.ring.weight | 101 | is 101; it must be between 1 and 100.
           trefoil.limits.value-bytes | 2000000 | is 2000000; it must be between 1 and 1048576.
           trefoil.limits.open-operations | 0 | is 0; it must be between 1 and 1048576.
-          trefoil.loops | 3 | is 3; it must be between 1 and 2.
           trefoil.limits.operations-at-once | 0 | is 0; it must be between 1 and 1048576.
           trefoil.limits.operations-per-second | 0 | is 0; it must be between 1 and 1048576.
           trefoil.membership.period | 10ms | is 10ms; it must be between 400ms and 60s.
@@ -352,7 +337,7 @@ class SettingsReaderTest {
   }
 
   private static NodeConfiguration read(HttpPort http, Map<String, String> given) {
-    return read(http, given, machine(2));
+    return read(http, given, machine());
   }
 
   private static NodeConfiguration read(
