@@ -1,9 +1,9 @@
 package io.trefoil.api;
 
+import io.netty.util.AsciiString;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.filters.Filters;
-import io.quarkus.vertx.http.runtime.security.HttpSecurityPolicy;
-import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
@@ -15,68 +15,79 @@ import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientNetwork;
+import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
+import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /// Finds the [Caller] of each request, and checks the right that its [ApiEndpoint] needs.
 @Singleton
-public class AccessPolicy implements HttpSecurityPolicy {
+public class AccessPolicy {
+
+  /// After Quarkus's filter for CORS, and before those for security, which [Routes] need not pass.
+  static final int PRIORITY = SecurityHandlerPriorities.CORS - 1;
 
   private static final String BEARER = "Bearer ";
+  private static final AsciiString FORWARDED = AsciiString.cached("Forwarded");
+  private static final AsciiString FORWARDED_FOR = AsciiString.cached("X-Forwarded-For");
+  private static final AsciiString VIA = AsciiString.cached("Via");
 
   private final Authenticator tokens;
+  private final Provider<HttpAuthenticator> provider;
   private final AccessLog log;
 
   @Inject
-  AccessPolicy(Authenticator tokens, AccessLog log) {
+  AccessPolicy(Authenticator tokens, Provider<HttpAuthenticator> provider, AccessLog log) {
     this.tokens = tokens;
+    this.provider = provider;
     this.log = log;
   }
 
-  /// Removes the handler with which Quarkus answers a wrong token, because it gives no explanation.
-  /// While it is there, Quarkus also looks for a resource for each request, which takes long. This
-  /// filter runs directly after the one that sets the handler.
   void register(@Observes Filters filters) {
-    filters.register(
-        http -> {
-          http.remove(QuarkusHttpUser.AUTH_FAILURE_HANDLER);
-          http.next();
-        },
-        SecurityHandlerPriorities.AUTHENTICATION);
+    filters.register(this::filter, PRIORITY);
   }
 
-  @Override
-  public Uni<CheckResult> checkPermission(
-      RoutingContext http, Uni<SecurityIdentity> identity, AuthorizationRequestContext context) {
+  /// A refusal is the failure of the request, which [RequestFilter] answers.
+  private void filter(RoutingContext http) {
     if (ApiEndpoint.isOpen(http.normalizedPath())) {
-      return CheckResult.permit();
+      http.next();
+      return;
     }
     HttpServerRequest request = http.request();
+    boolean isDirect = !isFromProxy(request.headers());
     var origin =
-        new Caller.Origin(request.remoteAddress(), () -> request.method() + " " + request.path());
+        new Caller.Origin(
+            isDirect ? request.connection().remoteAddress() : request.remoteAddress(),
+            () -> request.method() + " " + request.path());
     Optional<String> token = tokenOf(request);
     Optional<Caller> known = token.flatMap(text -> tokens.withToken(text, origin));
     if (known.isPresent() || !tokens.hasProvider()) {
-      return Uni.createFrom()
-          .item(() -> check(http, known.orElseGet(() -> anonymous(request, origin))));
+      check(http, known.isPresent() ? known.get() : anonymous(request, isDirect, origin));
+      http.next();
+      return;
     }
-    return tokens
+    Uni<SecurityIdentity> identity =
+        Uni.createFrom().deferred(() -> provider.get().attemptAuthentication(http));
+    tokens
         .byProvider(identity, token.orElse(""), origin)
-        .map(caller -> caller.orElseGet(() -> anonymous(request, origin)))
-        .map(caller -> check(http, caller));
+        .invoke(caller -> check(http, caller.orElseGet(() -> anonymous(request, isDirect, origin))))
+        .subscribe()
+        .with(_ -> http.next(), http::fail);
   }
 
-  private Caller anonymous(HttpServerRequest request, Caller.Origin origin) {
-
-    return tokens
-        .withoutToken(isFromThisMachine(request), origin)
-        .filter(_ -> !tokens.isNeeded() || !request.headers().contains(HttpHeaders.AUTHORIZATION))
-        .orElseThrow(() -> log.unauthenticated(origin, whatIsMissing(request)));
+  private Caller anonymous(HttpServerRequest request, boolean isDirect, Caller.Origin origin) {
+    Optional<Caller> caller =
+        tokens.withoutToken(isDirect && ClientNetwork.isThisMachine(origin.address()), origin);
+    if (caller.isEmpty()
+        || tokens.isNeeded() && request.headers().contains(HttpHeaders.AUTHORIZATION)) {
+      throw log.unauthenticated(origin, whatIsMissing(request));
+    }
+    return caller.get();
   }
 
   private static Optional<String> tokenOf(HttpServerRequest request) {
@@ -94,16 +105,12 @@ public class AccessPolicy implements HttpSecurityPolicy {
         : "The request needs the header 'Authorization: Bearer TOKEN' with a valid token.";
   }
 
-  /// A proxy adds one of the headers.
-  private static boolean isFromThisMachine(HttpServerRequest request) {
-    return ClientNetwork.isThisMachine(request.connection().remoteAddress())
-        && !request.headers().contains("Forwarded")
-        && !request.headers().contains("X-Forwarded-For")
-        && !request.headers().contains("Via");
+  private static boolean isFromProxy(MultiMap headers) {
+    return headers.contains(FORWARDED) || headers.contains(FORWARDED_FOR) || headers.contains(VIA);
   }
 
   /// Throws the problem of a request that is not allowed.
-  private CheckResult check(RoutingContext http, Caller caller) {
+  private void check(RoutingContext http, Caller caller) {
     HttpServerRequest request = http.request();
     RequestTarget target = RequestTarget.of(request.uri());
     Need need = ApiEndpoint.of(target).need;
@@ -117,6 +124,5 @@ public class AccessPolicy implements HttpSecurityPolicy {
         log.ordered(caller, request.method() + " " + what);
       }
     }
-    return CheckResult.PERMIT;
   }
 }

@@ -1,5 +1,6 @@
 package io.trefoil.api;
 
+import io.netty.util.AsciiString;
 import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.BrowserPolicy;
@@ -20,13 +21,13 @@ import java.time.Duration;
 final class AnswerHeaders {
 
   /// The node that carried out the operation.
-  private static final String COORDINATOR = "Trefoil-Coordinator";
+  private static final AsciiString COORDINATOR = AsciiString.cached("Trefoil-Coordinator");
 
   /// The epoch of its cluster map.
-  private static final String EPOCH = "Trefoil-Epoch";
+  private static final AsciiString EPOCH = AsciiString.cached("Trefoil-Epoch");
 
   /// Browsers and proxies may keep an answer, but must ask before they use it.
-  private static final String REVALIDATE = "no-cache";
+  private static final AsciiString REVALIDATE = AsciiString.cached("no-cache");
 
   /// Has nginx pass each event on at once.
   private static final String UNBUFFERED = "X-Accel-Buffering";
@@ -102,15 +103,8 @@ final class AnswerHeaders {
     return !isOwnStream && (isWaiting || isLate) && !http.request().isEnded();
   }
 
-  /// Tells the client that the connection is closed after this answer. [#closeIfTold] does it.
+  /// Tells the client that the connection is closed after this answer. [RequestFilter] does it.
   private static void closeAfter(RoutingContext http) {
     http.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
-  }
-
-  /// Closes the connection if the answer that has ended told the client so.
-  static void closeIfTold(RoutingContext http) {
-    if (http.response().headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)) {
-      http.request().connection().close();
-    }
   }
 }

@@ -145,15 +145,12 @@ public class RequestFilter {
     // It runs after all other handlers of headers, because it is registered first.
     http.addHeadersEndHandler(_ -> headers.add(http, target));
     // While an answer ends it is too late to ask for this.
-    http.addEndHandler(_ -> AnswerHeaders.closeIfTold(http));
+    http.addEndHandler(_ -> afterAnswer(http));
     try {
       RequestCheck.checkFraming(http.request());
     } catch (ProblemException refusal) {
       answerAndClose(http, refusal.problem());
       return;
-    }
-    if (http.request().method() == HttpMethod.PUT || http.request().method() == HttpMethod.POST) {
-      http.addEndHandler(_ -> limitRest(http));
     }
     if (sites.isPreflight(http.request())) {
       // If it were refused, the page would not learn what is wrong with its request.
@@ -211,11 +208,15 @@ public class RequestFilter {
     ProblemAnswers.refuse(http.response(), problem);
   }
 
-  /// The answer came before the end of the body. The client has some time to send the rest, which
-  /// is read and ignored. In HTTP/2 the connection also has other requests, and stays open.
-  private static void limitRest(RoutingContext http) {
+  /// Closes the connection if the answer told the client so. If it came before the end of the body,
+  /// the client has some time to send the rest, which is read and ignored. In HTTP/2 the connection
+  /// also has other requests, and stays open.
+  private static void afterAnswer(RoutingContext http) {
     HttpServerRequest request = http.request();
-    if (!request.isEnded() && http.response().streamId() < 0) {
+    boolean hasBody = request.method() == HttpMethod.PUT || request.method() == HttpMethod.POST;
+    if (http.response().headers().contains(HttpHeaders.CONNECTION, HttpHeaders.CLOSE, true)) {
+      request.connection().close();
+    } else if (hasBody && !request.isEnded() && http.response().streamId() < 0) {
       long timer =
           http.vertx()
               .setTimer(ClientMemory.UPLOAD_TIME.toMillis(), _ -> request.connection().close());

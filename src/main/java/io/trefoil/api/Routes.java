@@ -5,7 +5,6 @@ import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.kv.KeyListRoute;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.watch.WatchRoute;
-import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -17,7 +16,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Routes the [ApiEndpoint]s that are no resources of Quarkus REST, and the console.
+/// Routes the [ApiEndpoint]s that are no resources of Quarkus REST, and the console. They come
+/// directly after the [AccessPolicy].
 @Singleton
 public class Routes {
 
@@ -27,9 +27,8 @@ public class Routes {
       KeyListRoute lists,
       WatchRoute watches,
       ConsolePage console) {
-    route(router, ApiEndpoint.WATCH, watches::handle);
     route(
-        router,
+        router.route(ApiEndpoint.KEYS.route),
         ApiEndpoint.KEYS,
         http -> {
           if (KeyListRoute.isListing(http)) {
@@ -38,17 +37,15 @@ public class Routes {
             values.handle(http);
           }
         });
+    route(router.route(ApiEndpoint.WATCH.route), ApiEndpoint.WATCH, watches::handle);
     for (String path : List.of(ConsolePage.ROOT + "/*", ConsolePage.ICON)) {
       route(router.route(path), ApiEndpoint.OTHER, console::handle);
     }
   }
 
-  private static void route(Router router, ApiEndpoint endpoint, Consumer<RoutingContext> handler) {
-    route(router.route(endpoint.route), endpoint, handler);
-  }
-
   /// Quarkus has paused the request: a body that nobody reads is dropped once it is resumed.
   private static void route(Route route, ApiEndpoint endpoint, Consumer<RoutingContext> handler) {
+    route.order(1 - AccessPolicy.PRIORITY);
     route.handler(
         http -> {
           HttpServerRequest request = http.request();
@@ -63,8 +60,8 @@ public class Routes {
             } else {
               ProblemAnswers.refuseMethod(request, endpoint.allow);
             }
-          } catch (ProblemException refusal) {
-            ProblemAnswers.refuse(http.response(), refusal.problem());
+          } catch (RuntimeException failure) {
+            ProblemAnswers.refuse(http.response(), ProblemAnswers.problemOf(failure, request));
           }
           if (!request.isEnded()) {
             request.resume();

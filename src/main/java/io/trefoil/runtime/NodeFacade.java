@@ -3,6 +3,7 @@ package io.trefoil.runtime;
 import io.opentelemetry.context.Context;
 import io.smallrye.common.vertx.VertxContext;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -29,8 +30,10 @@ import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageProducer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.impl.ContextInternal;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -39,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -70,11 +74,13 @@ public class NodeFacade {
   private static final long RETRY_MILLIS = 500;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final Outcome NOT_RUNNING = new NotDone(Reason.NotReady.NOT_RUNNING);
+  private static final Outcome FORGOTTEN = new Unknown(new Reason.Forgotten());
 
   private final Vertx vertx;
   private final NodeStatus status;
   private final String address;
-  private final String operationsAddress;
+  private final MessageProducer<OperationCall> operations;
 
   /// A facade of this process's node.
   @Inject
@@ -89,20 +95,35 @@ public class NodeFacade {
     this.vertx = vertx;
     this.status = status;
     this.address = address;
-    this.operationsAddress = OperationCall.addressOf(address);
+    this.operations =
+        vertx.eventBus().sender(OperationCall.addressOf(address), ReferenceCodec.options());
     ReferenceCodec.register(vertx.eventBus());
   }
 
   /// Executes an operation with this node as its coordinator. Never fails: every problem is an
   /// outcome.
   public Uni<Outcome> execute(Request request) {
-    return request(
-            operationsAddress,
-            new OperationCall(request, Context.current()),
-            request.timeoutMillis() + GRACE_MILLIS,
-            Outcome.class)
-        .onFailure(ReplyException.class)
-        .recoverWithItem(NodeFacade::outcomeOf);
+    Context parent = Context.current();
+    return Uni.createFrom().emitter(client -> send(request, parent, client));
+  }
+
+  /// The outcome is handed to the caller's event loop. A reply over the event bus would register an
+  /// address and a timer for each operation, in tables that all threads share.
+  private void send(Request request, Context parent, UniEmitter<? super Outcome> client) {
+    var loop = (ContextInternal) vertx.getOrCreateContext();
+    Runnable giveUp = () -> loop.emit(FORGOTTEN, client::complete);
+    long millis = request.timeoutMillis() + GRACE_MILLIS;
+    var timer = loop.nettyEventLoop().schedule(giveUp, millis, TimeUnit.MILLISECONDS);
+    Consumer<Outcome> answer =
+        outcome ->
+            loop.runOnContext(
+                _ -> {
+                  timer.cancel(false);
+                  client.complete(outcome);
+                });
+    operations
+        .write(new OperationCall(request, parent, answer))
+        .onFailure(_ -> answer.accept(NOT_RUNNING));
   }
 
   /// Executes independent operations at once, with this node as their coordinator. Never fails, as
@@ -335,16 +356,12 @@ public class NodeFacade {
   }
 
   private <T> Uni<T> call(NodeCall call, long timeoutMillis, Class<T> answer) {
-    return request(address, call, timeoutMillis, answer);
-  }
-
-  private <T> Uni<T> request(String to, Object call, long timeoutMillis, Class<T> answer) {
     return Uni.createFrom()
         .completionStage(
             () ->
                 vertx
                     .eventBus()
-                    .request(to, call, ReferenceCodec.options(timeoutMillis))
+                    .request(address, call, ReferenceCodec.options(timeoutMillis))
                     .map(Message::body)
                     .map(answer::cast)
                     .toCompletionStage());
@@ -360,8 +377,6 @@ public class NodeFacade {
 
   /// Without a handler the operation did not start. Without an answer its outcome is unknown.
   private static Outcome outcomeOf(ReplyException failure) {
-    return failure.failureType() == ReplyFailure.NO_HANDLERS
-        ? new NotDone(Reason.NotReady.NOT_RUNNING)
-        : new Unknown(new Reason.Forgotten());
+    return failure.failureType() == ReplyFailure.NO_HANDLERS ? NOT_RUNNING : FORGOTTEN;
   }
 }

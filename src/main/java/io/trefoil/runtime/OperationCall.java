@@ -1,13 +1,16 @@
 package io.trefoil.runtime;
 
 import io.opentelemetry.context.Context;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import java.util.function.Consumer;
 
-/// A client's operation, on the event bus from the facade to the node's host. The answer is an
-/// `Outcome`. Everything else that the facade asks for is a [NodeCall].
+/// A client's operation, on the event bus from the facade to the node's host. Everything else that
+/// the facade asks for is a [NodeCall].
 ///
 /// @param parent the trace that it belongs to
-public record OperationCall(Request request, Context parent) {
+/// @param client takes the outcome, on the node's event loop
+public record OperationCall(Request request, Context parent, Consumer<Outcome> client) {
 
   /// The event-bus address for the operations of the node that answers [NodeCall]s at `address`.
   public static String addressOf(String address) {

@@ -86,7 +86,11 @@ public final class Authenticator {
     return answer
         .onFailure()
         .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token)))
-        .map(who -> who.isAnonymous() ? Optional.empty() : Optional.of(identified(who, origin)));
+        .map(
+            who ->
+                who == null || who.isAnonymous()
+                    ? Optional.empty()
+                    : Optional.of(identified(who, origin)));
   }
 
   private Caller identified(SecurityIdentity identity, Caller.Origin origin) {

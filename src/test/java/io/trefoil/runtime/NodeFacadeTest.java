@@ -7,6 +7,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.KeysView;
@@ -51,6 +52,23 @@ class NodeFacadeTest {
     assertEquals(List.of(), page.keys());
     assertEquals(3, timeouts.size());
     assertTrue(timeouts.get(2) <= TIMEOUT_MILLIS - 2 * READ_MILLIS, timeouts.toString());
+  }
+
+  @Test
+  void anOperationWithoutANodeIsNotDone() {
+    assertEquals(new Outcome.NotDone(Outcome.Reason.NotReady.NOT_RUNNING), execute());
+  }
+
+  @Test
+  void anOperationThatTheNodeNeverAnswersIsUnknown() {
+    vertx.eventBus().localConsumer(OperationCall.addressOf(NODE), _ -> {});
+
+    assertEquals(new Outcome.Unknown(new Outcome.Reason.Forgotten()), execute());
+  }
+
+  private Outcome execute() {
+    Request request = Request.of(new Operation.Inspect(new Key("a"))).within(1);
+    return facade.execute(request).await().atMost(WaitLimit.LONGEST);
   }
 
   private void answer(Message<NodeCall> call) {

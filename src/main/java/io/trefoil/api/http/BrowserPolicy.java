@@ -1,5 +1,6 @@
 package io.trefoil.api.http;
 
+import io.netty.util.AsciiString;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -11,11 +12,16 @@ import java.util.List;
 /// must never run as code (docs/guides/security.md).
 public final class BrowserPolicy {
 
-  private static final String POLICY = "Content-Security-Policy";
+  private static final AsciiString DESTINATION = AsciiString.cached("Sec-Fetch-Dest");
+  private static final AsciiString TYPE_OPTIONS = AsciiString.cached("X-Content-Type-Options");
+  private static final AsciiString RESOURCE_POLICY =
+      AsciiString.cached("Cross-Origin-Resource-Policy");
+  private static final AsciiString POLICY = AsciiString.cached("Content-Security-Policy");
   private static final String NO_FRAME = "frame-ancestors 'none'";
 
   /// A page without an origin, which runs nothing and loads nothing.
-  private static final String INERT = "sandbox; default-src 'none'; " + NO_FRAME;
+  private static final AsciiString INERT =
+      AsciiString.cached("sandbox; default-src 'none'; " + NO_FRAME);
 
   /// With `'self'` for scripts or styles, stored values would be allowed, too.
   private static final String CONSOLE =
@@ -35,8 +41,8 @@ public final class BrowserPolicy {
   ///
   /// @param isData whether it can contain what a client has stored
   public static void protect(MultiMap answer, boolean isData) {
-    answer.set("X-Content-Type-Options", "nosniff");
-    answer.set("Cross-Origin-Resource-Policy", "same-origin");
+    answer.set(TYPE_OPTIONS, "nosniff");
+    answer.set(RESOURCE_POLICY, "same-origin");
     if (isData || !answer.contains(POLICY)) {
       answer.set(POLICY, isData ? INERT : NO_FRAME);
     }
@@ -52,7 +58,7 @@ public final class BrowserPolicy {
   ///
   /// @throws ProblemException if it must be refused
   public static void checkDestination(HttpServerRequest request) {
-    String destination = request.getHeader("Sec-Fetch-Dest");
+    String destination = request.getHeader(DESTINATION);
     if (destination != null && !HARMLESS.contains(destination)) {
       throw new ProblemException(
           Problem.of(

@@ -1,10 +1,10 @@
 package io.trefoil.api.http;
 
+import io.netty.util.AsciiString;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
-import java.util.List;
 import java.util.Optional;
 
 /// The conditional headers of a request (RFC 9110 §13.1), as conditions on a key. A header that is
@@ -12,10 +12,8 @@ import java.util.Optional;
 /// protects.
 public final class Conditions {
 
-  /// A header that only writes support.
-  public static final String IF_MATCH = "If-Match";
-
-  private static final String IF_NONE_MATCH = "If-None-Match";
+  private static final AsciiString IF_MATCH = AsciiString.cached("If-Match");
+  private static final AsciiString IF_NONE_MATCH = AsciiString.cached("If-None-Match");
 
   private Conditions() {}
 
@@ -74,12 +72,11 @@ public final class Conditions {
     return tags.any() ? new Condition.Present() : new Condition.VersionIn(tags.versions());
   }
 
-  private static EntityTags tags(MultiMap headers, String name) {
-    List<String> lines = headers.getAll(name);
-    return EntityTags.parse(name, lines);
+  private static EntityTags tags(MultiMap headers, AsciiString name) {
+    return EntityTags.parse(name.toString(), headers.getAll(name));
   }
 
-  private static void refuse(MultiMap headers, String name, String reason) {
+  private static void refuse(MultiMap headers, AsciiString name, String reason) {
     if (headers.contains(name)) {
       throw ProblemException.badRequest(
           "The header " + name + " is not supported with this method: " + reason + ".");

@@ -3,8 +3,6 @@ package io.trefoil.api.http;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
-import io.trefoil.service.Caller;
-import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.buffer.Buffer;
@@ -29,12 +27,8 @@ public record JsonBody(JsonObject fields) {
   /// @param known the supported fields
   public static Uni<JsonBody> read(RoutingContext http, KeyService service, List<String> known) {
     QueryParameters.parse(RequestTarget.of(http.request().uri()).query(), List.of());
-    Caller caller = Callers.of(http);
-    return service
-        .upload(
-            caller,
-            memory -> ValueBody.read(http.request(), LIMIT, memory, ClientMemory.UPLOAD_TIME))
-        .invoke(caller::requireCurrent)
+    return ValueBody.<Value>use(http, service, LIMIT, Uni.createFrom()::item)
+        .invoke(Callers.of(http)::requireCurrent)
         .map(value -> of(value, known));
   }
 

@@ -5,7 +5,7 @@ import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// Reads and writes keys in request targets. A key is percent-encoded in the path after the root,
@@ -17,6 +17,8 @@ public final class KeyEncoding {
 
   /// The name of the query parameter.
   public static final String PARAMETER = "key";
+
+  private static final List<String> REMOVABLE = List.of("", ".", "..");
 
   private KeyEncoding() {}
 
@@ -58,17 +60,10 @@ public final class KeyEncoding {
 
   /// Writes a key as a target that [#parse] can read, even if a client or proxy normalises it.
   public static String write(Key key, String root) {
-    String[] segments = key.text().split("/", -1);
-    boolean fitsInPath =
-        Arrays.stream(segments).map(KeyEncoding::removable).allMatch(Optional::isEmpty);
-    if (!fitsInPath) {
-      return root + "?" + PARAMETER + "=" + PercentCoding.encode(key.text());
-    }
-    var path = new StringBuilder(root);
-    for (String segment : segments) {
-      path.append('/').append(PercentCoding.encode(segment));
-    }
-    return path.toString();
+    String encoded = PercentCoding.encode(key.text());
+    return Arrays.stream(key.text().split("/", -1)).anyMatch(REMOVABLE::contains)
+        ? root + "?" + PARAMETER + "=" + encoded
+        : root + "/" + encoded.replace("%2F", "/");
   }
 
   /// A key.
@@ -89,34 +84,19 @@ public final class KeyEncoding {
       throw new IllegalArgumentException("a '#' ends the path; write it as %23");
     }
     String key = PercentCoding.decode(raw);
-    if (!key.isEmpty() && mayHaveRemovable(key)) {
-      for (String segment : raw.split("/", -1)) {
-        removable(PercentCoding.decode(segment))
-            .ifPresent(
-                segmentName -> {
-                  throw new IllegalArgumentException(
-                      segmentName
-                          + " may be removed on the way; write the key as "
-                          + root
-                          + "?key=");
-                });
+    // Most keys need not be split.
+    boolean isDoubtful = key.startsWith(".") || key.startsWith("/") || key.endsWith("/");
+    if (isDoubtful || key.contains("//") || key.contains("/.")) {
+      for (String encoded : raw.split("/", -1)) {
+        String segment = PercentCoding.decode(encoded);
+        if (REMOVABLE.contains(segment)) {
+          String name =
+              segment.isEmpty() ? "an empty path segment" : "the path segment '" + segment + "'";
+          throw new IllegalArgumentException(
+              name + " may be removed on the way; write the key as " + root + "?key=");
+        }
       }
     }
     return key;
-  }
-
-  /// False for most keys, which then need not be split.
-  private static boolean mayHaveRemovable(String key) {
-    String framed = "/" + key + "/";
-    return framed.contains("//") || framed.contains("/.");
-  }
-
-  /// The segment, described for an error text, if a client or proxy may remove it.
-  private static Optional<String> removable(String segment) {
-    return switch (segment) {
-      case "" -> Optional.of("an empty path segment");
-      case ".", ".." -> Optional.of("the path segment '" + segment + "'");
-      default -> Optional.empty();
-    };
   }
 }

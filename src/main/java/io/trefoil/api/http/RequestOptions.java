@@ -1,5 +1,6 @@
 package io.trefoil.api.http;
 
+import io.netty.util.AsciiString;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Request.Ack;
@@ -22,14 +23,14 @@ import java.util.Optional;
 public record RequestOptions(
     Ack ack, long idempotency, long ttlMillis, long timeoutMillis, boolean namesCondition) {
 
-  private static final String ACK = "Trefoil-Ack";
-  private static final String TIMEOUT = "Trefoil-Timeout";
-  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  private static final AsciiString ACK = AsciiString.cached("Trefoil-Ack");
+  private static final AsciiString TIMEOUT = AsciiString.cached("Trefoil-Timeout");
+  private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("Idempotency-Key");
 
   /// The header with the time to live.
-  public static final String TTL = "Trefoil-TTL";
+  public static final AsciiString TTL = AsciiString.cached("Trefoil-TTL");
 
-  private static final List<String> KNOWN = List.of(ACK, TIMEOUT, TTL);
+  private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL);
   private static final String PREFIX = "trefoil-";
   private static final long BATCH_TIMEOUT_MILLIS = 8_000;
   private static final int LONGEST_IDEMPOTENCY_KEY = 64;
@@ -69,13 +70,7 @@ public record RequestOptions(
   /// @param mostTtl the longest time after which a value may expire
   /// @throws ProblemException naming the header that is wrong
   public static RequestOptions ofWrite(MultiMap headers, Duration mostTtl) {
-    for (String name : UNSUPPORTED) {
-      if (headers.contains(name)) {
-        throw ProblemException.badRequest(
-            "The header " + name + " is not supported by this version.");
-      }
-    }
-    headers.names().forEach(RequestOptions::requireKnown);
+    headers.forEach((name, _) -> requireKnown(name));
     return new RequestOptions(
         single(headers, ACK).map(RequestOptions::ackOf).orElse(Ack.QUORUM),
         single(headers, IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L),
@@ -94,13 +89,19 @@ public record RequestOptions(
   }
 
   private static void requireKnown(String name) {
+    for (String unsupported : UNSUPPORTED) {
+      if (unsupported.equalsIgnoreCase(name)) {
+        throw ProblemException.badRequest(
+            "The header " + unsupported + " is not supported by this version.");
+      }
+    }
     boolean hasPrefix = name.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
-    if (hasPrefix && KNOWN.stream().noneMatch(name::equalsIgnoreCase)) {
+    if (hasPrefix && KNOWN.stream().noneMatch(known -> known.contentEqualsIgnoreCase(name))) {
       throw ProblemException.badRequest("The header " + name + " is unknown to this version.");
     }
   }
 
-  private static Optional<String> single(MultiMap headers, String name) {
+  private static Optional<String> single(MultiMap headers, AsciiString name) {
     List<String> lines = headers.getAll(name);
     if (lines.size() > 1) {
       throw ProblemException.badRequest(

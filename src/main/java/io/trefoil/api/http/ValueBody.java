@@ -2,8 +2,11 @@ package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
+import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
 import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
+import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -14,9 +17,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /// Reads a value from the body of a request. The memory for it grows with the bytes that have
 /// arrived, not with the length that a client announces. A body that is refused is answered
@@ -56,6 +61,15 @@ public final class ValueBody {
     this.mostBytes = announced < 0 ? limit : (int) announced;
   }
 
+  /// Reads the value of an authenticated request, and works with it. The value counts against its
+  /// client's memory until the work has ended.
+  public static <T> Uni<T> use(
+      RoutingContext http, KeyService service, int limit, Function<Value, Uni<? extends T>> work) {
+    return service.upload(
+        Callers.of(http),
+        memory -> read(http.request(), limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work));
+  }
+
   /// Reads the value of a request. Call it on the request's event loop, before anything was read.
   ///
   /// @param limit the most bytes a value may have
@@ -63,8 +77,7 @@ public final class ValueBody {
   /// @param time how long the client may take
   /// @throws ProblemException if the headers are wrong; the Uni fails with one if the body is too
   ///   large, ends early or takes too long, or if there is no memory for it
-  public static Uni<Value> read(
-      HttpServerRequest request, int limit, Budget.Hold upload, Duration time) {
+  static Uni<Value> read(HttpServerRequest request, int limit, Budget.Hold upload, Duration time) {
     MultiMap headers = request.headers();
     String contentType = contentTypeOf(headers);
     if (contentLength(headers) > limit) {
@@ -183,14 +196,16 @@ public final class ValueBody {
   /// @param source where it comes from, for the error
   /// @throws ProblemException if no client could read it
   public static String requireMediaType(String source, String type) {
-    if (type.chars().anyMatch(c -> c < ' ' && c != '\t' || c == 0x7f)) {
-      throw ProblemException.badRequest(source + " has a control character.");
-    }
-    if (type.chars().anyMatch(c -> c > 0x7f)) {
-      throw ProblemException.badRequest(
-          source
-              + " has characters outside ASCII, which clients read differently;"
-              + " write a parameter as name*=UTF-8''%C3%A9 (RFC 8187).");
+    for (char c : type.toCharArray()) {
+      if (c < ' ' && c != '\t' || c == 0x7f) {
+        throw ProblemException.badRequest(source + " has a control character.");
+      }
+      if (c > 0x7f) {
+        throw ProblemException.badRequest(
+            source
+                + " has characters outside ASCII, which clients read differently;"
+                + " write a parameter as name*=UTF-8''%C3%A9 (RFC 8187).");
+      }
     }
     if (type.length() > LONGEST_CONTENT_TYPE) {
       throw ProblemException.badRequest(

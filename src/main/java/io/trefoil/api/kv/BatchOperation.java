@@ -25,10 +25,8 @@ import java.util.Optional;
 
 /// One operation of a batch. It has the methods, conditions and answers of a request of its own.
 ///
-/// @param method what it does
-/// @param condition the condition of a write
 /// @param request what the node is asked
-record BatchOperation(Method method, Condition condition, Request request) {
+record BatchOperation(Request request) {
 
   private static final String METHOD = "method";
   private static final String KEY = "key";
@@ -122,7 +120,7 @@ record BatchOperation(Method method, Condition condition, Request request) {
             ttlMillis,
             options.timeoutMillis(),
             namesCondition);
-    return new BatchOperation(method, condition, request);
+    return new BatchOperation(request);
   }
 
   private static long ttlOf(JsonBody fields, Duration most) {
@@ -226,38 +224,14 @@ record BatchOperation(Method method, Condition condition, Request request) {
   ///
   /// @throws ProblemException if the operation was not done
   JsonObject answer(Outcome outcome) {
-    return switch (method) {
-      case GET -> found(ReadAnswers.record(outcome));
-      case POST -> done(201, WriteAnswers.created(outcome));
-      case PUT ->
-          done(condition instanceof Condition.Absent ? 201 : 204, WriteAnswers.written(outcome));
-      case DELETE ->
-          new JsonObject()
-              .put("status", 204)
-              .put(
-                  "acknowledgements",
-                  WriteAnswers.changed(request.namesCondition(), outcome).acknowledgements());
-      case ADD -> {
-        Outcome.Done done = WriteAnswers.written(outcome);
-        yield done(200, done)
-            .put(ValueJson.TEXT, Long.toString(Operation.Add.number(done.reply().orElseThrow())));
-      }
-      case EXPIRE -> done(204, WriteAnswers.changed(request.namesCondition(), outcome));
-    };
-  }
-
-  private static JsonObject found(Record record) {
+    if (!(request.operation() instanceof Operation.Get)) {
+      return new WriteAnswers(request).json(outcome);
+    }
+    Record record = ReadAnswers.record(outcome);
     JsonObject json =
         ValueJson.putExpiry(
             new JsonObject().put("status", 200).put("version", record.version().tag()),
             record.expiresAtMillis());
     return ValueJson.put(json, record.value().orElseThrow());
-  }
-
-  private static JsonObject done(int status, Outcome.Done done) {
-    return new JsonObject()
-        .put("status", status)
-        .put("version", done.version().tag())
-        .put("acknowledgements", done.acknowledgements());
   }
 }

@@ -15,7 +15,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Caller;
-import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -82,15 +81,14 @@ public class BatchResource {
     }
     QueryParameters.parse(RequestTarget.of(http.uri()).query(), List.of());
     Caller caller = Callers.of(context);
-    return service.upload(
-        caller,
-        memory ->
-            ValueBody.read(http, limits.batchBytes(), memory, ClientMemory.UPLOAD_TIME)
-                .flatMap(
-                    body ->
-                        isLines(body)
-                            ? run(lines(body), options, caller, BatchResource::linesOf)
-                            : run(operations(body), options, caller, BatchResource::documentOf)));
+    return ValueBody.use(
+        context,
+        service,
+        limits.batchBytes(),
+        body ->
+            isLines(body)
+                ? run(lines(body), options, caller, BatchResource::linesOf)
+                : run(operations(body), options, caller, BatchResource::documentOf));
   }
 
   private static boolean isLines(Value body) {

@@ -19,15 +19,13 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Delete;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
-import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.TrefoilSettings;
-import io.trefoil.service.Caller;
-import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -71,11 +69,12 @@ public class KeyValueRoute {
   }
 
   /// Answers a request. An operation that still waits is not begun when its client has left.
+  ///
+  /// @throws ProblemException if it is refused at once
   public void handle(RoutingContext http) {
     HttpServerRequest request = http.request();
     Cancellable work =
-        Uni.createFrom()
-            .deferred(() -> answer(http))
+        answer(http)
             .subscribe()
             .with(
                 http.response()::end,
@@ -88,20 +87,31 @@ public class KeyValueRoute {
 
   /// The body of the answer. Its status and its headers are set by then.
   private Uni<Buffer> answer(RoutingContext http) {
-    return switch (http.request().method().name()) {
-      case "POST" -> post(http);
-      case "PUT" -> write(http);
-      case "DELETE" -> delete(http);
-      default -> get(http);
+    String method = http.request().method().name();
+    List<String> known =
+        switch (method) {
+          case "POST" -> POST_PARAMETERS;
+          case "PUT", "DELETE" -> WRITE_PARAMETERS;
+          default -> READ_PARAMETERS;
+        };
+    RequestTarget target = RequestTarget.of(http.request().uri());
+    var parameters = QueryParameters.parse(target.query(), known);
+    Key key = KeyEncoding.parse(target, ROOT, parameters);
+    MultiMap headers = http.request().headers();
+    return switch (method) {
+      case "POST" -> post(http, key, parameters);
+      case "PUT" -> put(http, key, Conditions.ofPut(headers));
+      case "DELETE" -> {
+        var delete = new Delete(key, Conditions.ofExisting(headers));
+        yield change(http, RequestOptions.of(headers).request(delete));
+      }
+      default -> get(http, key, parameters);
     };
   }
 
   /// Reads a key.
-  private Uni<Buffer> get(RoutingContext context) {
+  private Uni<Buffer> get(RoutingContext context, Key key, QueryParameters parameters) {
     HttpServerRequest http = context.request();
-    RequestTarget target = RequestTarget.of(http.uri());
-    var parameters = QueryParameters.parse(target.query(), READ_PARAMETERS);
-    Key key = KeyEncoding.parse(target, ROOT, parameters);
     Consistency consistency = consistencyOf(parameters);
     Optional<EntityTags> held = Conditions.ofRead(http.headers());
     Request request = RequestOptions.of(http.headers()).request(new Get(key, consistency));
@@ -111,62 +121,48 @@ public class KeyValueRoute {
   }
 
   /// Creates a key, adds to its number, or changes its expiry.
-  private Uni<Buffer> post(RoutingContext context) {
-    HttpServerRequest http = context.request();
-    RequestTarget target = RequestTarget.of(http.uri());
-    var parameters = QueryParameters.parse(target.query(), POST_PARAMETERS);
-    Key key = KeyEncoding.parse(target, ROOT, parameters);
+  private Uni<Buffer> post(RoutingContext context, Key key, QueryParameters parameters) {
+    MultiMap headers = context.request().headers();
     Optional<String> amount = parameters.word(ADD);
     Optional<String> ttl = parameters.word(EXPIRE);
-    if (ttl.isPresent() && (amount.isPresent() || http.headers().contains(RequestOptions.TTL))) {
+    if (ttl.isPresent() && (amount.isPresent() || headers.contains(RequestOptions.TTL))) {
       throw ProblemException.badRequest(
           "The query parameter expire goes neither with add nor with the header Trefoil-TTL."
               + " An addition that creates its key takes the expiry from that header.");
     }
     if (amount.isPresent()) {
-      return withoutBody(context, ADD, () -> add(context, key, amount.get()));
+      return withoutBody(context, ADD, () -> add(headers, key, amount.get()));
     }
     if (ttl.isPresent()) {
-      return withoutBody(context, EXPIRE, () -> expire(context, key, ttl.get()));
+      return withoutBody(context, EXPIRE, () -> expire(headers, key, ttl.get()));
     }
-    Condition condition = Conditions.ofPost(http.headers());
-    return put(context, key, condition)
-        .map(outcome -> new WriteAnswers(http.response()).ofPost(key, outcome));
+    return put(context, key, Conditions.ofPost(headers));
   }
 
   /// Refuses a value that would not be stored.
   ///
   /// @param parameter the query parameter that takes its place
   private Uni<Buffer> withoutBody(
-      RoutingContext context, String parameter, Supplier<Uni<Buffer>> then) {
-    return service
-        .upload(
-            Callers.of(context),
-            memory ->
-                ValueBody.read(context.request(), valueBytes, memory, ClientMemory.UPLOAD_TIME))
-        .flatMap(
-            body -> {
-              if (body.bytes().length > 0) {
-                throw ProblemException.badRequest(
-                    ("A POST with the query parameter %s takes no body. To write a value, leave the"
-                            + " parameter out; the header Trefoil-TTL sets its expiry.")
-                        .formatted(parameter));
-              }
-              return then.get();
-            });
+      RoutingContext context, String parameter, Supplier<Request> request) {
+    return ValueBody.use(
+        context,
+        service,
+        valueBytes,
+        body -> {
+          if (body.bytes().length > 0) {
+            throw ProblemException.badRequest(
+                ("A POST with the query parameter %s takes no body. To write a value, leave the"
+                        + " parameter out; the header Trefoil-TTL sets its expiry.")
+                    .formatted(parameter));
+          }
+          return change(context, request.get());
+        });
   }
 
-  private Uni<Buffer> add(RoutingContext context, Key key, String amount) {
-    HttpServerRequest http = context.request();
-    var add =
-        new Operation.Add(
-            key,
-            amountOf("The query parameter add", amount),
-            valueBytes,
-            Conditions.ofPut(http.headers()));
-    return service
-        .execute(Callers.of(context), RequestOptions.ofWrite(http.headers(), mostTtl).request(add))
-        .map(new WriteAnswers(http.response())::ofAddition);
+  private Request add(MultiMap headers, Key key, String text) {
+    long amount = amountOf("The query parameter add", text);
+    var add = new Operation.Add(key, amount, valueBytes, Conditions.ofPut(headers));
+    return RequestOptions.ofWrite(headers, mostTtl).request(add);
   }
 
   /// Reads what to add.
@@ -181,56 +177,27 @@ public class KeyValueRoute {
     }
   }
 
-  private Uni<Buffer> expire(RoutingContext context, Key key, String ttl) {
-    HttpServerRequest http = context.request();
+  private Request expire(MultiMap headers, Key key, String ttl) {
     long millis = TimeToLive.parseMillisOrNever("The query parameter expire", ttl, mostTtl);
-    var expire = new Operation.Expire(key, Conditions.ofExisting(http.headers()));
-    boolean conditional = http.headers().contains(Conditions.IF_MATCH);
-    return service
-        .execute(
-            Callers.of(context),
-            RequestOptions.of(http.headers()).request(expire).expiringAfter(millis))
-        .map(outcome -> new WriteAnswers(http.response()).ofExpiry(conditional, outcome));
+    var expire = new Operation.Expire(key, Conditions.ofExisting(headers));
+    return RequestOptions.of(headers).request(expire).expiringAfter(millis);
   }
 
-  /// Writes a key, under the condition in the headers.
-  private Uni<Buffer> write(RoutingContext context) {
-    HttpServerRequest http = context.request();
-    Key key = keyToWrite(http);
-    Condition condition = Conditions.ofPut(http.headers());
-    return put(context, key, condition)
-        .map(outcome -> new WriteAnswers(http.response()).ofPut(condition, outcome));
-  }
-
-  /// Deletes a key.
-  private Uni<Buffer> delete(RoutingContext context) {
-    HttpServerRequest http = context.request();
-    Key key = keyToWrite(http);
-    Condition condition = Conditions.ofExisting(http.headers());
-    boolean conditional = http.headers().contains(Conditions.IF_MATCH);
-    Request request = RequestOptions.of(http.headers()).request(new Delete(key, condition));
-    return service
-        .execute(Callers.of(context), request)
-        .map(outcome -> new WriteAnswers(http.response()).ofDelete(conditional, outcome));
-  }
-
-  private Uni<Outcome> put(RoutingContext context, Key key, Condition condition) {
-    HttpServerRequest http = context.request();
-    RequestOptions preferences = RequestOptions.ofWrite(http.headers(), mostTtl);
-    Caller caller = Callers.of(context);
+  private Uni<Buffer> put(RoutingContext http, Key key, Condition condition) {
+    RequestOptions options = RequestOptions.ofWrite(http.request().headers(), mostTtl);
     // The service checks this when the body has arrived. A client is spared sending it in vain.
-    caller.require(Need.of(Role.WRITER, key.text()));
-    return service.upload(
-        caller,
-        memory ->
-            ValueBody.read(http, valueBytes, memory, ClientMemory.UPLOAD_TIME)
-                .map(value -> preferences.request(new Put(key, value, condition)))
-                .flatMap(request -> service.execute(caller, request)));
+    Callers.of(http).require(Need.of(Role.WRITER, key.text()));
+    return ValueBody.use(
+        http,
+        service,
+        valueBytes,
+        value -> change(http, options.request(new Put(key, value, condition))));
   }
 
-  private static Key keyToWrite(HttpServerRequest http) {
-    RequestTarget target = RequestTarget.of(http.uri());
-    return KeyEncoding.parse(target, ROOT, QueryParameters.parse(target.query(), WRITE_PARAMETERS));
+  private Uni<Buffer> change(RoutingContext http, Request request) {
+    return service
+        .execute(Callers.of(http), request)
+        .map(outcome -> new WriteAnswers(request).of(outcome, http.response()));
   }
 
   private static Consistency consistencyOf(QueryParameters parameters) {

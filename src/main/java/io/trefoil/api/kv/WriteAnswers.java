@@ -1,103 +1,87 @@
 package io.trefoil.api.kv;
 
+import io.netty.util.AsciiString;
 import io.trefoil.api.http.EntityTags;
 import io.trefoil.api.http.KeyEncoding;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Optional;
-import java.util.function.Function;
 
-/// Makes the answer to a POST, PUT or DELETE: the new version, or a problem. Each method sets the
-/// status and the headers, and returns the body.
-record WriteAnswers(HttpServerResponse response) {
+/// Makes the answer to a POST, PUT or DELETE, alone or in a batch: the new version, or a problem.
+record WriteAnswers(Request request) {
 
   /// The header that says how many replicas had the write on disk at the time of the answer.
-  static final String ACKNOWLEDGEMENTS = "Trefoil-Acknowledgements";
+  static final AsciiString ACKNOWLEDGEMENTS = AsciiString.cached("Trefoil-Acknowledgements");
 
   /// The header with a number that rises with each write of the key.
-  private static final String FENCING_TOKEN = "Trefoil-Fencing-Token";
+  private static final AsciiString FENCING_TOKEN = AsciiString.cached("Trefoil-Fencing-Token");
 
-  /// The answer to a create by POST.
+  /// Sets the status and the headers, and returns the body: the new number after an addition.
   ///
   /// @throws ProblemException unless it was done
-  Buffer ofPost(Key key, Outcome outcome) {
-    Outcome.Done done = created(outcome);
-    response.putHeader(HttpHeaders.LOCATION, KeyEncoding.write(key, KeyValueRoute.ROOT));
-    return withVersion(201, done);
+  Buffer of(Outcome outcome, HttpServerResponse response) {
+    Outcome.Done done = done(outcome);
+    Operation operation = request.operation();
+    response.setStatusCode(status());
+    if (creates() && !request.namesCondition()) {
+      response.putHeader(
+          HttpHeaders.LOCATION, KeyEncoding.write(operation.key(), KeyValueRoute.ROOT));
+    }
+    if (!(operation instanceof Operation.Delete)) {
+      response.putHeader(HttpHeaders.ETAG, EntityTags.write(done.version()));
+      response.putHeader(FENCING_TOKEN, Long.toString(done.version().fencingToken()));
+    }
+    response.putHeader(ACKNOWLEDGEMENTS, Integer.toString(done.acknowledgements()));
+    if (operation instanceof Operation.Add) {
+      response.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_PLAIN);
+      return Buffer.buffer(done.reply().orElseThrow().bytes());
+    }
+    return Buffer.buffer(0);
   }
 
-  /// The answer to a PUT.
-  ///
-  /// @param condition the condition in its headers
-  /// @throws ProblemException unless it was done
-  Buffer ofPut(Condition condition, Outcome outcome) {
-    boolean creates = condition instanceof Condition.Absent;
-    return withVersion(creates ? 201 : 204, written(outcome));
+  /// The same answer in a batch.
+  JsonObject json(Outcome outcome) {
+    Outcome.Done done = done(outcome);
+    JsonObject json = new JsonObject().put("status", status());
+    if (!(request.operation() instanceof Operation.Delete)) {
+      json.put("version", done.version().tag());
+    }
+    json.put("acknowledgements", done.acknowledgements());
+    if (request.operation() instanceof Operation.Add) {
+      json.put(ValueJson.TEXT, Long.toString(Operation.Add.number(done.reply().orElseThrow())));
+    }
+    return json;
   }
 
-  /// The answer to a DELETE.
-  ///
-  /// @param conditional whether the headers have a condition
-  /// @throws ProblemException unless it was done
-  Buffer ofDelete(boolean conditional, Outcome outcome) {
-    return withoutBody(204, changed(conditional, outcome));
+  private boolean creates() {
+    return request.operation() instanceof Operation.Put put
+        && put.condition() instanceof Condition.Absent;
   }
 
-  /// The answer to an addition: the new number.
-  ///
-  /// @throws ProblemException unless it was done
-  Buffer ofAddition(Outcome outcome) {
-    Outcome.Done done = written(outcome);
-    withVersion(200, done);
-    response.putHeader(HttpHeaders.CONTENT_TYPE, MediaType.TEXT_PLAIN);
-    return Buffer.buffer(done.reply().orElseThrow().bytes());
+  private int status() {
+    if (request.operation() instanceof Operation.Add) {
+      return 200;
+    }
+    return creates() ? 201 : 204;
   }
 
-  /// The answer to a change of the expiry.
-  ///
-  /// @param conditional whether the headers have a condition
-  /// @throws ProblemException unless it was done
-  Buffer ofExpiry(boolean conditional, Outcome outcome) {
-    return withVersion(204, changed(conditional, outcome));
-  }
-
-  /// How a create by POST was done.
-  ///
-  /// @throws ProblemException unless it was done
-  static Outcome.Done created(Outcome outcome) {
-    return done(outcome, WriteAnswers::exists);
-  }
-
-  /// How a PUT or an addition was done.
-  ///
-  /// @throws ProblemException unless it was done
-  static Outcome.Done written(Outcome outcome) {
-    return done(outcome, WriteAnswers::preconditionFailed);
-  }
-
-  /// How a change that needs a value was done: a DELETE, or a new expiry.
-  ///
-  /// @param conditional whether it had a condition
-  /// @throws ProblemException unless it was done
-  static Outcome.Done changed(boolean conditional, Outcome outcome) {
-    return done(outcome, conditional ? WriteAnswers::preconditionFailed : WriteAnswers::notFound);
-  }
-
-  private static Outcome.Done done(Outcome outcome, Function<Optional<Version>, Problem> refused) {
+  private Outcome.Done done(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Done done -> done;
       case Outcome.Refused(Optional<Version> current) ->
-          throw new ProblemException(refused.apply(current).current(current));
+          throw new ProblemException(refusal(current.isPresent()).current(current));
       case Outcome.Invalid(var cause) -> throw OutcomeProblems.invalid(cause);
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.unknown(reason);
@@ -106,32 +90,17 @@ record WriteAnswers(HttpServerResponse response) {
     };
   }
 
-  private Buffer withVersion(int status, Outcome.Done done) {
-    response.putHeader(HttpHeaders.ETAG, EntityTags.write(done.version()));
-    response.putHeader(FENCING_TOKEN, Long.toString(done.version().fencingToken()));
-    return withoutBody(status, done);
-  }
-
-  private Buffer withoutBody(int status, Outcome.Done done) {
-    response.setStatusCode(status);
-    response.putHeader(ACKNOWLEDGEMENTS, Integer.toString(done.acknowledgements()));
-    return Buffer.buffer(0);
-  }
-
-  private static Problem exists(Optional<Version> current) {
-    return Problem.of(
-        ProblemKind.ALREADY_EXISTS, "The key already has a value; it was not changed.");
-  }
-
-  private static Problem preconditionFailed(Optional<Version> current) {
-    return Problem.of(
-        ProblemKind.PRECONDITION_FAILED,
-        current.isPresent()
-            ? "The key has a value that the condition does not allow; it was not changed."
-            : "The key has no value, but the condition requires one.");
-  }
-
-  private static Problem notFound(Optional<Version> current) {
-    return Problem.of(ProblemKind.NOT_FOUND, "The key has no value; nothing was changed.");
+  /// A request that names no condition has that of its method: a POST creates, others need a value.
+  private Problem refusal(boolean hasValue) {
+    if (request.namesCondition()) {
+      return Problem.of(
+          ProblemKind.PRECONDITION_FAILED,
+          hasValue
+              ? "The key has a value that the condition does not allow; it was not changed."
+              : "The key has no value, but the condition requires one.");
+    }
+    return creates()
+        ? Problem.of(ProblemKind.ALREADY_EXISTS, "The key already has a value; it was not changed.")
+        : Problem.of(ProblemKind.NOT_FOUND, "The key has no value; nothing was changed.");
   }
 }

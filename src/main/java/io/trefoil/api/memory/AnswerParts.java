@@ -21,17 +21,22 @@ final class AnswerParts extends ChannelOutboundHandlerAdapter {
   /// The handler of Vert.x that turns answers into bytes.
   private static final String ENCODER = "httpEncoder";
 
+  /// The handler that sends parts. A connection gets it with its first large answer.
+  private static final String SENDER = "partSender";
+
   private AnswerParts() {}
 
   /// Has the large answers of a connection sent in parts from now on.
   static void install(ChannelPipeline pipeline) {
-    pipeline.addBefore(ENCODER, null, new ChunkedWriteHandler());
     pipeline.addBefore(ENCODER, null, new AnswerParts());
   }
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     if (message instanceof ByteBuf bytes && bytes.readableBytes() > PART) {
+      if (context.pipeline().get(SENDER) == null) {
+        context.pipeline().addBefore(context.name(), SENDER, new ChunkedWriteHandler());
+      }
       context.write(new Parts(bytes, context.pipeline()), promise.unvoid());
     } else {
       context.write(message, promise);

@@ -111,6 +111,9 @@ public final class UnreadAnswers {
     HttpServerResponse response = request.response();
     Channel channel = channel(request);
     long bytes = response.isChunked() ? 0 : response.bytesWritten();
+    if (!isHttp2(request) && Math.max(bytes, pendingBytes(channel)) <= ClientMemory.SMALL_ANSWER) {
+      return;
+    }
     Budget budget = client.isPresent() ? memory.answers() : memory.files();
     Supplier<Budget.Hold> count =
         () ->
@@ -130,7 +133,7 @@ public final class UnreadAnswers {
                   large.close();
                 }
               });
-    } else if (Math.max(bytes, pendingBytes(channel)) > ClientMemory.SMALL_ANSWER) {
+    } else {
       Budget.Hold hold = count.get();
       ChannelPromise sent = channel.newPromise().addListener(_ -> hold.close());
       // Not ConnectionBase.flush: after a call from another thread, Vert.x never flushes again.

@@ -18,7 +18,6 @@ import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.OperationCall;
-import io.trefoil.runtime.ReferenceCodec;
 import io.trefoil.storage.commit.CommitLoop;
 import io.trefoil.storage.commit.StoreListener;
 import io.trefoil.transport.message.PacketListener;
@@ -78,12 +77,9 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
     handle(new Input.Told<>(notice));
   }
 
-  /// Gives the node an operation from the event bus, and replies with its outcome.
+  /// Gives the node an operation from the event bus.
   void execute(Message<OperationCall> call) {
-    execute(
-        call.body().request(),
-        call.body().parent(),
-        outcome -> call.reply(outcome, ReferenceCodec.options()));
+    execute(call.body().request(), call.body().parent(), call.body().client());
   }
 
   /// Gives the node a request that belongs to no trace.
