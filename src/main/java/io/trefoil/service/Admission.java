@@ -336,8 +336,7 @@ final class Admission {
 
   /// Looks only at the oldest, because every request comes here. [#check] looks at all.
   private void forgetSlow() {
-    long now = System.nanoTime();
-    while (underWay >= limit && begun.getFirst().isSlow(now)) {
+    while (underWay >= limit && begun.getFirst().isSlow(System.nanoTime())) {
       forget(begun.getFirst());
     }
   }

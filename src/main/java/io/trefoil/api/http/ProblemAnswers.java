@@ -15,10 +15,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
 
 /// Makes HTTP answers from problems: RFC 9457 problem JSON, and the headers that belong to it.
@@ -41,16 +41,9 @@ public class ProblemAnswers {
 
   /// The answer to a request that had this problem.
   public Uni<Response> of(Problem problem) {
-    return namesOf(problem.missing()).map(missing -> response(problem, missing));
-  }
-
-  private static Response response(Problem problem, List<String> missing) {
-    var answer =
-        Response.status(problem.kind().status())
-            .header(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE)
-            .entity(problem.json(missing).toBuffer().getBytes());
-    headers(problem).forEach(answer::header);
-    return answer.build();
+    var answer = Response.status(problem.kind().status());
+    addHeaders(problem, answer::header);
+    return document(problem).map(json -> answer.entity(json.toBuffer().getBytes()).build());
   }
 
   /// Answers a request that the framework does not route to a resource.
@@ -121,8 +114,7 @@ public class ProblemAnswers {
 
   private static void send(HttpServerResponse response, Problem problem, List<String> missing) {
     response.setStatusCode(problem.kind().status());
-    response.putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
-    headers(problem).forEach(response::putHeader);
+    addHeaders(problem, response::putHeader);
     response.end(problem.json(missing).toBuffer());
   }
 
@@ -131,17 +123,18 @@ public class ProblemAnswers {
     return namesOf(problem.missing()).map(missing -> problem.json(missing));
   }
 
-  /// The headers, except the media type.
-  static Map<String, String> headers(Problem problem) {
-    var headers = new LinkedHashMap<String, String>();
-    problem.current().map(EntityTags::write).ifPresent(tag -> headers.put(HttpHeaders.ETAG, tag));
+  private static void addHeaders(Problem problem, BiConsumer<String, String> headers) {
+    headers.accept(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
+    problem
+        .current()
+        .map(EntityTags::write)
+        .ifPresent(tag -> headers.accept(HttpHeaders.ETAG, tag));
     if (problem.kind() == ProblemKind.UNAUTHENTICATED) {
-      headers.put(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+      headers.accept(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
     }
     if (problem.kind().isTemporary()) {
-      headers.put(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
+      headers.accept(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
     }
-    return headers;
   }
 
   /// The names of nodes, or the id where the name is unknown.

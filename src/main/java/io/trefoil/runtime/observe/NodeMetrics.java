@@ -83,7 +83,7 @@ public final class NodeMetrics implements NodeListener {
 
   private final MeterRegistry registry;
   private final Supplier<TransportStats> stats;
-  private final Map<String, Timer> operations = new HashMap<>();
+  private final Map<String, Map<String, Timer>> operations = new HashMap<>();
   private final Map<MemberState, AtomicLong> members = new EnumMap<>(MemberState.class);
   private final Map<WorkKind, AtomicLong> backlog = new EnumMap<>(WorkKind.class);
   private final AtomicLong epoch = new AtomicLong();
@@ -216,8 +216,9 @@ public final class NodeMetrics implements NodeListener {
     String op = request.operation().kind().label();
     String result = OperationLog.label(outcome);
     operations
+        .computeIfAbsent(op, _ -> new HashMap<>())
         .computeIfAbsent(
-            op + result,
+            result,
             _ ->
                 timer(
                     "trefoil.operations",
