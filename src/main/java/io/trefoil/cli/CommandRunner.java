@@ -3,12 +3,10 @@ package io.trefoil.cli;
 import io.trefoil.cli.backup.BackupCommand;
 import io.trefoil.cli.backup.RestoreCommand;
 import io.trefoil.cli.bench.BenchCommand;
-import io.trefoil.cli.bench.BenchStoreCommand;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.cluster.AwaitStableCommand;
 import io.trefoil.cli.cluster.ClusterCommand;
 import io.trefoil.cli.cluster.CouncilCommand;
-import io.trefoil.cli.cluster.CouncilForceCommand;
 import io.trefoil.cli.cluster.DecommissionCommand;
 import io.trefoil.cli.cluster.ExplainCommand;
 import io.trefoil.cli.cluster.PrepareStopCommand;
@@ -20,6 +18,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.CompletionCommand;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.cli.console.TokenCommand;
 import io.trefoil.cli.keys.AddCommand;
 import io.trefoil.cli.keys.BatchCommand;
@@ -32,32 +31,31 @@ import io.trefoil.cli.keys.PutCommand;
 import io.trefoil.cli.keys.WatchCommand;
 import io.trefoil.cli.load.LoadCommand;
 import io.trefoil.cli.local.LocalCommand;
-import io.trefoil.cli.local.LocalKillCommand;
-import io.trefoil.cli.local.LocalStartCommand;
 import io.trefoil.cli.lock.LockCommand;
 import io.trefoil.cli.recovery.RecoveryCommand;
-import io.trefoil.cli.recovery.RecoveryDiscardCommand;
-import io.trefoil.cli.recovery.RecoveryExportCommand;
-import io.trefoil.cli.recovery.RecoveryListCommand;
 import io.trefoil.cli.serve.AotTrainingCommand;
 import io.trefoil.cli.serve.CheckDiskCommand;
 import io.trefoil.cli.serve.ServeCommand;
 import io.trefoil.cli.simulate.LabCommand;
-import io.trefoil.cli.simulate.LabSpeedCommand;
-import io.trefoil.cli.simulate.LabStoreCommand;
-import io.trefoil.cli.simulate.LabTracesCommand;
+import io.trefoil.cli.simulate.SeedRange;
 import io.trefoil.cli.simulate.SimulateCommand;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.Endpoint;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Version;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// Runs the command line: it knows all commands, and turns their exceptions into messages and exit
@@ -89,95 +87,66 @@ public final class CommandRunner {
     return code;
   }
 
-  /// A command and its subcommands, as objects with picocli's annotations.
-  private record CommandGroup(Object command, Object... subcommands) {
-
-    boolean isNamed(String name) {
-      var names = command.getClass().getAnnotation(CommandLine.Command.class);
-      return names.name().equals(name) || List.of(names.aliases()).contains(name);
-    }
-
-    CommandLine line() {
-      var line = new CommandLine(command);
-      Stream.of(subcommands).forEach(line::addSubcommand);
-      return line;
-    }
-  }
-
   /// Only the command of this name, if there is one: reading the options of all commands takes
   /// longer than a request. A node does not even load the classes of the others.
-  static CommandLine of(String name, Console console) {
-    List<CommandGroup> known =
-        name.equals(ArgumentOrder.SERVE)
-            ? List.of(new CommandGroup(new ServeCommand(console)))
-            : all(console);
-    List<CommandGroup> named = known.stream().filter(each -> each.isNamed(name)).toList();
-    return of(named.isEmpty() || name.equals(COMPLETION) ? known : named, console);
-  }
-
-  /// All commands with their options.
-  public static CommandLine of(Console console) {
-    return of(all(console), console);
-  }
-
-  private static CommandLine of(List<CommandGroup> commands, Console console) {
+  public static CommandLine of(String name, Console console) {
+    List<Object> known = name.equals(ArgumentOrder.SERVE) ? List.of(new ServeCommand()) : all();
+    List<Object> named = known.stream().filter(each -> isNamed(each, name)).toList();
     var line = new CommandLine(new TrefoilCommand());
-    commands.forEach(each -> line.addSubcommand(each.line()));
+    (named.isEmpty() || name.equals(COMPLETION) ? known : named).forEach(line::addSubcommand);
     return configured(line, console);
   }
 
-  private static List<CommandGroup> all(Console console) {
+  private static boolean isNamed(Object command, String name) {
+    var names = command.getClass().getAnnotation(CommandLine.Command.class);
+    return names.name().equals(name) || List.of(names.aliases()).contains(name);
+  }
+
+  private static List<Object> all() {
     return List.of(
-        new CommandGroup(new ServeCommand(console)),
-        new CommandGroup(
-            new LocalCommand(console),
-            new LocalKillCommand(console),
-            new LocalStartCommand(console)),
-        new CommandGroup(new PutCommand(console)),
-        new CommandGroup(new GetCommand(console)),
-        new CommandGroup(new DeleteCommand(console)),
-        new CommandGroup(new AddCommand(console)),
-        new CommandGroup(new ExpireCommand(console)),
-        new CommandGroup(new ListCommand(console)),
-        new CommandGroup(new CountCommand(console)),
-        new CommandGroup(new BatchCommand(console)),
-        new CommandGroup(new WatchCommand(console)),
-        new CommandGroup(new LockCommand(console)),
-        new CommandGroup(new LoadCommand(console)),
-        new CommandGroup(new BackupCommand(console)),
-        new CommandGroup(new RestoreCommand(console)),
-        new CommandGroup(new ClusterCommand(console)),
-        new CommandGroup(new AwaitStableCommand(console)),
-        new CommandGroup(new RingCommand(console)),
-        new CommandGroup(new ExplainCommand(console)),
-        new CommandGroup(new PreviewCommand(console)),
-        new CommandGroup(new DecommissionCommand(console)),
-        new CommandGroup(new RecommissionCommand(console)),
-        new CommandGroup(new ReplicationCommand(console)),
-        new CommandGroup(new PrepareStopCommand(console)),
-        new CommandGroup(new CouncilCommand(), new CouncilForceCommand(console)),
-        new CommandGroup(
-            new RecoveryCommand(),
-            new RecoveryListCommand(console),
-            new RecoveryExportCommand(console),
-            new RecoveryDiscardCommand(console)),
-        new CommandGroup(new SimulateCommand(console)),
-        new CommandGroup(
-            new LabCommand(console),
-            new LabSpeedCommand(console),
-            new LabStoreCommand(console),
-            new LabTracesCommand(console)),
-        new CommandGroup(new BenchCommand(console), new BenchStoreCommand(console)),
-        new CommandGroup(new CheckDiskCommand(console)),
-        new CommandGroup(new TokenCommand(console)),
-        new CommandGroup(new CompletionCommand(console)),
-        new CommandGroup(new AotTrainingCommand(console)));
+        new ServeCommand(),
+        new LocalCommand(),
+        new PutCommand(),
+        new GetCommand(),
+        new DeleteCommand(),
+        new AddCommand(),
+        new ExpireCommand(),
+        new ListCommand(),
+        new CountCommand(),
+        new BatchCommand(),
+        new WatchCommand(),
+        new LockCommand(),
+        new LoadCommand(),
+        new BackupCommand(),
+        new RestoreCommand(),
+        new ClusterCommand(),
+        new AwaitStableCommand(),
+        new RingCommand(),
+        new ExplainCommand(),
+        new PreviewCommand(),
+        new DecommissionCommand(),
+        new RecommissionCommand(),
+        new ReplicationCommand(),
+        new PrepareStopCommand(),
+        new CouncilCommand(),
+        new RecoveryCommand(),
+        new SimulateCommand(),
+        new LabCommand(),
+        new BenchCommand(),
+        new CheckDiskCommand(),
+        new TokenCommand(),
+        new CompletionCommand(),
+        new AotTrainingCommand());
   }
 
   private static CommandLine configured(CommandLine line, Console console) {
     // Its warnings, as of a single quote in a setting, are about input that it handles well.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     line.setExpandAtFiles(false)
+        .registerConverter(Key.class, converter(Key::new))
+        .registerConverter(Version.class, converter(Version::parse))
+        .registerConverter(URI.class, converter(Endpoint::parse))
+        .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8))
@@ -187,6 +156,17 @@ public final class CommandRunner {
     line.getSubcommands().values().forEach(CommandRunner::separate);
     listExitCodes(line);
     return line;
+  }
+
+  /// Shows the sentence of a parser that refuses an argument, without the name of its exception.
+  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    };
   }
 
   /// A key, a value or a name may begin with a dash. `-hello` must not be taken for `-h` and more.
@@ -233,8 +213,11 @@ public final class CommandRunner {
   /// Runs the command. If the command line asks for help and also has arguments, `-h` may have been
   /// meant as a value. The exit code then tells the caller that nothing was done.
   private static int execute(Console console, ParseResult parsed) {
-    int code = new CommandLine.RunLast().execute(parsed);
     ParseResult command = last(parsed);
+    if (command.commandSpec().userObject() instanceof Subcommand chosen) {
+      chosen.connect(console);
+    }
+    int code = new CommandLine.RunLast().execute(parsed);
     boolean isHelp = command.isUsageHelpRequested() || command.isVersionHelpRequested();
     if (!isHelp || command.matchedPositionals().isEmpty()) {
       return code;
@@ -269,10 +252,6 @@ public final class CommandRunner {
 
   /// The command itself, behind those that it belongs to.
   private static ParseResult last(ParseResult parsed) {
-    ParseResult command = parsed;
-    while (command.hasSubcommand()) {
-      command = command.subcommand();
-    }
-    return command;
+    return parsed.hasSubcommand() ? last(parsed.subcommand()) : parsed;
   }
 }

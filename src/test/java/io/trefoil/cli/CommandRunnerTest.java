@@ -28,7 +28,7 @@ class CommandRunnerTest {
 
   /// What a person is shown; the build's own commands are hidden.
   static List<String> commands() {
-    return CommandRunner.of(new TestConsole().console()).getSubcommands().values().stream()
+    return CommandRunner.of("", new TestConsole().console()).getSubcommands().values().stream()
         .filter(command -> !command.getCommandSpec().usageMessage().hidden())
         .map(CommandLine::getCommandName)
         .toList();
@@ -81,7 +81,7 @@ class CommandRunnerTest {
   /// Those that do something, and of those that only group others the others. The script of
   /// `completion` is for a program already.
   static List<String> deeds() {
-    return CommandRunner.of(new TestConsole().console()).getSubcommands().values().stream()
+    return CommandRunner.of("", new TestConsole().console()).getSubcommands().values().stream()
         .filter(command -> !command.getCommandSpec().usageMessage().hidden())
         .flatMap(
             command ->
@@ -172,7 +172,7 @@ class CommandRunnerTest {
   /// `-D` needs its value right behind it, so those commands have no such protection. They take no
   /// names.
   static List<String> commandsWithoutSettings() {
-    return commandsIn(CommandRunner.of(new TestConsole().console()))
+    return commandsIn(CommandRunner.of("", new TestConsole().console()))
         .filter(command -> !command.getCommandSpec().optionsMap().containsKey("-D"))
         .map(command -> command.getCommandSpec().qualifiedName().replaceFirst("trefoil ", ""))
         .toList();

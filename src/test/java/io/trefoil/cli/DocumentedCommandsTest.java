@@ -32,7 +32,7 @@ class DocumentedCommandsTest {
 
   @Test
   void everyCommandExistsWithItsOptions() throws IOException {
-    CommandLine line = CommandRunner.of(new TestConsole().console());
+    CommandLine line = CommandRunner.of("", new TestConsole().console());
     List<String> calls = calls("docs");
     List<String> wrong = new ArrayList<>();
     for (String call : calls) {

@@ -7,16 +7,14 @@ import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,11 +34,10 @@ import picocli.CommandLine.Parameters;
       "  trefoil backup /backups/orders --prefix orders/",
       "  trefoil restore /backups/monday --check     # is it complete?"
     })
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
-  @Mixin private OutputOptions output;
 
   @Parameters(
       paramLabel = "DIR",
@@ -54,14 +51,8 @@ public final class BackupCommand implements Callable<Integer> {
               + " do nothing, and succeed.")
   private boolean resume;
 
-  private final Console console;
-
-  public BackupCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     int clients = options.clients();
     String prefix = options.prefix();
     try (BackupFolder folder = BackupFolder.open(directory);
@@ -76,7 +67,6 @@ public final class BackupCommand implements Callable<Integer> {
       print(
           before.isPresent() ? before.get() : createBackup(folder, cluster, clients),
           before.isPresent());
-      return ExitCode.OK.code();
     } catch (DamagedBackupException | NewerFormatException e) {
       throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
     } catch (IOException e) {
@@ -93,13 +83,11 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private void print(Manifest manifest, boolean before) {
-    if (output.json()) {
-      ObjectNode json = manifest.json();
-      json.remove("files");
-      console.json(json.put("folder", directory.toString()).put("before", before));
-      return;
-    }
-    console.print(before ? alreadyThere(manifest) : "saved " + manifest.description());
+
+    ObjectNode json = manifest.json();
+    json.remove("files");
+    json.put("folder", directory.toString()).put("before", before);
+    printResult(json, before ? alreadyThere(manifest) : "saved " + manifest.description());
   }
 
   private String alreadyThere(Manifest manifest) {

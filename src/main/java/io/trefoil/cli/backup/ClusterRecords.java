@@ -48,14 +48,6 @@ public final class ClusterRecords {
   /// @param epoch the epoch of the cluster map
   record ClusterState(SourceCluster origin, long epoch) {}
 
-  /// The result of creating a record.
-  enum Creation {
-    /// The record was created.
-    DONE,
-    /// The key already has a value.
-    EXISTS
-  }
-
   /// The records of the cluster that a client is connected to. Writes have an Idempotency-Key, so
   /// they can be repeated even if their outcome is unknown.
   public ClusterRecords(Trefoil client) {
@@ -157,7 +149,9 @@ public final class ClusterRecords {
   }
 
   /// Writes records, except those whose keys already have a value.
-  List<Creation> create(List<SavedRecord> records) {
+  ///
+  /// @return those that were not written
+  List<SavedRecord> create(List<SavedRecord> records) {
     return write(records, operation -> operation.put("ifNoneMatch", "*"));
   }
 
@@ -166,23 +160,20 @@ public final class ClusterRecords {
     var _ = write(records, operation -> operation);
   }
 
-  private List<Creation> write(List<SavedRecord> records, UnaryOperator<ObjectNode> condition) {
+  private List<SavedRecord> write(List<SavedRecord> records, UnaryOperator<ObjectNode> condition) {
     List<ObjectNode> operations =
         records.stream().map(ClusterRecords::operation).map(condition).toList();
     List<KeyResult> results = run(operations);
-    List<Creation> creations = new ArrayList<>(records.size());
+    List<SavedRecord> kept = new ArrayList<>();
     for (int i = 0; i < records.size(); i++) {
-      creations.add(
-          switch (results.get(i)) {
-            case KeyResult.Done _ -> Creation.DONE;
-            case KeyResult.Failed(RequestProblem problem, _)
-                when problem.name().equals("precondition-failed") ->
-                Creation.EXISTS;
-            case KeyResult.Failed(RequestProblem problem, _) ->
-                throw failure(problem, records.get(i).key().text());
-          });
+      if (results.get(i) instanceof KeyResult.Failed(RequestProblem problem, _)) {
+        if (!problem.name().equals("precondition-failed")) {
+          throw failure(problem, records.get(i).key().text());
+        }
+        kept.add(records.get(i));
+      }
     }
-    return creations;
+    return kept;
   }
 
   private static ObjectNode operation(SavedRecord saved) {

@@ -1,6 +1,5 @@
 package io.trefoil.cli.backup;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.RestoreRun.Restored;
 import io.trefoil.cli.backup.RestoreRun.Verified;
@@ -10,16 +9,14 @@ import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,11 +37,10 @@ import picocli.CommandLine.Parameters;
       "  trefoil restore /backups/monday --prefix orders/ # only these keys",
       "  trefoil restore /backups/monday --existing overwrite -e localhost:8081"
     })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
-  @Mixin private OutputOptions output;
 
   @Parameters(paramLabel = "DIR", description = "The folder with the backup.")
   private Path directory;
@@ -71,24 +67,18 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Allow a restore into a cluster with a different name.")
   private boolean otherCluster;
 
-  private final Console console;
-
   /// How many records of the backup have the prefix.
   private long selected;
 
-  public RestoreCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     int clients = options.clients();
     if (checkOnly && verify) {
       throw new CommandFailedException(ExitCode.USAGE, "--verify has no effect with --check");
     }
     try {
       Backup backup = check();
-      return (checkOnly ? report(backup) : restore(backup, clients)).code();
+      setExitCode((checkOnly ? report(backup) : restore(backup, clients)).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(directory, e));
     }
@@ -123,7 +113,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private ExitCode report(Backup backup) {
     Manifest manifest = backup.manifest();
-    if (output.json()) {
+    if (isJson()) {
       ObjectNode json = manifest.json();
       json.remove("files");
       console.json(json.put("selected", selected));
@@ -144,7 +134,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private ExitCode restore(Backup backup, ClusterRecords cluster, int clients)
       throws IOException, InterruptedException {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode json = document();
     int files = backup.manifest().files().size();
     Restored restored;
     if (!otherCluster) {
@@ -171,7 +161,7 @@ public final class RestoreCommand implements Callable<Integer> {
       print(restored, selected, json);
     }
     ExitCode end = verify ? verify(backup, cluster, clients, json) : ExitCode.OK;
-    if (output.json()) {
+    if (isJson()) {
       console.json(json);
     }
     return end;
@@ -193,7 +183,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private void print(Restored restored, long records, ObjectNode json) {
     long expired = records - restored.written() - restored.kept();
     json.put("written", restored.written()).put("kept", restored.kept()).put("expired", expired);
-    if (!output.json()) {
+    if (!isJson()) {
       console.print(
           "%,d records written, %,d keys kept their existing value"
                   .formatted(restored.written(), restored.kept())
@@ -205,7 +195,7 @@ public final class RestoreCommand implements Callable<Integer> {
     json.put("equal", found.equal())
         .put("different", found.different())
         .put("missing", found.missing());
-    if (!output.json()) {
+    if (!isJson()) {
       console.print(
           "%,d equal, %,d different, %,d missing"
               .formatted(found.equal(), found.different(), found.missing()));

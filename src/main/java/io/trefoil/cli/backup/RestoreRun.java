@@ -159,13 +159,7 @@ final class RestoreRun {
       cluster.overwrite(group);
       return group.size();
     }
-    List<ClusterRecords.Creation> creations = cluster.create(group);
-    List<SavedRecord> kept = new ArrayList<>();
-    for (int i = 0; i < group.size(); i++) {
-      if (creations.get(i) == ClusterRecords.Creation.EXISTS) {
-        kept.add(group.get(i));
-      }
-    }
+    List<SavedRecord> kept = cluster.create(group);
     if (conflictPolicy == ConflictPolicy.REFUSE && !kept.isEmpty()) {
       requireSame(kept);
     }

@@ -6,15 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +21,7 @@ import picocli.CommandLine.Option;
 /// `trefoil bench`: measures how fast a cluster answers.
 @Command(
     name = "bench",
+    subcommands = {BenchStoreCommand.class},
     header = "Measure the speed of a cluster, or of a disk.",
     description =
         "Each client sends a new request when the last one is answered. Requests read or write keys"
@@ -38,12 +37,10 @@ import picocli.CommandLine.Option;
       "  trefoil bench --rate 1000 --seconds 60",
       "  trefoil bench store /tmp/disk-to-measure"
     })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends ResultCommand {
 
   /// No event loop sends more requests than this.
   private static final int MOST_PER_SECOND = 1_000_000;
-
-  @Mixin private OutputOptions output;
 
   @Mixin private EndpointOptions nodes;
 
@@ -107,14 +104,8 @@ public final class BenchCommand implements Callable<Integer> {
       description = "Print all percentiles, in the format of HdrHistogram.")
   private boolean histogram;
 
-  private final Console console;
-
-  public BenchCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     check();
     List<BenchResult> results = new ArrayList<>();
     try (Progress progress = Progress.of(console, "Measuring", clients.size())) {
@@ -124,7 +115,7 @@ public final class BenchCommand implements Callable<Integer> {
       }
     }
     print(results);
-    return (results.stream().allMatch(this::isDone) ? ExitCode.OK : ExitCode.NOT_DONE).code();
+    setExitCode((results.stream().allMatch(this::isDone) ? ExitCode.OK : ExitCode.NOT_DONE).code());
   }
 
   /// A store that is filled must have every key. Otherwise single failures are a part of the
@@ -172,7 +163,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private void print(List<BenchResult> results) {
-    if (output.json()) {
+    if (isJson()) {
       ArrayNode json = JsonNodeFactory.instance.arrayNode();
       results.forEach(result -> json.add(json(result)));
       console.json(json);
@@ -197,7 +188,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private static ObjectNode json(BenchResult result) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode json = document();
     json.put("clients", result.clients())
         .put("operationsPerSecond", result.perSecond())
         .put("failed", result.failures());

@@ -3,20 +3,17 @@ package io.trefoil.cli.bench;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.runtime.disk.StoreBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,11 +27,9 @@ import picocli.CommandLine.Parameters;
             + " bytes are appended to a plain file, with one sync for each group. Latencies are in"
             + " microseconds. The written data stays in DIR.",
     footer = {"  trefoil bench store /tmp/disk-to-measure", "  trefoil bench store DIR --json"})
-public final class BenchStoreCommand implements Callable<Integer> {
+public final class BenchStoreCommand extends ResultCommand {
 
   private static final double NANOS_PER_SECOND = 1e9;
-
-  @Mixin private OutputOptions output;
 
   @Parameters(
       paramLabel = "DIR",
@@ -65,20 +60,13 @@ public final class BenchStoreCommand implements Callable<Integer> {
       description = "How long to measure each. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
-  private final Console console;
-
-  public BenchStoreCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     OptionCheck.atLeast("--seconds", seconds, 1);
     OptionCheck.atLeast("--value-bytes", valueBytes, 0);
     writers.forEach(count -> OptionCheck.atLeast("--writers", count, 1));
     try {
       print(rows());
-      return ExitCode.OK.code();
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
     }
@@ -97,7 +85,7 @@ public final class BenchStoreCommand implements Callable<Integer> {
   }
 
   private void print(List<StoreBench.Row> rows) {
-    if (output.json()) {
+    if (isJson()) {
       ArrayNode json = JsonNodeFactory.instance.arrayNode();
       for (StoreBench.Row row : rows) {
         json.add(

@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /// The options of every command that sends requests to nodes.
 public final class EndpointOptions {
@@ -40,7 +38,6 @@ public final class EndpointOptions {
       names = {"-e", "--endpoint", "--endpoints"},
       split = ",",
       paramLabel = "URL",
-      converter = EndpointConverter.class,
       description =
           "The address of a node, or several with commas between them. The next node is asked if"
               + " one fails or is frozen. Default: TREFOIL_ENDPOINT, else"
@@ -237,19 +234,6 @@ public final class EndpointOptions {
       throw Failures.of(e.problem());
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
-    }
-  }
-
-  /// Reads one endpoint.
-  public static final class EndpointConverter implements ITypeConverter<URI> {
-
-    @Override
-    public URI convert(String text) {
-      try {
-        return Endpoint.parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
     }
   }
 }

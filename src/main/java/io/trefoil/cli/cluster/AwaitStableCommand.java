@@ -3,15 +3,13 @@ package io.trefoil.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,13 +25,12 @@ import picocli.CommandLine.Option;
       "  trefoil await-stable --wait 600",
       "  trefoil await-stable -e localhost:8080,localhost:8081 --json"
     })
-public final class AwaitStableCommand implements Callable<Integer> {
+public final class AwaitStableCommand extends ResultCommand {
 
   private static final int LONGEST_WAIT = 86_400;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--wait",
@@ -42,22 +39,11 @@ public final class AwaitStableCommand implements Callable<Integer> {
       description = "How long to wait. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
-  private final Console console;
-
-  public AwaitStableCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     OptionCheck.between("--wait", waitSeconds, 0, LONGEST_WAIT);
     JsonNode view = await();
-    if (output.json()) {
-      console.json(view);
-    } else {
-      console.print("stable, with cluster map " + view.path("epoch").asLong());
-    }
-    return ExitCode.OK.code();
+    printResult(view, "stable, with cluster map " + view.path("epoch").asLong());
   }
 
   /// Polls until the cluster is stable, and returns its view. It also continues if no node answers,

@@ -2,11 +2,8 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,10 +22,9 @@ import picocli.CommandLine.Option;
       "  trefoil cluster --watch                     # then print each new event",
       "  trefoil cluster --json"
     })
-public final class ClusterCommand implements Callable<Integer> {
+public final class ClusterCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--watch",
@@ -37,16 +33,10 @@ public final class ClusterCommand implements Callable<Integer> {
               + " object.")
   private boolean watch;
 
-  private final Console console;
-
-  public ClusterCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     JsonNode view = nodes.json(HttpCall.get("/v1/cluster"), "members");
-    if (output.json()) {
+    if (isJson()) {
       if (watch) {
         console.print(view.toString());
       } else {
@@ -56,8 +46,7 @@ public final class ClusterCommand implements Callable<Integer> {
       ClusterText.lines(view).forEach(console::print);
     }
     if (watch) {
-      new EventWatch(console, output.json()).follow(nodes);
+      new EventWatch(console, isJson()).follow(nodes);
     }
-    return ExitCode.OK.code();
   }
 }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Spec;
 /// `trefoil council`: the parent of the commands for the council.
 @Command(
     name = "council",
+    subcommands = {CouncilForceCommand.class},
     header = "Recover a council that has permanently lost its majority.",
     description = "The council decides every change of the cluster map.",
     synopsisSubcommandLabel = "COMMAND",

@@ -1,17 +1,14 @@
 package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +24,7 @@ import picocli.CommandLine.Option;
       "  trefoil council force --give-up node-2,node-3        # only prints a warning",
       "  trefoil council force --give-up node-2,node-3 --yes  # does it"
     })
-public final class CouncilForceCommand implements Callable<Integer> {
+public final class CouncilForceCommand extends ResultCommand {
 
   private static final List<String> WARNING =
       List.of(
@@ -40,7 +37,6 @@ public final class CouncilForceCommand implements Callable<Integer> {
           "A node that is cut off has an old map: keys that have moved since would be lost.");
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--give-up",
@@ -53,30 +49,23 @@ public final class CouncilForceCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "Do it. Without --yes, only the warning is printed.")
   private boolean yes;
 
-  private final Console console;
-
-  public CouncilForceCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     WARNING.forEach(console::message);
     console.message("given up: " + String.join(", ", givenUp));
     if (!yes) {
       throw new CommandFailedException(ExitCode.USAGE, "nothing was done; add --yes to do it");
     }
     JsonNode view = nodes.json(HttpCall.post("/v1/cluster/council:force", body().toString()));
-    if (output.json()) {
+    if (isJson()) {
       console.json(view);
     } else {
       JsonTable.lines(view, List.of("epoch", "council", "forcedEpoch")).forEach(console::print);
     }
-    return ExitCode.OK.code();
   }
 
   private ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = document();
     givenUp.forEach(body.putArray("giveUp")::add);
     return body;
   }

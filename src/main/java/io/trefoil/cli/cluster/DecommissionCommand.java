@@ -1,17 +1,14 @@
 package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,12 +26,11 @@ import picocli.CommandLine.Parameters;
       "  trefoil decommission node-4 --watch     # wait until it holds no more data",
       "  trefoil decommission node-4 --lost      # it is dead, and its disk is lost"
     })
-public final class DecommissionCommand implements Callable<Integer> {
+public final class DecommissionCommand extends ResultCommand {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(paramLabel = "NAME", description = "The member's name.")
   private String name;
@@ -51,44 +47,32 @@ public final class DecommissionCommand implements Callable<Integer> {
               + " copies that are left; writes that only lost disks had are gone.")
   private boolean lost;
 
-  private final Console console;
-
   /// The epoch of the newest map that a node told of.
   private long epoch = 1;
 
-  public DecommissionCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     if (lost) {
-      return giveUp();
+      giveUp();
+      return;
     }
     JsonNode member = nodes.json(MemberCall.of(name, "decommission"), "replicas");
     if (watch) {
       member = awaitEmpty(member);
     }
-    if (output.json()) {
-      console.json(member);
-    } else {
-      int left = member.path("replicas").asInt();
-      console.print(
-          left == 0
-              ? name + " holds no more data: it can be stopped permanently"
-              : name + " is draining: it still holds " + left + " partitions");
-    }
-    return ExitCode.OK.code();
+    int left = member.path("replicas").asInt();
+    printResult(
+        member,
+        left == 0
+            ? name + " holds no more data: it can be stopped permanently"
+            : name + " is draining: it still holds " + left + " partitions");
   }
 
-  private int giveUp() {
+  private void giveUp() {
     nodes.send(MemberCall.of(name, "give-up"));
-    if (output.json()) {
-      console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
-    } else {
-      console.print(name + " is given up: nothing waits for it any more");
-    }
-    return ExitCode.OK.code();
+    printResult(
+        document().put("name", name).put("outcome", "done"),
+        name + " is given up: nothing waits for it any more");
   }
 
   private JsonNode awaitEmpty(JsonNode first) throws InterruptedException {

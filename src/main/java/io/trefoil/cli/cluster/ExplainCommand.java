@@ -3,16 +3,12 @@ package io.trefoil.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
-import io.trefoil.cli.console.OutputOptions;
-import io.trefoil.cli.keys.KeyConverter;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.core.model.Key;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,7 +20,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Shows the key's position on the ring, its replicas, and what each replica holds.",
     footer = {"  trefoil explain greeting", "  trefoil explain greeting --json"})
-public final class ExplainCommand implements Callable<Integer> {
+public final class ExplainCommand extends ResultCommand {
 
   private static final List<String> FIELDS = List.of("key", "token", "partition", "epoch");
 
@@ -32,24 +28,16 @@ public final class ExplainCommand implements Callable<Integer> {
       List.of("name", "role", "alive", "complete", "stores");
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(
       paramLabel = "KEY",
-      converter = KeyConverter.class,
       description = "The key, 1 to 512 bytes of UTF-8. It does not need to have a value.")
   private Key key;
 
-  private final Console console;
-
-  public ExplainCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     JsonNode view = nodes.json(HttpCall.get(KeyPath.of("/v1/cluster/keys", key.text())));
-    if (output.json()) {
+    if (isJson()) {
       console.json(view);
     } else {
       JsonNode replicas = view.path("replicas");
@@ -60,7 +48,6 @@ public final class ExplainCommand implements Callable<Integer> {
       console.print("");
       JsonTable.lines(view, FIELDS).forEach(console::print);
     }
-    return ExitCode.OK.code();
   }
 
   private static String stored(JsonNode replica) {

@@ -1,19 +1,16 @@
 package io.trefoil.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.OutcomeKind;
 import io.trefoil.client.http.RequestProblem;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil prepare-stop node-2 --wait 300    # then stop it with SIGTERM",
       "  trefoil prepare-stop                      # the node whose name is in TREFOIL_NODE_NAME"
     })
-public final class PrepareStopCommand implements Callable<Integer> {
+public final class PrepareStopCommand extends ResultCommand {
 
   /// The longest time that a node waits before it answers.
   private static final int LONGEST_REQUEST = 60;
@@ -42,7 +39,6 @@ public final class PrepareStopCommand implements Callable<Integer> {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(
       paramLabel = "NAME",
@@ -58,26 +54,17 @@ public final class PrepareStopCommand implements Callable<Integer> {
       description = "How long to wait. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
-  private final Console console;
-
-  public PrepareStopCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     OptionCheck.between("--wait", waitSeconds, 1, LONGEST_WAIT);
     if (name.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "no member is named: give NAME, or set TREFOIL_NODE_NAME");
     }
     await(MemberCall.of(name, "prepare-stop"));
-    if (output.json()) {
-      console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("outcome", "done"));
-    } else {
-      console.print(name + " can now be stopped for a short time");
-    }
-    return ExitCode.OK.code();
+    printResult(
+        document().put("name", name).put("outcome", "done"),
+        name + " can now be stopped for a short time");
   }
 
   /// Repeats the request until the member can stop, the request is refused, or the time is over.

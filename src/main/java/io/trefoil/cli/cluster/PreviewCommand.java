@@ -1,16 +1,12 @@
 package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +23,7 @@ import picocli.CommandLine.Option;
       "  trefoil preview --join node-4 --weight 2 --zone east",
       "  trefoil preview --leave node-2"
     })
-public final class PreviewCommand implements Callable<Integer> {
+public final class PreviewCommand extends ResultCommand {
 
   private static final List<String> FIELDS =
       List.of("epoch", "partitions", "copies", "total", "bytes", "peakToMean");
@@ -35,7 +31,6 @@ public final class PreviewCommand implements Callable<Integer> {
   private static final List<String> COLUMNS = List.of("name", "before", "after");
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @ArgGroup(multiplicity = "1")
   private Change change;
@@ -55,8 +50,6 @@ public final class PreviewCommand implements Callable<Integer> {
       description = "The zone of the joining node. Default: none.")
   private String zone;
 
-  private final Console console;
-
   /// The change: exactly one of the two options.
   static final class Change {
 
@@ -67,25 +60,20 @@ public final class PreviewCommand implements Callable<Integer> {
     private String leave;
   }
 
-  public PreviewCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     JsonNode view = nodes.json(HttpCall.post("/v1/cluster:preview", body().toString()));
-    if (output.json()) {
+    if (isJson()) {
       console.json(view);
     } else {
       JsonTable.lines(view, FIELDS).forEach(console::print);
       console.print("");
       JsonTable.of(view.path("members"), COLUMNS).lines().forEach(console::print);
     }
-    return ExitCode.OK.code();
   }
 
   private ObjectNode body() {
-    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    ObjectNode body = document();
     if (change.leave != null) {
       return body.put("leave", change.leave);
     }

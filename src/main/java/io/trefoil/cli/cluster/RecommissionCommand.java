@@ -2,10 +2,7 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
-import java.util.concurrent.Callable;
+import io.trefoil.cli.console.ResultCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -16,28 +13,16 @@ import picocli.CommandLine.Parameters;
     header = "Cancel a decommission: the member gets its share of the ring back.",
     description = "Data that was moved away moves back.",
     footer = {"  trefoil recommission node-4"})
-public final class RecommissionCommand implements Callable<Integer> {
+public final class RecommissionCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(paramLabel = "NAME", description = "The member's name.")
   private String name;
 
-  private final Console console;
-
-  public RecommissionCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     JsonNode member = nodes.json(MemberCall.of(name, "recommission"), "replicas");
-    if (output.json()) {
-      console.json(member);
-    } else {
-      console.print(name + " stays in the cluster");
-    }
-    return ExitCode.OK.code();
+    printResult(member, name + " stays in the cluster");
   }
 }

@@ -1,16 +1,13 @@
 package io.trefoil.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.runtime.settings.Replication;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -26,33 +23,23 @@ import picocli.CommandLine.Parameters;
       "  trefoil replication 5",
       "  trefoil await-stable --wait 600   # until the copies are made"
     })
-public final class ReplicationCommand implements Callable<Integer> {
+public final class ReplicationCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(paramLabel = "COPIES", description = "3 or 5.")
   private int copies;
 
-  private final Console console;
-
-  public ReplicationCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     Optional<String> refusal = Replication.refusalOf(copies);
     if (refusal.isPresent()) {
       throw new CommandFailedException(ExitCode.USAGE, "COPIES " + refusal.get());
     }
-    ObjectNode order = JsonNodeFactory.instance.objectNode().put("copies", copies);
+    ObjectNode order = document().put("copies", copies);
     nodes.send(HttpCall.post("/v1/cluster/replication", order.toString()));
-    if (output.json()) {
-      console.json(order.put("outcome", "done"));
-    } else {
-      console.print("each key gets " + copies + " copies; 'trefoil await-stable' waits for that");
-    }
-    return ExitCode.OK.code();
+    printResult(
+        order.put("outcome", "done"),
+        "each key gets " + copies + " copies; 'trefoil await-stable' waits for that");
   }
 }

@@ -2,13 +2,10 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,7 +17,7 @@ import picocli.CommandLine.Mixin;
         "Shows how evenly the data is spread, and how many partitions are moving. --json also lists"
             + " the voters of each partition.",
     footer = {"  trefoil ring", "  trefoil ring --json"})
-public final class RingCommand implements Callable<Integer> {
+public final class RingCommand extends ResultCommand {
 
   private static final List<String> FIELDS = List.of("epoch", "partitions", "replication");
 
@@ -28,18 +25,11 @@ public final class RingCommand implements Callable<Integer> {
       List.of("name", "id", "zone", "weight", "standing", "primaries", "replicas", "share");
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
-
-  private final Console console;
-
-  public RingCommand(Console console) {
-    this.console = console;
-  }
 
   @Override
-  public Integer call() {
+  protected void run() {
     JsonNode view = nodes.json(HttpCall.get("/v1/cluster/ring"), "members");
-    if (output.json()) {
+    if (isJson()) {
       console.json(view);
     } else {
       JsonTable.lines(view, FIELDS).forEach(console::print);
@@ -47,6 +37,5 @@ public final class RingCommand implements Callable<Integer> {
       console.print("");
       JsonTable.byName(view.path("members"), COLUMNS).lines().forEach(console::print);
     }
-    return ExitCode.OK.code();
   }
 }

@@ -1,6 +1,5 @@
 package io.trefoil.cli.console;
 
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,19 +14,12 @@ import picocli.CommandLine.Spec;
       "  trefoil completion > ~/.local/share/bash-completion/completions/trefoil",
       "  source <(trefoil completion)     # for this shell only"
     })
-public final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand extends Subcommand {
 
   @Spec private CommandSpec spec;
 
-  private final Console console;
-
-  public CompletionCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     console.print(AutoComplete.bash("trefoil", spec.root().commandLine()));
-    return ExitCode.OK.code();
   }
 }

@@ -1,14 +1,11 @@
 package io.trefoil.cli.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -75,11 +72,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
 
   /// Prints a result as an indented JSON document.
   public void json(JsonNode node) {
-    try {
-      print(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(node));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    print(node.toPrettyString());
   }
 
   private static PrintStream utf8(PrintStream stream) {

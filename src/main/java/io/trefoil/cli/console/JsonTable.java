@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /// Shows JSON from a node as tables and lines of text. Empty columns are left out, because nodes of
 /// other versions may not send all fields.
@@ -69,9 +68,7 @@ public final class JsonTable {
   /// A value as text; empty if it is missing or null.
   public static String text(JsonNode value) {
     if (value.isArray()) {
-      return StreamSupport.stream(value.spliterator(), false)
-          .map(JsonTable::text)
-          .collect(Collectors.joining(" "));
+      return value.valueStream().map(JsonTable::text).collect(Collectors.joining(" "));
     }
     return switch (value.getNodeType()) {
       case BOOLEAN -> value.booleanValue() ? "yes" : "no";

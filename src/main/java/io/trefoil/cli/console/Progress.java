@@ -1,58 +1,120 @@
 package io.trefoil.cli.console;
 
-import io.trefoil.cli.console.ProgressBar.Unit;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// A progress bar on standard error. It shows nothing if standard error is not a terminal. Safe for
-/// many threads.
+/// One line of a terminal that is redrawn until it is closed: `Writing 50% [============ ] 2/4 KiB
+/// (0:00:03, 0:00:03 left) 7 failed`. The clock shows that the command is alive even when nothing
+/// else moves. It is on standard error, and only if that is a terminal. Safe for many threads.
 public final class Progress implements AutoCloseable {
 
-  private static final Unit ITEM = new Unit("", 1);
-  private static final Unit KIB = new Unit(" KiB", 1 << 10);
+  private static final int CELLS = 24;
+  private static final Duration REDRAWN_EVERY = Duration.ofMillis(200);
 
-  private final Optional<ProgressBar> bar;
+  /// What is counted.
+  ///
+  /// @param name what stands behind the numbers, with a space before it; may be empty
+  /// @param size how many steps make one of it
+  private record Unit(String name, long size) {}
 
-  private Progress(Console console, String task, long total, Unit unit) {
-    this.bar =
-        console.interactive()
-            ? Optional.of(new ProgressBar(console.err(), task, total, unit))
-            : Optional.empty();
+  private final Console console;
+  private final String task;
+  private final long whole;
+  private final Unit unit;
+  private final long begun = System.nanoTime();
+  private final AtomicLong done = new AtomicLong();
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private volatile String note = "";
+
+  private Progress(Console console, String task, long whole, Unit unit) {
+    this.console = console;
+    this.task = task;
+    this.whole = whole;
+    this.unit = unit;
+    if (console.interactive()) {
+      clock.scheduleAtFixedRate(this::draw, 0, REDRAWN_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
   }
 
   /// Starts a bar that counts items.
   ///
   /// @param task the name of the task, one or two words
-  /// @param total the number of items in all
+  /// @param total the number of items in all; negative if nobody knows
   public static Progress of(Console console, String task, long total) {
-    return new Progress(console, task, total, ITEM);
+    return new Progress(console, task, total, new Unit("", 1));
   }
 
   /// Starts a bar that counts bytes and shows KiB.
   public static Progress ofBytes(Console console, String task, long total) {
-    return new Progress(console, task, total, KIB);
+    return new Progress(console, task, total, new Unit(" KiB", 1 << 10));
   }
 
   /// Adds to the progress.
   public void step(long amount) {
-    bar.ifPresent(b -> b.step(amount));
+    done.addAndGet(amount);
   }
 
   /// Sets the progress.
-  public void stepTo(long done) {
-    bar.ifPresent(b -> b.stepTo(done));
+  public void stepTo(long steps) {
+    done.set(steps);
   }
 
-  /// Sets the text after the bar.
-  ///
-  /// @param text called only if the bar is shown
+  /// Sets the text after the bar. It is made only if the bar is shown.
   public void note(Supplier<String> text) {
-    bar.ifPresent(b -> b.note(text.get()));
+    note = console.interactive() ? text.get() : "";
   }
 
-  /// Draws the bar a last time and starts a new line.
+  /// Draws the bar a last time and goes on to the next line.
   @Override
   public void close() {
-    bar.ifPresent(ProgressBar::close);
+    clock.close();
+    if (console.interactive()) {
+      draw();
+      console.err().println();
+      console.err().flush();
+    }
+  }
+
+  /// Always 99 columns wide, so that it covers what it drew before.
+  private void draw() {
+    console.err().printf("\r%-99.99s", whole < 0 ? count() : bar());
+    console.err().flush();
+  }
+
+  private String count() {
+    return "%s %d%s (%s) %s"
+        .formatted(task, done.get() / unit.size(), unit.name(), time(elapsed()), note);
+  }
+
+  private String bar() {
+    long steps = done.get();
+    double share = whole == 0 ? 1 : Math.min(1, (double) steps / whole);
+    int filled = (int) (share * CELLS);
+    double elapsed = elapsed();
+    return "%s %3d%% [%s%s] %d/%d%s (%s, %s left) %s"
+        .formatted(
+            task,
+            (int) (share * 100),
+            "=".repeat(filled),
+            " ".repeat(CELLS - filled),
+            steps / unit.size(),
+            whole / unit.size(),
+            unit.name(),
+            time(elapsed),
+            share == 0 ? "?" : time(elapsed / share - elapsed),
+            note);
+  }
+
+  private double elapsed() {
+    return (System.nanoTime() - begun) / 1e9;
+  }
+
+  private static String time(double seconds) {
+    long whole = (long) seconds;
+    return "%d:%02d:%02d".formatted(whole / 3600, whole / 60 % 60, whole % 60);
   }
 }

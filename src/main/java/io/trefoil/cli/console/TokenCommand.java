@@ -1,6 +1,5 @@
 package io.trefoil.cli.console;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.files.FileErrors;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
@@ -12,9 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil token shop --role writer:orders/ --role reader --file tokens",
       "  trefoil token admin --role operator --file tokens"
     })
-public final class TokenCommand implements Callable<Integer> {
+public final class TokenCommand extends ResultCommand {
 
   private static final int RANDOM_BYTES = 32;
 
@@ -54,14 +51,6 @@ public final class TokenCommand implements Callable<Integer> {
       description = "The token file. It is created if it does not exist.")
   private Path file;
 
-  @Mixin private OutputOptions output;
-
-  private final Console console;
-
-  public TokenCommand(Console console) {
-    this.console = console;
-  }
-
   /// 32 random bytes in hexadecimal digits, for tokens and keys.
   public static String newSecret() {
     byte[] random = new byte[RANDOM_BYTES];
@@ -70,7 +59,7 @@ public final class TokenCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  protected void run() {
     String token = newSecret();
     String line = name + " " + String.join(",", roles) + " " + TokenTable.hash(token) + "\n";
     try {
@@ -96,11 +85,6 @@ public final class TokenCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.USAGE, file + " cannot be written: " + FileErrors.sentence(error));
     }
-    if (output.json()) {
-      console.json(JsonNodeFactory.instance.objectNode().put("token", token));
-    } else {
-      console.print(token);
-    }
-    return ExitCode.OK.code();
+    printResult(document().put("token", token), token);
   }
 }

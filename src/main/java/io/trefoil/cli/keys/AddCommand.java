@@ -2,12 +2,9 @@ package io.trefoil.cli.keys;
 
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.core.model.Key;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,17 +21,12 @@ import picocli.CommandLine.Parameters;
       "  trefoil add stock -5",
       "  trefoil add rate/alice --ttl 1m   # it begins at 0 again after a minute"
     })
-public final class AddCommand implements Callable<Integer> {
+public final class AddCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
   @Mixin private ChangeOptions change;
 
-  @Parameters(
-      index = "0",
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "The key, 1 to 512 bytes of UTF-8.")
+  @Parameters(index = "0", paramLabel = "KEY", description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
 
   @Parameters(
@@ -52,21 +44,10 @@ public final class AddCommand implements Callable<Integer> {
           "How long a new key lives, such as 30s or 7d. An existing key keeps its expiry.")
   private String ttl;
 
-  private final Console console;
-
-  public AddCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     var done = nodes.run(Operation.add(key.text(), amount).with(change.options(ttl)));
     String sum = done.value().toString();
-    if (output.json()) {
-      console.json(KeyJson.summary(key, done.answer()).put("value", sum));
-    } else {
-      console.print(sum);
-    }
-    return ExitCode.OK.code();
+    printResult(KeyJson.summary(key, done.answer()).put("value", sum), sum);
   }
 }

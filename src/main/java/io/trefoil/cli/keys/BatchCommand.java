@@ -9,10 +9,10 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil batch changes.ndjson",
       "  echo '{\"method\": \"PUT\", \"key\": \"a\", \"value\": \"1\"}' | trefoil batch -"
     })
-public final class BatchCommand implements Callable<Integer> {
+public final class BatchCommand extends Subcommand {
 
   private static final Path STANDARD_INPUT = Path.of("-");
   private static final ObjectMapper JSON =
@@ -75,20 +74,14 @@ public final class BatchCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print each outcome as a JSON document in one line.")
   private boolean json;
 
-  private final Console console;
-
-  public BatchCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     OptionCheck.atLeast("--patience", patienceSeconds, 0);
 
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds));
         BufferedReader lines =
             new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
-      return run(lines, client.transport()).code();
+      setExitCode(run(lines, client.transport()).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(file, e));
     }

@@ -3,16 +3,14 @@ package io.trefoil.cli.keys;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,17 +31,12 @@ import picocli.CommandLine.Parameters;
       "  trefoil delete --prefix cache/ --dry-run  # shows what would be deleted",
       "  trefoil delete --prefix cache/"
     })
-public final class DeleteCommand implements Callable<Integer> {
+public final class DeleteCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
   @Mixin private ChangeOptions change;
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "The key, 1 to 512 bytes of UTF-8.")
+  @Parameters(arity = "0..1", paramLabel = "KEY", description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
 
   @Option(
@@ -60,14 +53,8 @@ public final class DeleteCommand implements Callable<Integer> {
       description = "With --prefix or --all: print the keys and their number, and delete nothing.")
   private boolean dryRun;
 
-  private final Console console;
-
-  public DeleteCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     misuse()
         .ifPresent(
             sentence -> {
@@ -78,7 +65,6 @@ public final class DeleteCommand implements Callable<Integer> {
     } else {
       deleteOne();
     }
-    return ExitCode.OK.code();
   }
 
   private Optional<String> misuse() {
@@ -99,16 +85,12 @@ public final class DeleteCommand implements Callable<Integer> {
       OptionCheck.prefix(prefix, "to delete every key of the store, use --all");
     }
     try (Trefoil store = nodes.builder().build()) {
-      new PrefixDeletion(store, console, output.json()).run(all ? "" : prefix, dryRun);
+      new PrefixDeletion(store, console, isJson()).run(all ? "" : prefix, dryRun);
     }
   }
 
   private void deleteOne() {
     var done = nodes.run(Operation.delete(key.text()).with(change.options()));
-    if (output.json()) {
-      console.json(KeyJson.summary(key, done.answer()));
-    } else {
-      console.print("deleted " + OneLine.of(key.text()));
-    }
+    printResult(KeyJson.summary(key, done.answer()), "deleted " + OneLine.of(key.text()));
   }
 }

@@ -2,14 +2,11 @@ package io.trefoil.cli.keys;
 
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Written;
 import io.trefoil.core.model.Key;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,17 +21,12 @@ import picocli.CommandLine.Parameters;
       "  trefoil expire session/17 30m     # it expires half an hour from now",
       "  trefoil expire session/17 never"
     })
-public final class ExpireCommand implements Callable<Integer> {
+public final class ExpireCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
   @Mixin private ChangeOptions change;
 
-  @Parameters(
-      index = "0",
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "The key, 1 to 512 bytes of UTF-8.")
+  @Parameters(index = "0", paramLabel = "KEY", description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
 
   @Parameters(
@@ -43,25 +35,16 @@ public final class ExpireCommand implements Callable<Integer> {
       description = "How long the value lives from now on, such as 30s, 12h or 7d; or 'never'.")
   private String ttl;
 
-  private final Console console;
-
-  public ExpireCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     Operation<Written> expiry =
         ttl.equals("never")
             ? Operation.persist(key.text())
             : Operation.expire(
                 key.text(), ChangeOptions.time("TIME, which may also be 'never',", ttl));
     var done = nodes.run(expiry.with(change.options()));
-    if (output.json()) {
-      console.json(KeyJson.summary(key, done.answer()));
-    } else {
-      console.print("changed " + OneLine.of(key.text()) + ", ETag " + done.value().version());
-    }
-    return ExitCode.OK.code();
+    printResult(
+        KeyJson.summary(key, done.answer()),
+        "changed " + OneLine.of(key.text()) + ", ETag " + done.value().version());
   }
 }

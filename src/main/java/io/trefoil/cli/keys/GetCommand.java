@@ -2,13 +2,10 @@ package io.trefoil.cli.keys;
 
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.core.model.Key;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,15 +24,11 @@ import picocli.CommandLine.Parameters;
       "  trefoil get greeting --json",
       "  trefoil get greeting --consistency one   # the nearest copy; it may be old"
     })
-public final class GetCommand implements Callable<Integer> {
+public final class GetCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
-  @Parameters(
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "The key, 1 to 512 bytes of UTF-8.")
+  @Parameters(paramLabel = "KEY", description = "The key, 1 to 512 bytes of UTF-8.")
   private Key key;
 
   /// The consistency of a read.
@@ -60,26 +53,19 @@ public final class GetCommand implements Callable<Integer> {
               + " reads the nearest copy, which may be old. Default: ${DEFAULT-VALUE}.")
   private ReadConsistency consistency;
 
-  private final Console console;
-
-  public GetCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     var done =
         nodes.run(
             switch (consistency) {
               case LINEARIZABLE -> Operation.get(key.text());
               case ONE -> Operation.getNearest(key.text());
             });
-    if (output.json()) {
+    if (isJson()) {
       console.json(KeyJson.withValue(key, done.answer()));
     } else {
       console.out().writeBytes(done.value().bytes());
       console.out().flush();
     }
-    return ExitCode.OK.code();
   }
 }

@@ -15,11 +15,7 @@ final class KeyScopeOptions {
       description = "Only keys that begin with this text.")
   private String prefix;
 
-  @Option(
-      names = "--after",
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "Begin after this key.")
+  @Option(names = "--after", paramLabel = "KEY", description = "Begin after this key.")
   private Key after;
 
   String prefix() {

@@ -4,16 +4,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.cli.load.ListedLine;
 import io.trefoil.client.ListOptions;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Trefoil;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
       "  trefoil list orders/ --values        # with a tab and the value",
       "  trefoil list orders/ --values --json # one JSON document per line"
     })
-public final class ListCommand implements Callable<Integer> {
+public final class ListCommand extends Subcommand {
 
   private static final int PAGE = 1_000;
   private static final int PAGE_WITH_VALUES = 100;
@@ -69,14 +68,8 @@ public final class ListCommand implements Callable<Integer> {
       description = "Print one JSON document per line, with key, version, size and media type.")
   private boolean json;
 
-  private final Console console;
-
-  public ListCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     OptionCheck.atLeast("--limit", limit, 1);
     if (isLong && values) {
       throw new CommandFailedException(
@@ -92,7 +85,6 @@ public final class ListCommand implements Callable<Integer> {
               .pageSize((int) Math.min(limit, values ? PAGE_WITH_VALUES : PAGE));
       options = delimiter == null ? options : options.delimiter(delimiter);
       print(client.list(scope.prefix(), values ? options.values() : options));
-      return ExitCode.OK.code();
     }
   }
 

@@ -1,13 +1,11 @@
 package io.trefoil.cli.keys;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Value;
 import io.trefoil.client.WriteOptions;
@@ -19,7 +17,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil put session/17 alice --ttl 30m              # it expires after half an hour",
       "  trefoil put offset -- -5                            # a value that begins with a dash"
     })
-public final class PutCommand implements Callable<Integer> {
+public final class PutCommand extends ResultCommand {
 
   private static final int CREATED = 201;
 
@@ -46,13 +43,11 @@ public final class PutCommand implements Callable<Integer> {
   private static final int MOST_BYTES = 8 << 20;
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
   @Mixin private ChangeOptions change;
 
   @Parameters(
       index = "0",
       paramLabel = "KEY",
-      converter = KeyConverter.class,
       description =
           "The key, 1 to 512 bytes of UTF-8. Slashes and all other characters are allowed.")
   private Key key;
@@ -90,24 +85,16 @@ public final class PutCommand implements Callable<Integer> {
       description = "The media type kept with the value. Default: application/octet-stream.")
   private String contentType;
 
-  private final Console console;
-
-  public PutCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     var done = nodes.run(operation());
     boolean created = done.answer().status() == CREATED;
-    if (output.json()) {
-      ObjectNode json = KeyJson.summary(key, done.answer()).put("created", created);
-      console.json(json);
-    } else {
-      String what = created ? "created " : "written ";
-      console.print(what + OneLine.of(key.text()) + ", ETag " + done.value().version());
-    }
-    return ExitCode.OK.code();
+    printResult(
+        KeyJson.summary(key, done.answer()).put("created", created),
+        (created ? "created " : "written ")
+            + OneLine.of(key.text())
+            + ", ETag "
+            + done.value().version());
   }
 
   private Operation<Written> operation() {

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.client.Change;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
@@ -16,7 +16,6 @@ import io.trefoil.client.Watch;
 import io.trefoil.client.WatchListener;
 import io.trefoil.core.model.Key;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil watch orders/ --values -e localhost:8080,localhost:8081",
       "  trefoil watch --key leader --json"
     })
-public final class WatchCommand implements Callable<Integer>, WatchListener {
+public final class WatchCommand extends Subcommand implements WatchListener {
 
   @Mixin private EndpointOptions nodes;
 
@@ -47,11 +46,7 @@ public final class WatchCommand implements Callable<Integer>, WatchListener {
       description = "Only keys that begin with this text.")
   private String prefix;
 
-  @Option(
-      names = "--key",
-      paramLabel = "KEY",
-      converter = KeyConverter.class,
-      description = "Only this key.")
+  @Option(names = "--key", paramLabel = "KEY", description = "Only this key.")
   private Key key;
 
   @Option(names = "--values", description = "Print the new values too.")
@@ -60,15 +55,10 @@ public final class WatchCommand implements Callable<Integer>, WatchListener {
   @Option(names = "--json", description = "Print one JSON document per line.")
   private boolean json;
 
-  private final Console console;
   private Trefoil store;
 
-  public WatchCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     if (key != null && !prefix.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "both PREFIX and --key are given; use one of them");
@@ -86,7 +76,6 @@ public final class WatchCommand implements Callable<Integer>, WatchListener {
     } finally {
       store.close();
     }
-    return ExitCode.OK.code();
   }
 
   @Override

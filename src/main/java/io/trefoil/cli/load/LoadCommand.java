@@ -2,15 +2,13 @@ package io.trefoil.cli.load;
 
 import static java.util.Comparator.naturalOrder;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.Transport;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -56,12 +53,11 @@ import picocli.CommandLine.Parameters;
       "  generate | trefoil load - --verify",
       "  consul kv export | trefoil load - --format consul"
     })
-public final class LoadCommand implements Callable<Integer> {
+public final class LoadCommand extends ResultCommand {
 
   private static final Path STANDARD_INPUT = Path.of("-");
 
   @Mixin private EndpointOptions nodes;
-  @Mixin private OutputOptions output;
 
   @Parameters(
       paramLabel = "FILE",
@@ -148,18 +144,12 @@ public final class LoadCommand implements Callable<Integer> {
       description = "Use only records whose keys are in this file, one per line.")
   private Path only;
 
-  private final Console console;
-
-  public LoadCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     check();
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds))) {
       boolean isPipe = file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
-      return isPipe ? runOnCopy(client).code() : run(file, client).code();
+      setExitCode((isPipe ? runOnCopy(client) : run(file, client)).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(e));
     }
@@ -302,8 +292,8 @@ public final class LoadCommand implements Callable<Integer> {
   }
 
   private void print(Map<String, LoadReport> reports) {
-    if (output.json()) {
-      ObjectNode json = JsonNodeFactory.instance.objectNode();
+    if (isJson()) {
+      ObjectNode json = document();
       reports.forEach((participle, report) -> json.set(participle, report.json()));
       console.json(json);
     } else {

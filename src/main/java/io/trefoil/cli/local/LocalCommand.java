@@ -1,10 +1,9 @@
 package io.trefoil.cli.local;
 
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.files.FileErrors;
 import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.Replication;
@@ -14,14 +13,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil local`: runs a cluster of processes on this machine, for tests and first steps.
 @Command(
     name = "local",
+    subcommands = {LocalKillCommand.class, LocalStartCommand.class},
     header = "Run a cluster of separate processes on this machine.",
     description =
         "Runs until Ctrl-C. The nodes listen on the loopback address only. Their data and logs are"
@@ -35,11 +33,9 @@ import picocli.CommandLine.Option;
       "  trefoil local --http-port 9080 --peer-port 9400",
       "  trefoil local -Dquarkus.log.level=DEBUG   # any setting, for every node"
     })
-public final class LocalCommand implements Callable<Integer> {
+public final class LocalCommand extends ResultCommand {
 
   private static final int USUAL_COPIES = 3;
-
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--nodes",
@@ -112,18 +108,11 @@ public final class LocalCommand implements Callable<Integer> {
       description = "A setting for every node. Can be repeated.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
-  private final Console console;
-
-  public LocalCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     try {
-      new LocalRun(console, output.json(), ClusterFile.defaultLink(System.getenv()))
+      new LocalRun(console, isJson(), ClusterFile.defaultLink(System.getenv()))
           .run(plan(), NodeCommandLine.ofThisProcess(), fresh, patience());
-      return ExitCode.OK.code();
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     } catch (IOException e) {

@@ -1,20 +1,17 @@
 package io.trefoil.cli.lock;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.HeldLock;
 import io.trefoil.client.Lock;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -24,7 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `trefoil lock`: runs a command while it holds a lock.
+/// `trefoil lock`: runs a command while it holds a lock. `--json` is only for errors: the results
+/// are those of the command that runs.
 @Command(
     name = "lock",
     header = "Run a command while no other one with the same lock runs.",
@@ -48,7 +46,7 @@ import picocli.CommandLine.Spec;
       "  trefoil lock nightly -- ./report.sh",
       "  trefoil lock leader --ttl 5 --wait 0 -- ./serve.sh   # give up if another one holds it"
     })
-public final class LockCommand implements Callable<Integer> {
+public final class LockCommand extends ResultCommand {
 
   /// The environment variable with the fencing token.
   static final String TOKEN = "TREFOIL_LOCK_TOKEN";
@@ -57,9 +55,6 @@ public final class LockCommand implements Callable<Integer> {
   private static final Duration LONGEST_LEAVING = Duration.ofSeconds(5);
 
   @Mixin private EndpointOptions nodes;
-
-  /// An error is then printed as JSON. The results are those of the command that runs.
-  @Mixin private OutputOptions output;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
   private String name;
@@ -113,14 +108,8 @@ public final class LockCommand implements Callable<Integer> {
       description = "The value of the key locks/NAME meanwhile. Default: the id of this process.")
   private String holder;
 
-  private final Console console;
-
-  public LockCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     OptionCheck.between("--ttl", ttlSeconds, 1, 3_600);
     OptionCheck.atLeast("--wait", waitSeconds, 0);
     OptionCheck.atLeast("--kill-after", killAfterSeconds, 0);
@@ -135,16 +124,15 @@ public final class LockCommand implements Callable<Integer> {
     CompletableFuture<Void> left = interruptAtShutdown();
     try (Trefoil store = nodes.builder().build()) {
       HeldLock held = acquire(lock(store));
-      return run.under(held);
+      setExitCode(run.under(held));
     } catch (LockFailure e) {
-      if (output.json()) {
-        console.print(
-            JsonNodeFactory.instance.objectNode().put("detail", e.getMessage()).toString());
+      if (isJson()) {
+        console.print(document().put("detail", e.getMessage()).toString());
       }
       console.message(e.getMessage());
-      return e.exitCode();
+      setExitCode(e.exitCode());
     } catch (InterruptedException _) {
-      return Libc.SIGNALLED + Libc.SIGTERM; // The signal's own code takes precedence.
+      setExitCode(Libc.SIGNALLED + Libc.SIGTERM); // The signal's own code takes precedence.
     } finally {
       left.complete(null);
     }

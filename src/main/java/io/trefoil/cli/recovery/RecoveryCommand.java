@@ -8,6 +8,11 @@ import picocli.CommandLine.Spec;
 /// `trefoil recovery`: the parent of the commands for values that lost after a split.
 @Command(
     name = "recovery",
+    subcommands = {
+      RecoveryListCommand.class,
+      RecoveryExportCommand.class,
+      RecoveryDiscardCommand.class
+    },
     header = "Show the values that lost after a split.",
     description =
         "If most of a key's nodes are away for long, the others go on alone. When the former"

@@ -2,14 +2,12 @@ package io.trefoil.cli.recovery;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.Console;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +19,7 @@ import picocli.CommandLine.Parameters;
     header = "List the values that lost after a split.",
     description = "Prints the key, the version, and when it was written.",
     footer = {"  trefoil recovery list", "  trefoil recovery list orders/"})
-public final class RecoveryListCommand implements Callable<Integer> {
+public final class RecoveryListCommand extends Subcommand {
 
   @Mixin private EndpointOptions nodes;
 
@@ -35,14 +33,8 @@ public final class RecoveryListCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON document per line.")
   private boolean json;
 
-  private final Console console;
-
-  public RecoveryListCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     try (Trefoil client = nodes.client()) {
       client
           .list(OtherVersion.PREFIX + prefix)
@@ -50,7 +42,6 @@ public final class RecoveryListCommand implements Callable<Integer> {
           .flatMap(each -> OtherVersion.at(new Key(each.key())).stream())
           .forEach(value -> console.out().println(line(value)));
       console.out().flush();
-      return ExitCode.OK.code();
     }
   }
 

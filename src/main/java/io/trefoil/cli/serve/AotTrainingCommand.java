@@ -4,8 +4,8 @@ import static io.trefoil.cli.local.LocalPlan.HOST;
 
 import io.quarkus.runtime.Quarkus;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.Subcommand;
 import io.trefoil.cli.local.LocalFolder;
 import io.trefoil.cli.local.PortCheck;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
     name = "aot-training",
     hidden = true,
     header = "Start a cluster, use it and stop it, while the build records the AOT cache.")
-public final class AotTrainingCommand implements Callable<Integer> {
+public final class AotTrainingCommand extends Subcommand {
 
   /// The ports are chosen from 10,000 to 19,999.
   private static final int FIRST_PORT = 10_000;
@@ -43,14 +42,8 @@ public final class AotTrainingCommand implements Callable<Integer> {
       description = "The folder for the node's data. Data of an earlier run is deleted.")
   private Path data;
 
-  private final Console console;
-
-  public AotTrainingCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws IOException {
+  protected void run() throws IOException {
     LocalFolder.lock(data, true).close();
     List<Integer> ports = freePorts(1 + AotTrainingApplication.NODES, new Random());
     String http = Integer.toString(ports.getFirst());
@@ -64,7 +57,6 @@ public final class AotTrainingCommand implements Callable<Integer> {
     settings.put("trefoil.node.data-dir", data.resolve("node-0").toString());
     settings.forEach(System::setProperty);
     Quarkus.run(AotTrainingApplication.class, this::ended, "http://" + HOST + ":" + http);
-    return ExitCode.OK.code();
   }
 
   private void ended(int code, Throwable thrown) {

@@ -1,18 +1,14 @@
 package io.trefoil.cli.serve;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.runtime.disk.DiskCheck;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil check-disk`: checks a data directory for damage.
@@ -23,32 +19,24 @@ import picocli.CommandLine.Parameters;
         "Reads all data, verifies every checksum, and checks that the data is consistent. The node"
             + " must not be running. Nothing is changed. If anything is wrong, the exit code is 1.",
     footer = {"  trefoil check-disk /var/lib/trefoil", "  trefoil check-disk data --json"})
-public final class CheckDiskCommand implements Callable<Integer> {
+public final class CheckDiskCommand extends ResultCommand {
 
   /// The number of registers is not known in advance; the progress bar extends itself.
   private static final long UNKNOWN = -1;
 
-  @Mixin private OutputOptions output;
-
   @Parameters(paramLabel = "DIR", description = "The node's data directory.")
   private Path directory;
 
-  private final Console console;
-
-  public CheckDiskCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     DiskCheck check = check();
-    if (output.json()) {
+    if (isJson()) {
       console.json(json(check));
     } else {
       check.messages().forEach(console::print);
       console.print(summary(check));
     }
-    return (check.findings() == 0 ? ExitCode.OK : ExitCode.REFUSED).code();
+    setExitCode((check.findings() == 0 ? ExitCode.OK : ExitCode.REFUSED).code());
   }
 
   private DiskCheck check() {
@@ -71,7 +59,7 @@ public final class CheckDiskCommand implements Callable<Integer> {
   }
 
   private static ObjectNode json(DiskCheck check) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ObjectNode json = document();
     json.put("node", check.node().orElse(null))
         .put("run", check.run())
         .put("epoch", check.epoch())

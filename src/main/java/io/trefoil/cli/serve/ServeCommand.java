@@ -3,17 +3,14 @@ package io.trefoil.cli.serve;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.ProcessExit;
+import io.trefoil.cli.console.ResultCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil serve`: runs one node in this process.
@@ -30,15 +27,13 @@ import picocli.CommandLine.Option;
       "    -Dtrefoil.peer.keys-file=peer-keys -Dtrefoil.security.tokens=tokens",
       "  trefoil serve -Dtrefoil.storage.engine=memory"
     })
-public final class ServeCommand implements Callable<Integer> {
+public final class ServeCommand extends ResultCommand {
 
   /// With `--json`, standard output has nothing but the document.
   private static final List<String> LOG_TO_STANDARD_ERROR =
       List.of("quarkus.log.console.stderr", "quarkus.log.handler.console.\"operations\".stderr");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
-
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--name",
@@ -113,16 +108,10 @@ public final class ServeCommand implements Callable<Integer> {
       description = "Stop when the process with this id ends.")
   private Long stopWith;
 
-  private final Console console;
-
-  public ServeCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     OptionCheck.noSecret(settings);
-    if (output.json()) {
+    if (isJson()) {
       LOG_TO_STANDARD_ERROR.forEach(name -> System.setProperty(name, "true"));
     }
     settings.forEach(System::setProperty);
@@ -134,9 +123,8 @@ public final class ServeCommand implements Callable<Integer> {
     if (stopWith != null) {
       stopWithProcess(stopWith);
     }
-    String[] arguments = output.json() ? new String[] {ServeApplication.JSON} : new String[0];
+    String[] arguments = isJson() ? new String[] {ServeApplication.JSON} : new String[0];
     Quarkus.run(ServeApplication.class, this::ended, arguments);
-    return ExitCode.OK.code();
   }
 
   /// Ends this process when another one has ended or does not exist.
@@ -149,7 +137,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   private void ended(int code, Throwable thrown) {
     if (thrown != null) {
-      StartFailure.print(console, thrown, output.json());
+      StartFailure.print(console, thrown, isJson());
     }
     ProcessExit.with(code);
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.files.FileErrors;
 import io.trefoil.simulation.heritage.HeritageRun;
 import io.trefoil.simulation.heritage.HeritageScenario;
@@ -21,11 +20,11 @@ import java.util.List;
 final class HeritageLogFile {
 
   private final Console console;
-  private final OutputOptions output;
+  private final boolean isJson;
 
-  HeritageLogFile(Console console, OutputOptions output) {
+  HeritageLogFile(Console console, boolean isJson) {
     this.console = console;
-    this.output = output;
+    this.isJson = isJson;
   }
 
   /// Runs a scenario and writes its log.
@@ -33,7 +32,7 @@ final class HeritageLogFile {
   /// @return refused if an invariant was violated
   ExitCode write(HeritageScenario scenario, long seed, Path log) {
     List<Violation> violations = run(scenario, seed, log);
-    if (output.json()) {
+    if (isJson) {
       console.json(json(scenario, seed, log, violations));
     } else {
       console.print(

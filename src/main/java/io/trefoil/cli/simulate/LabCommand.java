@@ -3,23 +3,21 @@ package io.trefoil.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.simulation.lab.MembershipPlan;
 import io.trefoil.simulation.lab.MembershipRow;
 import io.trefoil.simulation.lab.MembershipTrial;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil lab`: measures the traffic and the detection times of membership, in virtual time.
 @Command(
     name = "lab",
+    subcommands = {LabSpeedCommand.class, LabStoreCommand.class, LabTracesCommand.class},
     header = "Measure the protocol in virtual time, and print a table.",
     description =
         "Without a further command it measures membership: how fast crashes are detected, how often"
@@ -33,9 +31,7 @@ import picocli.CommandLine.Option;
       "  trefoil lab speed --nodes 1000",
       "  trefoil lab store --nodes 200 --keys 100000"
     })
-public final class LabCommand implements Callable<Integer> {
-
-  @Mixin private OutputOptions output;
+public final class LabCommand extends ResultCommand {
 
   @Option(
       names = "--nodes",
@@ -76,33 +72,26 @@ public final class LabCommand implements Callable<Integer> {
               + " them instead of half. With thousands of nodes this saves most of the time.")
   private boolean settled;
 
-  private final Console console;
-
-  public LabCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     List<MembershipPlan> plans = plans();
     ArrayNode json = JsonNodeFactory.instance.arrayNode();
     try (Progress progress = Progress.of(console, "Measuring", plans.size())) {
-      if (!output.json()) {
+      if (!isJson()) {
         MembershipTable.headings().forEach(console::print);
       }
       for (MembershipPlan plan : plans) {
         MembershipRow row = MembershipTrial.run(plan);
         json.add(MembershipTable.json(row));
-        if (!output.json()) {
+        if (!isJson()) {
           console.print(MembershipTable.line(row));
         }
         progress.step(1);
       }
     }
-    if (output.json()) {
+    if (isJson()) {
       console.json(json);
     }
-    return ExitCode.OK.code();
   }
 
   private List<MembershipPlan> plans() {

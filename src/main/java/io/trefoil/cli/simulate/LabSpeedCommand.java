@@ -5,18 +5,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.simulation.lab.SpeedTrial;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil lab speed`: measures how many events per second one core simulates.
@@ -28,13 +25,11 @@ import picocli.CommandLine.Option;
             + " the cluster is idle. Only the CPU time of the simulating thread counts. Memory is"
             + " the heap in use after a garbage collection, divided by the number of nodes.",
     footer = {"  trefoil lab speed", "  trefoil lab speed --nodes 10,100,1000,10000 --seconds 20"})
-public final class LabSpeedCommand implements Callable<Integer> {
+public final class LabSpeedCommand extends ResultCommand {
 
   private static final Duration SLICE = Duration.ofMillis(100);
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double KIB = 1024;
-
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--nodes",
@@ -66,27 +61,20 @@ public final class LabSpeedCommand implements Callable<Integer> {
               + " faster this way.")
   private boolean introduced;
 
-  private final Console console;
-
-  public LabSpeedCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     OptionCheck.atLeast("--seconds", seconds, 1);
     ArrayNode json = JsonNodeFactory.instance.arrayNode();
     for (int size : nodes) {
       ObjectNode result = measure(size);
       json.add(result);
-      if (!output.json()) {
+      if (!isJson()) {
         console.print(line(result));
       }
     }
-    if (output.json()) {
+    if (isJson()) {
       console.json(json);
     }
-    return ExitCode.OK.code();
   }
 
   private ObjectNode measure(int size) {
@@ -99,8 +87,7 @@ public final class LabSpeedCommand implements Callable<Integer> {
     run(trial);
     double perSecond = run(trial);
     Reference.reachabilityFence(trial);
-    return JsonNodeFactory.instance
-        .objectNode()
+    return document()
         .put("nodes", size)
         .put("eventsPerSecond", perSecond)
         .put("eventsPerSecondAtStart", startEvents / start)

@@ -1,18 +1,14 @@
 package io.trefoil.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.simulation.lab.StoreRow;
 import io.trefoil.simulation.lab.StoreTrial;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil lab store`: measures the start, the balance and the repair of a large store.
@@ -24,11 +20,9 @@ import picocli.CommandLine.Option;
             + " 30 s, and other nodes get new copies of its keys. The last column shows the"
             + " project's goals.",
     footer = {"  trefoil lab store", "  trefoil lab store --nodes 200 --keys 100000"})
-public final class LabStoreCommand implements Callable<Integer> {
+public final class LabStoreCommand extends ResultCommand {
 
   private static final Duration EVICTION = Duration.ofSeconds(30);
-
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--nodes",
@@ -58,27 +52,21 @@ public final class LabStoreCommand implements Callable<Integer> {
       description = "The seed of all random decisions. Default: ${DEFAULT-VALUE}.")
   private long seed;
 
-  private final Console console;
-
-  public LabStoreCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     StoreRow row;
     try {
       row = StoreTrial.run(seed, nodes, keys, partitions);
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
-    if (output.json()) {
+    if (isJson()) {
       console.json(json(row));
     } else {
       print(row);
     }
     boolean sound = row.wrongCopies() == 0 && row.surplusCopies() == 0 && row.notDone() == 0;
-    return (sound && row.repaired().isPresent() ? ExitCode.OK : ExitCode.REFUSED).code();
+    setExitCode((sound && row.repaired().isPresent() ? ExitCode.OK : ExitCode.REFUSED).code());
   }
 
   private void print(StoreRow row) {
@@ -102,8 +90,7 @@ public final class LabStoreCommand implements Callable<Integer> {
   }
 
   private static ObjectNode json(StoreRow row) {
-    return JsonNodeFactory.instance
-        .objectNode()
+    return document()
         .put("nodes", row.nodes())
         .put("keys", row.keys())
         .put("wholeSeconds", number(row.whole()))

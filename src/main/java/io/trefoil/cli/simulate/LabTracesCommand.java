@@ -1,17 +1,13 @@
 package io.trefoil.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.simulation.lab.TraceDigest;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trefoil lab traces`: shows whether a change of the code altered the protocol's behaviour.
@@ -25,9 +21,7 @@ import picocli.CommandLine.Option;
       "  trefoil lab traces",
       "  trefoil lab traces --scenarios mayhem,create --seeds 1..9"
     })
-public final class LabTracesCommand implements Callable<Integer> {
-
-  @Mixin private OutputOptions output;
+public final class LabTracesCommand extends ResultCommand {
 
   @Option(
       names = "--scenarios",
@@ -40,24 +34,17 @@ public final class LabTracesCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "A..B",
       defaultValue = "1..200",
-      converter = SeedRange.Converter.class,
       description = "One run for each seed from A to B. Default: ${DEFAULT-VALUE}.")
   private SeedRange seeds;
 
-  private final Console console;
-
-  public LabTracesCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+  protected void run() {
+    ObjectNode json = document();
     try (Progress progress = Progress.of(console, "Simulating", scenarios.size())) {
       for (String scenario : scenarios) {
         String hash = "%016x".formatted(TraceDigest.of(scenario, seeds.seeds()).hash());
         json.put(scenario, hash);
-        if (!output.json()) {
+        if (!isJson()) {
           console.print(hash + " " + scenario);
         }
         progress.step(1);
@@ -65,9 +52,8 @@ public final class LabTracesCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
-    if (output.json()) {
+    if (isJson()) {
       console.json(json);
     }
-    return ExitCode.OK.code();
   }
 }

@@ -3,14 +3,12 @@ package io.trefoil.cli.simulate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// A range of seeds such as `1..100`, including both ends.
 ///
 /// @param first the first seed
 /// @param last the last, not below the first
-record SeedRange(long first, long last) {
+public record SeedRange(long first, long last) {
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
 
@@ -22,7 +20,7 @@ record SeedRange(long first, long last) {
   /// Reads `A..B`.
   ///
   /// @throws IllegalArgumentException if it has another form, or the last seed is below the first
-  static SeedRange parse(String text) {
+  public static SeedRange parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException("'" + text + "' is not a range such as 1..100");
@@ -42,18 +40,5 @@ record SeedRange(long first, long last) {
   /// The seeds in order.
   LongStream seeds() {
     return LongStream.rangeClosed(first, last);
-  }
-
-  /// Reads a range from the command line.
-  static final class Converter implements ITypeConverter<SeedRange> {
-
-    @Override
-    public SeedRange convert(String text) {
-      try {
-        return parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
-    }
   }
 }

@@ -1,10 +1,9 @@
 package io.trefoil.cli.simulate;
 
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OutputOptions;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.simulation.Scenario;
 import io.trefoil.simulation.Simulation;
 import io.trefoil.simulation.SimulationSettings;
@@ -14,13 +13,11 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -42,11 +39,9 @@ import picocli.CommandLine.TypeConversionException;
       "  trefoil simulate --seeds 0..20 --scenario lossy --without KEEP_RECEIPTS",
       "  trefoil simulate --scenario create --seed 7 --log dbg.log"
     })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand extends ResultCommand {
 
   private static final String ALL = "all";
-
-  @Mixin private OutputOptions output;
 
   @Option(
       names = "--nodes",
@@ -61,7 +56,6 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--seeds",
       paramLabel = "A..B",
-      converter = SeedRange.Converter.class,
       description = "One run for each seed from A to B.")
   private SeedRange seeds;
 
@@ -111,21 +105,16 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  private final Console console;
-
-  public SimulateCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() {
+  protected void run() {
     if (seed != null && seeds != null) {
       throw new CommandFailedException(
           ExitCode.USAGE, "both --seed and --seeds are given; use one of them");
     }
     Optional<HeritageScenario> heritage = HeritageScenario.named(scenario);
     if (heritage.isPresent()) {
-      return heritage(heritage.get()).code();
+      setExitCode(heritage(heritage.get()).code());
+      return;
     }
     if (log != null) {
       throw new CommandFailedException(
@@ -137,7 +126,7 @@ public final class SimulateCommand implements Callable<Integer> {
           scenario.equals(ALL) ? List.of(Scenario.values()) : List.of(Scenario.named(scenario));
       SimulationRuns runs = runs(range, scenarios);
       print(runs, range.count() == 1 && scenarios.size() == 1);
-      return (runs.isClean() ? ExitCode.OK : ExitCode.REFUSED).code();
+      setExitCode((runs.isClean() ? ExitCode.OK : ExitCode.REFUSED).code());
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
@@ -157,7 +146,7 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new CommandFailedException(
           ExitCode.USAGE, scenario.label() + " writes a log: name its file with --log FILE");
     }
-    return new HeritageLogFile(console, output).write(scenario, seed == null ? 1 : seed, log);
+    return new HeritageLogFile(console, isJson()).write(scenario, seed == null ? 1 : seed, log);
   }
 
   private SimulationRuns runs(SeedRange range, List<Scenario> scenarios) {
@@ -187,7 +176,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private void print(SimulationRuns runs, boolean isSingle) {
-    if (output.json()) {
+    if (isJson()) {
       console.json(runs.json());
     } else if (isSingle) {
       console.print(runs.last().summary());

@@ -40,7 +40,7 @@ class SimulationRunsTest {
   void theCommandToldIsOneThatIsUnderstood() {
     String command = report(9, List.of()).settings().command();
     String[] arguments = command.replaceFirst("^trefoil ", "").split(" ");
-    CommandRunner.of(new TestConsole().console()).parseArgs(arguments);
+    CommandRunner.of("", new TestConsole().console()).parseArgs(arguments);
   }
 
   private static Report report(long seed, List<Violation> violations) {

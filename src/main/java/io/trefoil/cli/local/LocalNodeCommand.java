@@ -1,16 +1,18 @@
 package io.trefoil.cli.local;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.ResultCommand;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/// The arguments that name one node of a running local cluster.
-public final class LocalNodeOptions {
+/// An order for one node of a running local cluster.
+abstract class LocalNodeCommand extends ResultCommand {
+
+  @Spec private CommandSpec command;
 
   @Parameters(paramLabel = "NAME", description = "The node, such as node-1.")
   private String name;
@@ -24,7 +26,7 @@ public final class LocalNodeOptions {
   /// Gives an order for the node, and prints the result.
   ///
   /// @throws CommandFailedException if it is not carried out
-  void send(ControlPort.Order order, CommandSpec command, Console console, boolean json) {
+  void send(ControlPort.Order order) {
     // An ignored --data would send the order to another cluster.
     if (!command.parent().commandLine().getParseResult().matchedOptions().isEmpty()) {
       throw new CommandFailedException(
@@ -33,11 +35,7 @@ public final class LocalNodeOptions {
     Path folder = data == null ? ClusterFile.defaultLink(System.getenv()) : data;
     ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
     String sentence = ControlPort.send(cluster, order, name);
-    if (json) {
-      console.json(JsonNodeFactory.instance.objectNode().put("name", name).put("detail", sentence));
-    } else {
-      console.print(sentence);
-    }
+    printResult(document().put("name", name).put("detail", sentence), sentence);
   }
 
   private CommandFailedException noCluster() {
