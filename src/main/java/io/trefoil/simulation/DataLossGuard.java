@@ -4,12 +4,10 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
-import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +41,9 @@ public final class DataLossGuard {
 
   /// Checks again whether the cluster is stable. If it says so, it must be true.
   void update() {
-    if (!canLoseDisk && isStable(world) && mapOf(running().getFirst()).members().size() >= 3) {
+    if (!canLoseDisk
+        && isStable(world)
+        && mapOf(world.running().getFirst()).members().size() >= 3) {
       canLoseDisk = true;
       Invariants.whileStable(world);
     }
@@ -54,15 +54,16 @@ public final class DataLossGuard {
     if (!canLoseDisk || decayed) {
       return 0;
     }
-    int copies = newest(running().stream()).orElseThrow().replication();
+    int copies = newest(world.running().stream()).orElseThrow().replication();
     return (Math.min(copies, world.hosts().size()) - 1) / 2;
   }
 
   /// Whether the nodes that run can keep all copies of each key by themselves.
   boolean areEnough() {
-    return newest(running().stream())
+    return newest(world.running().stream())
         .filter(
-            map -> running().stream().filter(h -> isActive(h, map)).count() >= map.replication())
+            map ->
+                world.running().stream().filter(h -> isActive(h, map)).count() >= map.replication())
         .isPresent();
   }
 
@@ -90,7 +91,7 @@ public final class DataLossGuard {
   /// A cluster cannot notice the loss if no member knows of it, or if the members that know answer
   /// too late. A node that missed the last map still belongs to the council of the map before.
   private boolean isMissed(Host host) {
-    Optional<ClusterMap> map = newest(running().stream());
+    Optional<ClusterMap> map = newest(world.running().stream());
     return host.copy().isPresent()
         && map.isPresent()
         && world.hosts().stream()
@@ -106,9 +107,10 @@ public final class DataLossGuard {
 
   private boolean permitsLoss(int host) {
     Host unlucky = world.host(host);
-    Optional<ClusterMap> newest = newest(Stream.concat(Stream.of(unlucky), running().stream()));
+    Optional<ClusterMap> newest =
+        newest(Stream.concat(Stream.of(unlucky), world.running().stream()));
     // The others may not know the last map that it decided alone.
-    Optional<ClusterMap> known = newest(running().stream().filter(each -> each != unlucky));
+    Optional<ClusterMap> known = newest(world.running().stream().filter(each -> each != unlucky));
     boolean isAlone =
         Stream.of(newest, known)
             .flatMap(Optional::stream)
@@ -129,7 +131,7 @@ public final class DataLossGuard {
   /// The number of partitions whose only remaining voters are nodes with lost disks, by the first
   /// map after the loss.
   int partitionsLost() {
-    return newest(running().stream())
+    return newest(world.running().stream())
         .map(map -> (int) map.replicaSets().stream().filter(this::isLost).count())
         .orElse(0);
   }
@@ -137,7 +139,7 @@ public final class DataLossGuard {
   /// Whether the only remaining council members are nodes with lost disks, by the first map after
   /// the loss, or by the last one before it if the next one was lost with the disk.
   boolean isCouncilLost() {
-    return newest(running().stream())
+    return newest(world.running().stream())
         .filter(
             map ->
                 map.council().stream()
@@ -161,7 +163,8 @@ public final class DataLossGuard {
   }
 
   private boolean isAlone(NodeId node, ClusterMap map) {
-    List<NodeId> others = running().stream().map(Host::id).filter(id -> !id.equals(node)).toList();
+    List<NodeId> others =
+        world.running().stream().map(Host::id).filter(id -> !id.equals(node)).toList();
     return map.council().equals(List.of(node))
         || map.replicaSets().stream()
             .anyMatch(set -> set.old().contains(node) && Collections.disjoint(set.old(), others));
@@ -170,8 +173,8 @@ public final class DataLossGuard {
   /// Whether all running nodes have the same map, its members are exactly these nodes, and all
   /// report that it is stable.
   public static boolean isStable(World world) {
-    List<Host> running = running(world);
-    if (running.isEmpty() || node(running.getFirst()).flatMap(Node::map).isEmpty()) {
+    List<Host> running = world.running();
+    if (running.isEmpty() || running.getFirst().node().map().isEmpty()) {
       return false;
     }
     ClusterMap map = mapOf(running.getFirst());
@@ -183,25 +186,11 @@ public final class DataLossGuard {
   }
 
   private static boolean reportsStable(Host host, long epoch) {
-    return node(host)
-        .map(Node::maps)
-        .filter(maps -> maps.epoch() == epoch && maps.summary().isStableIn(epoch))
-        .isPresent();
+    var maps = host.node().maps();
+    return maps.epoch() == epoch && maps.summary().isStableIn(epoch);
   }
 
   private static ClusterMap mapOf(Host host) {
-    return node(host).flatMap(Node::map).orElseThrow();
-  }
-
-  private static Optional<Node> node(Host host) {
-    return host.machine().map(machine -> (Node) machine);
-  }
-
-  private List<Host> running() {
-    return running(world);
-  }
-
-  private static List<Host> running(World world) {
-    return world.hosts().stream().filter(host -> host.status() == Status.UP).toList();
+    return host.node().map().orElseThrow();
   }
 }

@@ -3,9 +3,8 @@ package io.trefoil.transport;
 import io.trefoil.core.model.Address;
 import io.trefoil.transport.message.AddressCache;
 import io.trefoil.transport.message.TransportCounters;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.SocketKind;
-import io.vertx.core.Future;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.datagram.DatagramSocket;
@@ -36,9 +35,5 @@ final class DatagramSender {
     }
     transportCounters.packet(Direction.OUT, SocketKind.DATAGRAM, packet.length);
     socket.send(Buffer.buffer(packet), destination.port(), host.get()).onFailure(onFailure);
-  }
-
-  Future<Void> close() {
-    return socket.close();
   }
 }

@@ -9,10 +9,9 @@ import io.trefoil.transport.message.PacketListener;
 import io.trefoil.transport.message.PacketReceiver;
 import io.trefoil.transport.message.PeerMismatchLog;
 import io.trefoil.transport.message.TransportCounters;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import io.trefoil.transport.message.TransportSettings;
-import io.trefoil.transport.message.TransportStats;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.SocketKind;
 import io.trefoil.transport.stream.IncomingStreams;
 import io.trefoil.transport.stream.OutgoingStream;
 import io.trefoil.transport.stream.SendBudgets;
@@ -219,8 +218,8 @@ public final class Transport {
   }
 
   /// What was sent and received so far. Can be called on any thread.
-  public TransportStats stats() {
-    return transportCounters.snapshot();
+  public TransportCounters stats() {
+    return transportCounters;
   }
 
   /// Closes the sockets and all streams.

@@ -11,8 +11,8 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.transport.message.PacketListener;
+import io.trefoil.transport.message.TransportCounters;
 import io.trefoil.transport.message.TransportSettings;
-import io.trefoil.transport.message.TransportStats;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.SealCipher;
 import io.vertx.core.Context;
@@ -153,17 +153,17 @@ final class TestPeer implements PacketListener {
     return List.copyOf(received).stream().map(each -> each.envelope().message()).toList();
   }
 
-  TransportStats.Traffic traffic(
-      TransportStats.Direction direction, TransportStats.SocketKind socketKind) {
-    return transport.stats().traffic().get(new TransportStats.TrafficKey(direction, socketKind));
+  TransportCounters.Traffic traffic(
+      TransportCounters.Direction direction, TransportCounters.SocketKind socketKind) {
+    return transport.stats().traffic(direction, socketKind);
   }
 
   long dropped(String reason) {
-    return transport.stats().dropped().getOrDefault(reason, 0L);
+    return transport.stats().droppedFor(reason);
   }
 
   long rejectedCount(String reason) {
-    return transport.stats().rejected().getOrDefault(reason, 0L);
+    return Collections.frequency(List.copyOf(rejected), reason);
   }
 
   void close() {

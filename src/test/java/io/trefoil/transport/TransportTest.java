@@ -29,11 +29,11 @@ import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.transport.message.TransportCounters;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.Protocol;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import io.trefoil.transport.message.TransportSettings;
-import io.trefoil.transport.message.TransportStats;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.Protocol;
-import io.trefoil.transport.message.TransportStats.SocketKind;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.EncodedMessage;
@@ -138,12 +138,7 @@ class TransportTest {
     assertEquals(
         a.traffic(Direction.OUT, SocketKind.DATAGRAM).bytes(),
         b.traffic(Direction.IN, SocketKind.DATAGRAM).bytes());
-    assertEquals(
-        50,
-        b.transport
-            .stats()
-            .messages()
-            .get(new TransportStats.MessageKey(Direction.IN, Protocol.MEMBERSHIP)));
+    assertEquals(50, b.transport.stats().messages(Direction.IN, Protocol.MEMBERSHIP));
   }
 
   @Test
@@ -156,7 +151,7 @@ class TransportTest {
     a.send(b.peer(), messages);
     eventually(() -> b.received.size() == 10);
 
-    TransportStats.Traffic sent = a.traffic(Direction.OUT, SocketKind.DATAGRAM);
+    TransportCounters.Traffic sent = a.traffic(Direction.OUT, SocketKind.DATAGRAM);
     assertTrue(sent.packets() < 10 && sent.bytes() <= sent.packets() * WireLimits.DATAGRAM_BYTES);
     assertEquals(0, a.traffic(Direction.OUT, SocketKind.STREAM).packets());
   }

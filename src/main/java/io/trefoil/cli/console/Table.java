@@ -3,7 +3,6 @@ package io.trefoil.cli.console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -74,11 +73,6 @@ public final class Table {
     Table part = new Table(cut.apply(headings));
     rows.stream().map(cut).forEach(part::row);
     return part;
-  }
-
-  @Override
-  public String toString() {
-    return lines().stream().collect(Collectors.joining(System.lineSeparator()));
   }
 
   private String line(List<String> cells) {

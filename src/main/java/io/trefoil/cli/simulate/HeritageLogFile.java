@@ -10,7 +10,6 @@ import io.trefoil.simulation.heritage.HeritageRun;
 import io.trefoil.simulation.heritage.HeritageScenario;
 import io.trefoil.simulation.world.Violation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,24 +44,13 @@ final class HeritageLogFile {
 
   private static List<Violation> run(HeritageScenario scenario, long seed, Path log) {
     try (Writer writer = Files.newBufferedWriter(log)) {
-      return HeritageRun.run(scenario, seed, text -> append(writer, text));
+      var text = new StringBuilder();
+      List<Violation> violations = HeritageRun.run(scenario, seed, text::append);
+      writer.append(text);
+      return violations;
     } catch (IOException e) {
-      throw unwritable(e);
-    } catch (UncheckedIOException e) {
-      throw unwritable(e.getCause());
+      throw new CommandFailedException(ExitCode.USAGE, "--log: " + FileErrors.sentence(e));
     }
-  }
-
-  private static void append(Writer writer, String text) {
-    try {
-      writer.write(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static CommandFailedException unwritable(IOException cause) {
-    return new CommandFailedException(ExitCode.USAGE, "--log: " + FileErrors.sentence(cause));
   }
 
   private static ObjectNode json(

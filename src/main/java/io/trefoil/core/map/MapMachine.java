@@ -27,7 +27,6 @@ import io.trefoil.core.map.council.CouncilRecovery;
 import io.trefoil.core.map.council.MapPuller;
 import io.trefoil.core.map.council.OrderClient;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapAlarm.AttemptDue;
@@ -193,11 +192,6 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// The steward, as far as this node knows.
   public Optional<NodeId> steward() {
     return council.steward().or(councilClient::steward);
-  }
-
-  /// The last report that a node sent to this one. Nodes report to council members only.
-  public Optional<CopyReport> progressOf(NodeId node) {
-    return council.progressOf(node);
   }
 
   /// The surplus copies that this node may delete, if the steward has answered since the last call.

@@ -179,7 +179,7 @@ public final class NodeVerticle extends AbstractVerticle {
             new LoggingInterpreter(),
             configuration.rules(),
             random.nextLong());
-    NodeMetrics metrics = new NodeMetrics(services.meters(), transport::stats);
+    NodeMetrics metrics = new NodeMetrics(services.meters(), transport.stats());
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
     watches = new WatchHub(notice -> host.deliver(notice));
     reports = new ClusterReports(vertx, node, this::sendReport);

@@ -16,13 +16,10 @@ import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.storage.DiskSpace;
-import io.trefoil.transport.message.TransportStats;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.MessageKey;
-import io.trefoil.transport.message.TransportStats.Protocol;
-import io.trefoil.transport.message.TransportStats.SocketKind;
-import io.trefoil.transport.message.TransportStats.Traffic;
-import io.trefoil.transport.message.TransportStats.TrafficKey;
+import io.trefoil.transport.message.TransportCounters;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.Protocol;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -32,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /// The metrics of one node; docs/reference/metrics.md lists all of them.
@@ -82,7 +78,7 @@ public final class NodeMetrics implements NodeListener {
           "fully_replicated", "unverified", "moving", "under_replicated", "unavailable", "forced");
 
   private final MeterRegistry registry;
-  private final Supplier<TransportStats> stats;
+  private final TransportCounters stats;
   private final Map<String, Map<String, Timer>> operations = new HashMap<>();
   private final Map<MemberState, AtomicLong> members = new EnumMap<>(MemberState.class);
   private final Map<WorkKind, AtomicLong> backlog = new EnumMap<>(WorkKind.class);
@@ -106,8 +102,8 @@ public final class NodeMetrics implements NodeListener {
 
   /// Registers all metrics that are known from the start.
   ///
-  /// @param stats the transport's counters; called on any thread
-  public NodeMetrics(MeterRegistry registry, Supplier<TransportStats> stats) {
+  /// @param stats the transport's counters
+  public NodeMetrics(MeterRegistry registry, TransportCounters stats) {
     this.registry = registry;
     this.stats = stats;
     this.unknown = counter("trefoil.outcome.unknown", "Operations with an unknown outcome");
@@ -277,34 +273,28 @@ public final class NodeMetrics implements NodeListener {
   private void countTraffic(Direction way) {
     for (SocketKind socketKind : SocketKind.values()) {
       Tags tags = Tags.of("dir", label(way), "kind", label(socketKind));
-      TrafficKey trafficKey = new TrafficKey(way, socketKind);
-      Traffic none = new Traffic(0, 0);
       count(
           "trefoil.packets",
           "Packets between nodes",
           tags,
-          s -> s.traffic().getOrDefault(trafficKey, none).packets());
+          s -> s.traffic(way, socketKind).packets());
       count(
           "trefoil.packet.bytes",
           "Bytes of the packets between nodes",
           tags,
-          s -> s.traffic().getOrDefault(trafficKey, none).bytes());
+          s -> s.traffic(way, socketKind).bytes());
     }
     for (Protocol protocol : Protocol.values()) {
       Tags tags = Tags.of("dir", label(way), "protocol", label(protocol));
-      MessageKey messageKey = new MessageKey(way, protocol);
-      count(
-          "trefoil.messages",
-          "Messages between nodes",
-          tags,
-          s -> s.messages().getOrDefault(messageKey, 0L));
+      count("trefoil.messages", "Messages between nodes", tags, s -> s.messages(way, protocol));
     }
   }
 
   /// The registry keeps only a weak reference to the counted object, so that must be this one and
   /// not a temporary one.
-  private void count(String name, String text, Tags tags, ToDoubleFunction<TransportStats> number) {
-    FunctionCounter.builder(name, this, me -> number.applyAsDouble(me.stats.get()))
+  private void count(
+      String name, String text, Tags tags, ToDoubleFunction<TransportCounters> number) {
+    FunctionCounter.builder(name, this, me -> number.applyAsDouble(me.stats))
         .description(text)
         .tags(tags)
         .register(registry);

@@ -2,7 +2,6 @@ package io.trefoil.simulation.fault;
 
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -206,27 +205,6 @@ public enum FaultMix {
   FaultMix(Duration every, FaultKind... kinds) {
     this.every = every;
     this.kinds = List.of(kinds);
-  }
-
-  /// The mix with that name, in lower case.
-  ///
-  /// @throws IllegalArgumentException with all names, if there is none
-  public static FaultMix named(String name) {
-    return Arrays.stream(values())
-        .filter(mix -> mix.label().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'"
-                        + name
-                        + "' is no mix of faults; there are "
-                        + Arrays.stream(values()).map(FaultMix::label).toList()));
-  }
-
-  /// The name, in lower case.
-  public String label() {
-    return name().toLowerCase(java.util.Locale.ROOT);
   }
 
   /// The mean time from one fault to the next; zero for none at all.

@@ -2,7 +2,6 @@ package io.trefoil.simulation.heritage;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.simulation.hardware.LinkQuality;
@@ -70,7 +69,6 @@ public final class HeritageRun {
         new Partitions(PARTITIONS),
         3,
         1,
-        MembershipSettings.DEFAULT,
         POLICY,
         CopyPolicy.DEFAULT,
         false);

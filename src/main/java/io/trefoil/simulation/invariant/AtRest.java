@@ -4,11 +4,9 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.ring.Ring;
 import io.trefoil.core.ring.RingMember;
 import io.trefoil.simulation.world.Host;
-import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +19,13 @@ record AtRest(List<Host> hosts, ClusterMap map) {
 
   /// Looks at a world with a cluster that has a map.
   static AtRest of(World world) {
-    var running = world.hosts().stream().filter(host -> host.status() == Status.UP).toList();
+    var running = world.running();
     return new AtRest(running, mapOf(running.getFirst()).orElseThrow());
   }
 
   /// The current map of a node.
   static Optional<ClusterMap> mapOf(Host host) {
-    return ((Node) host.machine().orElseThrow()).map();
+    return host.node().map();
   }
 
   /// The host of a running node.

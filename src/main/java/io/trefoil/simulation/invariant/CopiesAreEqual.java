@@ -4,7 +4,6 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.world.Host;
@@ -45,8 +44,7 @@ final class CopiesAreEqual {
   }
 
   private static boolean hasWrongSums(Host host, int partition) {
-    Optional<BucketSums> kept =
-        ((Node) host.machine().orElseThrow()).stabilizer().keptSums(partition);
+    Optional<BucketSums> kept = host.node().stabilizer().keptSums(partition);
     if (kept.isEmpty()) {
       return false;
     }

@@ -6,7 +6,6 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
-import io.trefoil.core.node.Node;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.World;
@@ -57,7 +56,7 @@ final class LeasesLapse implements AdoptionObserver {
   public void delivered(Host host, Input<Envelope, Alarm> input, long nanos) {
     Long epoch = leftOut.isEmpty() ? null : leftOut.get(host.id());
     if (epoch != null) {
-      MapMachine maps = ((Node) host.machine().orElseThrow()).maps();
+      MapMachine maps = host.node().maps();
       if (maps.epoch() < epoch && maps.mayVote(host.clock().at(nanos))) {
         world.violated(
             RULE, host + " may vote, but a partition went on without it in epoch " + epoch);

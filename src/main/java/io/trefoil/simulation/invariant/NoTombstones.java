@@ -29,7 +29,7 @@ final class NoTombstones {
   }
 
   private boolean holds(Host host) {
-    Node node = (Node) host.machine().orElseThrow();
+    Node node = host.node();
     long wallMillis = node.clock().wallMillis(host.clock().at(nanos));
     return IntStream.range(0, cluster.map().replicaSets().size())
         .mapToObj(partition -> host.disk().latest(partition).values())

@@ -4,7 +4,6 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.node.Node;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.world.Host;
-import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 
 /// Every node's time is as close to the median of all wall clocks as the node says.
@@ -13,7 +12,7 @@ final class TimeIsRight {
   private TimeIsRight() {}
 
   static boolean holds(World world) {
-    var running = world.hosts().stream().filter(host -> host.status() == Status.UP).toList();
+    var running = world.running();
     long[] wrong =
         running.stream().mapToLong(h -> h.clock().offsetMillis(world.nanos())).sorted().toArray();
     long median = wrong[(wrong.length - 1) / 2];

@@ -2,9 +2,7 @@ package io.trefoil.simulation.lab;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
@@ -16,10 +14,10 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
+import io.trefoil.simulation.DataLossGuard;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
-import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.NodeFactory;
 import io.trefoil.simulation.world.World;
 import io.trefoil.simulation.world.WorldSettings;
@@ -61,7 +59,6 @@ public final class StoreTrial {
                 new Partitions(partitions),
                 ClusterMap.DEFAULT_REPLICATION,
                 ClusterMap.DEFAULT_TOKENS,
-                MembershipSettings.DEFAULT,
                 MapPolicy.DEFAULT,
                 CopyPolicy.DEFAULT,
                 false),
@@ -106,7 +103,7 @@ public final class StoreTrial {
         peak,
         repaired,
         wrong,
-        running().stream().mapToLong(host -> host.disk().keys()).sum() - copies(),
+        world.running().stream().mapToLong(host -> host.disk().keys()).sum() - copies(),
         world.events(),
         Duration.ofNanos(world.nanos()));
   }
@@ -125,18 +122,8 @@ public final class StoreTrial {
   /// Whether the map's members are the running nodes, and all of them know the same map and are
   /// ready.
   private boolean isStable() {
-    List<NodeId> ids = running().stream().map(Host::id).sorted().toList();
-    return running().stream()
-        .map(StoreTrial::node)
-        .allMatch(
-            node ->
-                node.isReady()
-                    && node.maps().summary().isStableIn(node.maps().epoch())
-                    && members(node).equals(ids));
-  }
-
-  private static List<NodeId> members(Node node) {
-    return node.map().orElseThrow().members().stream().map(MapMember::id).toList();
+    return DataLossGuard.isStable(world)
+        && world.running().stream().map(Host::node).allMatch(Node::isReady);
   }
 
   private Optional<Duration> write() {
@@ -152,7 +139,7 @@ public final class StoreTrial {
     }
     Key key = key(begun++);
     Value value = Value.of(("value of " + key).getBytes(StandardCharsets.UTF_8));
-    List<Host> running = running();
+    List<Host> running = world.running();
     world.ask(
         running.get(random.nextInt(running.size())),
         Request.of(new Operation.Put(key, value, new Condition.Always())),
@@ -164,14 +151,14 @@ public final class StoreTrial {
   }
 
   private double peakToMean() {
-    var counts = running().stream().mapToInt(host -> host.disk().keys()).summaryStatistics();
+    var counts = world.running().stream().mapToInt(host -> host.disk().keys()).summaryStatistics();
     return counts.getMax() / counts.getAverage();
   }
 
   private int wrongCopies() {
-    ClusterMap map = node(running().getFirst()).map().orElseThrow();
+    ClusterMap map = world.running().getFirst().node().map().orElseThrow();
     Map<NodeId, Host> hosts = new LinkedHashMap<>();
-    running().forEach(host -> hosts.put(host.id(), host));
+    world.running().forEach(host -> hosts.put(host.id(), host));
     int wrong = 0;
     for (int number = 0; number < keys; number++) {
       int partition = map.partitions().of(key(number));
@@ -196,14 +183,6 @@ public final class StoreTrial {
 
   private long copies() {
     return (long) keys * ClusterMap.DEFAULT_REPLICATION;
-  }
-
-  private List<Host> running() {
-    return world.hosts().stream().filter(host -> host.status() == Status.UP).toList();
-  }
-
-  private static Node node(Host host) {
-    return (Node) host.machine().orElseThrow();
   }
 
   private static Key key(int number) {

@@ -91,11 +91,6 @@ public final class RegisterMix implements Workload {
     this.shape = shape;
   }
 
-  /// The number of keys used, which is the number of histories.
-  public int histories() {
-    return used.size();
-  }
-
   @Override
   public void start(Clients clients) {
     busy = shape.clients();

@@ -10,6 +10,7 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.hardware.VirtualClock;
@@ -144,6 +145,11 @@ public final class Host {
   /// The machine that runs on it; empty if there is none.
   public Optional<Machine<Envelope, Alarm, Write>> machine() {
     return Optional.ofNullable(machine);
+  }
+
+  /// Its machine, which must exist and be a whole node.
+  public Node node() {
+    return (Node) machine().orElseThrow();
   }
 
   @Override

@@ -85,6 +85,11 @@ public final class World {
     return hosts;
   }
 
+  /// The hosts whose process runs, and is not paused.
+  public List<Host> running() {
+    return hosts.stream().filter(host -> host.status == Status.UP).toList();
+  }
+
   /// The host with that number.
   public Host host(int number) {
     return hosts.get(number);
@@ -300,10 +305,7 @@ public final class World {
 
   /// Gives an operator's order to the first node that runs.
   private void order(Command command) {
-    hosts.stream()
-        .filter(host -> host.status() == Status.UP)
-        .findFirst()
-        .ifPresent(host -> tell(host, new Notice.Commanded(command)));
+    running().stream().findFirst().ifPresent(host -> tell(host, new Notice.Commanded(command)));
   }
 
   private void stop(Host host, boolean forGood) {

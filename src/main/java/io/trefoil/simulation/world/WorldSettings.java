@@ -23,7 +23,6 @@ import java.util.List;
 /// @param partitions the partitions of the ring
 /// @param replication copies of each key
 /// @param tokens ring tokens per unit of weight
-/// @param membership the settings of the membership protocol
 /// @param policy the rules for changes of the map
 /// @param copies the rules for copying
 /// @param production whether nodes remember as much, and for as long, as real ones
@@ -36,7 +35,6 @@ public record WorldSettings(
     Partitions partitions,
     int replication,
     int tokens,
-    MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copies,
     boolean production) {
@@ -76,7 +74,6 @@ public record WorldSettings(
         new Partitions(PARTITIONS),
         ClusterMap.DEFAULT_REPLICATION,
         TOKENS,
-        MembershipSettings.DEFAULT,
         MapPolicy.DEFAULT,
         CopyPolicy.DEFAULT,
         false);
@@ -93,7 +90,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        membership,
         policy,
         copies,
         production);
@@ -110,7 +106,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        membership,
         policy,
         copies,
         production);
@@ -119,18 +114,7 @@ public record WorldSettings(
   /// The same with other partitions.
   public WorldSettings with(Partitions other) {
     return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        other,
-        replication,
-        tokens,
-        membership,
-        policy,
-        copies,
-        production);
+        seed, hosts, seeds, links, sync, other, replication, tokens, policy, copies, production);
   }
 
   /// The same with other rules for changes of the map.
@@ -144,7 +128,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        membership,
         other,
         copies,
         production);
@@ -161,7 +144,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        membership,
         policy,
         other,
         production);
@@ -170,18 +152,7 @@ public record WorldSettings(
   /// The same with another number of copies in the first map.
   public WorldSettings withReplication(int count) {
     return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        count,
-        tokens,
-        membership,
-        policy,
-        copies,
-        production);
+        seed, hosts, seeds, links, sync, partitions, count, tokens, policy, copies, production);
   }
 
   /// The same with another number of seeds.
@@ -195,7 +166,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        membership,
         policy,
         copies,
         production);
@@ -213,7 +183,6 @@ public record WorldSettings(
         partitions,
         replication,
         tokens,
-        MembershipSettings.DEFAULT,
         MapPolicy.DEFAULT,
         copies,
         true);
@@ -247,7 +216,7 @@ public record WorldSettings(
         RegisterSettings.DEFAULT_MAX_OPEN,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),
-        membership,
+        MembershipSettings.DEFAULT,
         policy,
         copies);
   }

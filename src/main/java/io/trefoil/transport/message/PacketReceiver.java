@@ -4,8 +4,8 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.SocketKind;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import io.trefoil.wire.packet.DecodedPacket;
 import io.trefoil.wire.packet.PacketCodec;
 import io.trefoil.wire.packet.PacketOpener;
@@ -86,7 +86,6 @@ public final class PacketReceiver {
 
   /// Counts a dropped packet or message.
   public void reject(String reason) {
-    transportCounters.rejected(reason);
     packetListener.ifPresent(target -> target.packetRejected(reason));
   }
 }

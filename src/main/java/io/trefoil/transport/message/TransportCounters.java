@@ -1,20 +1,41 @@
 package io.trefoil.transport.message;
 
 import io.trefoil.core.node.Message;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.MessageKey;
-import io.trefoil.transport.message.TransportStats.Protocol;
-import io.trefoil.transport.message.TransportStats.SocketKind;
-import io.trefoil.transport.message.TransportStats.Traffic;
-import io.trefoil.transport.message.TransportStats.TrafficKey;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /// The counters of a transport. Written on its event loop, read by any thread.
 public final class TransportCounters {
+
+  /// The direction of packets and messages.
+  public enum Direction {
+    IN,
+    OUT
+  }
+
+  /// The kind of socket.
+  public enum SocketKind {
+    DATAGRAM,
+    STREAM
+  }
+
+  /// The protocol that a message belongs to.
+  public enum Protocol {
+    MEMBERSHIP,
+    MAP,
+    REGISTER,
+    STABILIZATION,
+    LISTING,
+    /// Following changes.
+    WATCH,
+    /// Reports for people.
+    REPORT
+  }
+
+  /// An amount of traffic.
+  public record Traffic(long packets, long bytes) {}
 
   private static final int SOCKET_KINDS = SocketKind.values().length;
   private static final int PROTOCOLS = Protocol.values().length;
@@ -23,15 +44,10 @@ public final class TransportCounters {
   private final LongAdder[] bytes = adders(packets.length);
   private final LongAdder[] messages = adders(Direction.values().length * PROTOCOLS);
   private final Map<String, LongAdder> dropped = new ConcurrentHashMap<>();
-  private final Map<String, LongAdder> rejected = new ConcurrentHashMap<>();
   private final LongAdder streams = new LongAdder();
 
   private static LongAdder[] adders(int count) {
-    var adders = new LongAdder[count];
-    for (int i = 0; i < count; i++) {
-      adders[i] = new LongAdder();
-    }
-    return adders;
+    return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
   }
 
   public void packet(Direction direction, SocketKind socketKind, int size) {
@@ -60,10 +76,6 @@ public final class TransportCounters {
     dropped.computeIfAbsent(reason, _ -> new LongAdder()).add(count);
   }
 
-  void rejected(String reason) {
-    rejected.computeIfAbsent(reason, _ -> new LongAdder()).increment();
-  }
-
   public void streamOpened() {
     streams.increment();
   }
@@ -72,28 +84,24 @@ public final class TransportCounters {
     streams.decrement();
   }
 
-  public TransportStats snapshot() {
-    var traffic = new LinkedHashMap<TrafficKey, Traffic>();
-    var messageKeys = new LinkedHashMap<MessageKey, Long>();
-    for (Direction direction : Direction.values()) {
-      for (SocketKind socketKind : SocketKind.values()) {
-        int line = direction.ordinal() * SOCKET_KINDS + socketKind.ordinal();
-        traffic.put(
-            new TrafficKey(direction, socketKind),
-            new Traffic(packets[line].sum(), bytes[line].sum()));
-      }
-      for (Protocol protocol : Protocol.values()) {
-        int subject = direction.ordinal() * PROTOCOLS + protocol.ordinal();
-        messageKeys.put(new MessageKey(direction, protocol), messages[subject].sum());
-      }
-    }
-    return new TransportStats(
-        traffic, messageKeys, sums(dropped), sums(rejected), streams.intValue());
+  /// The packets so far.
+  public Traffic traffic(Direction direction, SocketKind socketKind) {
+    int line = direction.ordinal() * SOCKET_KINDS + socketKind.ordinal();
+    return new Traffic(packets[line].sum(), bytes[line].sum());
   }
 
-  private static Map<String, Long> sums(Map<String, LongAdder> adders) {
-    var sums = new TreeMap<String, Long>();
-    adders.forEach((word, adder) -> sums.put(word, adder.sum()));
-    return sums;
+  /// The messages so far.
+  public long messages(Direction direction, Protocol protocol) {
+    return messages[direction.ordinal() * PROTOCOLS + protocol.ordinal()].sum();
+  }
+
+  /// How many outgoing messages were dropped for this reason.
+  public long droppedFor(String reason) {
+    return dropped.getOrDefault(reason, new LongAdder()).sum();
+  }
+
+  /// The streams that are open now, in both directions.
+  public int streams() {
+    return streams.intValue();
   }
 }

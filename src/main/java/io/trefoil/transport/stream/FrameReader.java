@@ -3,6 +3,7 @@ package io.trefoil.transport.stream;
 import io.trefoil.wire.packet.PacketCodec;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// Splits the bytes of a stream into packets. Each byte is copied once, into the packet's own
@@ -65,11 +66,7 @@ public final class FrameReader {
   }
 
   private boolean begin() {
-    packetBytes =
-        (length[0] & 0xff) << 24
-            | (length[1] & 0xff) << 16
-            | (length[2] & 0xff) << 8
-            | length[3] & 0xff;
+    packetBytes = ByteBuffer.wrap(length).getInt();
     if (packetBytes <= 0 || packetBytes > mostBytes) {
       return false;
     }

@@ -3,7 +3,7 @@ package io.trefoil.transport.stream;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.transport.message.PacketReceiver;
-import io.trefoil.transport.message.TransportStats.SocketKind;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.packet.DecodedPacket;
 import io.vertx.core.buffer.Buffer;

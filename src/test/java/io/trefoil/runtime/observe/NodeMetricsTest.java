@@ -11,24 +11,21 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.node.Message;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.storage.DiskSpace;
-import io.trefoil.transport.message.TransportStats;
-import io.trefoil.transport.message.TransportStats.Direction;
-import io.trefoil.transport.message.TransportStats.MessageKey;
-import io.trefoil.transport.message.TransportStats.Protocol;
-import io.trefoil.transport.message.TransportStats.SocketKind;
-import io.trefoil.transport.message.TransportStats.Traffic;
-import io.trefoil.transport.message.TransportStats.TrafficKey;
+import io.trefoil.transport.message.TransportCounters;
+import io.trefoil.transport.message.TransportCounters.Direction;
+import io.trefoil.transport.message.TransportCounters.SocketKind;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -43,20 +40,16 @@ class NodeMetricsTest {
   /// The registry keeps only weak references to the counted objects.
   @Test
   void trafficIsStillCountedAfterACollection() {
-    TransportStats stats =
-        new TransportStats(
-            Map.of(new TrafficKey(Direction.IN, SocketKind.DATAGRAM), new Traffic(3, 1_000)),
-            Map.of(new MessageKey(Direction.OUT, Protocol.MAP), 4L),
-            Map.of(),
-            Map.of(),
-            0);
-    NodeMetrics metrics = new NodeMetrics(registry, () -> stats);
+    var stats = new TransportCounters();
+    List.of(100, 400, 500).forEach(bytes -> stats.packet(Direction.IN, SocketKind.DATAGRAM, bytes));
+    stats.message(Direction.OUT, new Message.OfMap(null));
+    NodeMetrics metrics = new NodeMetrics(registry, stats);
     System.gc();
 
     assertEquals(3, count("trefoil.packets", "dir", "in", "kind", "datagram"));
     assertEquals(1_000, count("trefoil.packet.bytes", "dir", "in", "kind", "datagram"));
     assertEquals(0, count("trefoil.packets", "dir", "out", "kind", "stream"));
-    assertEquals(4, count("trefoil.messages", "dir", "out", "protocol", "map"));
+    assertEquals(1, count("trefoil.messages", "dir", "out", "protocol", "map"));
     Reference.reachabilityFence(metrics);
   }
 
@@ -149,8 +142,7 @@ class NodeMetricsTest {
   }
 
   private NodeMetrics metrics() {
-    TransportStats none = new TransportStats(Map.of(), Map.of(), Map.of(), Map.of(), 0);
-    return new NodeMetrics(registry, () -> none);
+    return new NodeMetrics(registry, new TransportCounters());
   }
 
   private double count(String name, String... tags) {

@@ -1,7 +1,6 @@
 package io.trefoil.simulation.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.simulation.fault.FaultPlan.Timed;
@@ -10,8 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class FaultPlanTest {
 
@@ -69,19 +66,6 @@ class FaultPlanTest {
   void calmRunsHaveNoFaults() {
     var plan = FaultPlan.draw(FaultMix.CALM, new SplittableRandom(1), 5, MINUTE);
     assertEquals(List.of(), plan.faults());
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void everyMixIsFoundByItsName(FaultMix mix) {
-    assertEquals(mix, FaultMix.named(mix.label()));
-  }
-
-  @Test
-  void anUnknownMixIsRefusedWithTheNamesThereAre() {
-    var refusal = assertThrows(IllegalArgumentException.class, () -> FaultMix.named("fog"));
-    assertTrue(refusal.getMessage().contains("'fog' is no mix"), refusal.getMessage());
-    assertTrue(refusal.getMessage().contains("everything"), refusal.getMessage());
   }
 
   private static FaultPlan plan(long seed) {

@@ -67,21 +67,7 @@ class ReturningMembersTest {
   @MethodSource("seeds")
   void theyFindEachOtherWithoutTheOnlySeed(long seed) {
     WorldSettings usual = WorldSettings.of(seed, 3);
-    Cluster cluster =
-        Cluster.ready(
-            new WorldSettings(
-                seed,
-                3,
-                1,
-                usual.links(),
-                usual.sync(),
-                usual.partitions(),
-                usual.replication(),
-                usual.tokens(),
-                usual.membership(),
-                usual.policy(),
-                usual.copies(),
-                false));
+    Cluster cluster = Cluster.ready(usual.withSeeds(1));
     cluster.await(LONG, "it is stable", () -> DataLossGuard.isStable(cluster.world));
     List.of(0, 1, 2).forEach(cluster::crash);
     List.of(1, 2).forEach(host -> cluster.world.start(cluster.world.host(host)));

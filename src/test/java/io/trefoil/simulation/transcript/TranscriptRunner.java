@@ -48,7 +48,6 @@ final class TranscriptRunner {
                 new Partitions(4),
                 quiet.replication(),
                 quiet.tokens(),
-                quiet.membership(),
                 quiet.policy(),
                 quiet.copies(),
                 false),

@@ -16,6 +16,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// Reads one file of a backup, and verifies all checksums.
 public final class RecordsReader implements AutoCloseable {
@@ -23,7 +24,7 @@ public final class RecordsReader implements AutoCloseable {
   private static final int BUFFER = 1 << 16;
 
   private final Path file;
-  private final MessageDigest digest;
+  private final MessageDigest digest = DigestUtils.getSha256Digest();
   private final InputStream in;
   private final Head head;
   private long position;
@@ -36,7 +37,6 @@ public final class RecordsReader implements AutoCloseable {
   /// @throws DamagedBackupException if the head is missing or damaged
   public RecordsReader(Path file) throws IOException {
     this.file = file;
-    this.digest = FileSummary.newDigest();
     this.in =
         new DigestInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER), digest);
     try {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// Writes one file of a backup. The file gets its final name only when it is complete and synced.
 public final class RecordsWriter implements AutoCloseable {
@@ -24,7 +25,7 @@ public final class RecordsWriter implements AutoCloseable {
 
   private final Path file;
   private final FileChannel channel;
-  private final MessageDigest digest;
+  private final MessageDigest digest = DigestUtils.getSha256Digest();
   private final OutputStream out;
   private long records;
   private long bytes;
@@ -32,7 +33,6 @@ public final class RecordsWriter implements AutoCloseable {
   private RecordsWriter(Path file, FileChannel channel) {
     this.file = file;
     this.channel = channel;
-    this.digest = FileSummary.newDigest();
     this.out =
         new DigestOutputStream(
             new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER), digest);

@@ -17,7 +17,6 @@ import io.trefoil.core.map.planner.ReplicationAudit;
 import io.trefoil.core.map.planner.StopReservations;
 import io.trefoil.core.map.planner.TargetSets;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
@@ -359,11 +358,6 @@ public final class Council {
   /// The steward: the first council member that is alive.
   public Optional<NodeId> steward() {
     return map.map(this::steward);
-  }
-
-  /// The last report of a node.
-  public Optional<CopyReport> progressOf(NodeId node) {
-    return reports.of(node);
   }
 
   /// The first council member that can do it. One that is cut off from this node counts as alive if
