@@ -244,7 +244,7 @@ public final class World {
     switch (fault) {
       case Fault.Crash(int host) -> eventLoop.crash(hosts.get(host));
       case Fault.Restart(int host) -> start(hosts.get(host));
-      case Fault.Wipe(int host) -> wipe(hosts.get(host));
+      case Fault.Wipe(int host) -> startOn(new VirtualDisk(drawIdentity()), hosts.get(host));
       case Fault.Copy(int host) -> hosts.get(host).copy = Optional.of(hosts.get(host).disk.copy());
       case Fault.Restore(int host) ->
           hosts.get(host).copy.ifPresent(copy -> startOn(copy.copy(), hosts.get(host)));
@@ -327,10 +327,6 @@ public final class World {
             }
           });
     }
-  }
-
-  private void wipe(Host host) {
-    startOn(new VirtualDisk(drawIdentity()), host);
   }
 
   private void startOn(VirtualDisk disk, Host host) {
