@@ -142,6 +142,10 @@ class Trefoil(Cluster):
         view = get(self.port + n, "/v1/cluster")
         return view.get("stable"), sum(member["standing"] == "active" for member in view.get("members", []))
 
+    def has_all_copies(self):
+        counts = get(self.port, "/v1/cluster").get("partitions", {})
+        return counts.get("total") and not (counts["moving"] or counts["underReplicated"] or counts["unavailable"])
+
     def await_stable(self):
         self.wait("stable", lambda: all(self.view(n) == (True, len(self.nodes)) for n in self.nodes))
 
