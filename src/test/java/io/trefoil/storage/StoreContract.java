@@ -162,13 +162,27 @@ public abstract class StoreContract {
 
     assertEquals(
         new ScanPage(List.of(stored("bb", 1)), false),
-        store.scan(new Selection.OfPartition(3, Optional.empty(), isLong), 1));
+        store.scan(new Selection.OfPartition(3, Optional.empty(), isLong, Optional.empty()), 1));
     assertEquals(
         new ScanPage(List.of(stored("dd", 1)), true),
-        store.scan(new Selection.OfPartition(3, Optional.of(new Key("bb")), isLong), 1));
+        store.scan(
+            new Selection.OfPartition(3, Optional.of(new Key("bb")), isLong, Optional.empty()), 1));
     assertEquals(
         new ScanPage(List.of(), true),
-        store.scan(new Selection.OfPartition(3, Optional.of(new Key("dd")), isLong), 1));
+        store.scan(
+            new Selection.OfPartition(3, Optional.of(new Key("dd")), isLong, Optional.empty()), 1));
+  }
+
+  @Test
+  void theArchiveOfAPartitionIsReadAlone() throws IOException {
+    String row = ArchiveRow.keyOf(new Key("a"), -1).text();
+    for (String key : List.of("a", row, "z")) {
+      store.commit(List.of(Samples.write(3, key, 1)), true);
+    }
+
+    assertEquals(
+        new ScanPage(List.of(stored(row, 1)), true),
+        store.scan(Selection.OfPartition.archive(3, Optional.empty()), 1 << 20));
   }
 
   @Test

@@ -63,7 +63,7 @@ class StorageCodecTest {
     var values = new RandomValues(3);
     long[] sums = new long[BucketSums.BUCKETS];
     Arrays.setAll(sums, _ -> values.bits());
-    var copy = new SavedCopies.Copy(2, 3, BucketSums.of(sums), 4, 5, List.of(values.key()));
+    var copy = new SavedCopies.Copy(2, 3, BucketSums.of(sums), 6, 4, 5, List.of(values.key()));
     var saved = new SavedCopies(6, -1, List.of(copy));
 
     assertEquals(saved, StorageCodec.decodeSaved(StorageCodec.encode(saved)));

@@ -57,7 +57,7 @@ import java.util.Set;
 public final class Node implements Machine<Envelope, Alarm, Write> {
 
   /// The version of the protocol that this code speaks.
-  public static final int WIRE_VERSION = 4;
+  public static final int WIRE_VERSION = 5;
 
   private static final int RANDOM_BITS = 20;
 

@@ -6,10 +6,11 @@ public enum WorkKind {
   MISSING(32, "partitions"),
   /// Comparisons of copies that may differ.
   DIFFERING(8, "partitions"),
-  /// Repairs of keys that a voter may have missed.
-  PENDING(8, "keys"),
+
   /// The removal of expired values. Nobody counts them, so the backlog is the sweep's delay.
   EXPIRY(4, "seconds"),
+  /// Repairs of keys that a voter may have missed. A comparison does the same at less cost.
+  PENDING(2, "keys"),
   /// The erasure of surplus copies.
   ERASURE(2, "partitions"),
   /// The removal of tombstones and promises that were left over.

@@ -62,7 +62,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
@@ -281,21 +280,6 @@ public final class RegisterMachine
   }
 
   @Override
-  public void catchingUp(NodeId voter) {
-    pendingRepair.waitFor(voter, turn.now());
-  }
-
-  @Override
-  public boolean isCatchingUp(NodeId voter) {
-    return pendingRepair.waitsFor(voter, turn.now());
-  }
-
-  @Override
-  public void awaitComparisons(IntPredicate isUnfinished) {
-    pendingRepair.awaitComparisons(isUnfinished);
-  }
-
-  @Override
   public boolean damage(int partition) {
     return copies.damage(partition);
   }
@@ -397,7 +381,7 @@ public final class RegisterMachine
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
       case RegisterAlarm.SweepDue _ -> expirySweeper.due(turn);
       case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
-      case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
+      case RegisterAlarm.BacklogDue _ -> pendingRepair.step(turn);
       case RegisterAlarm.PulseDue due -> {
         stalls.pulsed(lateNanos);
         retention.observe(turn.now());

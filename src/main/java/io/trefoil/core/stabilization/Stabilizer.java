@@ -41,9 +41,8 @@ import java.util.function.ObjLongConsumer;
 /// co-voters' copies, and detects when they no longer do
 /// (docs/internals/protocols/stabilization.md).
 ///
-/// Whenever the voters of a partition change, each voter reads its copy, compares bucket sums with
-/// a co-voter, and copies the buckets whose sums differ. Later comparisons use the sums from that
-/// reading, which follow every write.
+/// Whenever the voters of a partition change, each voter compares bucket sums with a co-voter, and
+/// copies the buckets whose sums differ. The sums follow every write, so a copy is seldom read.
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final StabilizationSettings settings;

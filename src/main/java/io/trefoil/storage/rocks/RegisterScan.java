@@ -36,7 +36,12 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
     Optional<Key> after = selection.after();
     this.wanted = selection.wanted();
     this.decode = decode;
-    this.end = new Slice(RegisterKey.first(partition + 1));
+    this.end =
+        new Slice(
+            selection
+                .before()
+                .map(key -> RegisterKey.of(partition, key))
+                .orElse(RegisterKey.first(partition + 1)));
     this.options = new ReadOptions().setFillCache(false).setIterateUpperBound(end);
     this.rows = db.newIterator(options);
     byte[] place =

@@ -196,6 +196,7 @@ public final class StabilizationCodec {
               .setPartition(copy.partition())
               .setEpoch(copy.epoch())
               .addAllSums(encode(copy.sums()))
+              .setLoose(copy.loose())
               .setKeys(copy.keys())
               .setBytes(copy.bytes())
               .addAllSuspects(texts(copy.suspects())));
@@ -212,6 +213,7 @@ public final class StabilizationCodec {
               ModelCodec.partition(copy.getPartition()),
               ModelCodec.epoch(copy.getEpoch()),
               sums(copy.getSumsList()),
+              copy.getLoose(),
               copy.getKeys(),
               copy.getBytes(),
               keys(copy.getSuspectsList())));

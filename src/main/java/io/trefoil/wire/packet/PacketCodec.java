@@ -27,7 +27,7 @@ import java.util.Optional;
 public final class PacketCodec {
 
   /// The protocol version that is written and read.
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /// The reason for which a packet of another version is rejected.
   public static final String OTHER_VERSION = "version";

@@ -3,7 +3,6 @@ package io.trefoil.core.stabilization;
 import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
 import static io.trefoil.core.stabilization.StabilizationNetwork.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Input;
@@ -88,18 +87,6 @@ class CopyPaceTest {
     net.run(Duration.ofMillis(2_500));
 
     assertEquals(20, received());
-  }
-
-  /// Else a slow comparison would be overtaken by repairs of single keys, which cost more.
-  @Test
-  void theRegistersKnowWhichComparisonsAreLeft() {
-    partitions(300, JOINING, 100, 10);
-    start(true, true);
-    assertTrue(net.site(1).isUnfinished.test(299));
-
-    net.map(Collections.nCopies(300, ReplicaSet.of(3, ids(1, 2))).toArray(ReplicaSet[]::new));
-    net.run(Duration.ofSeconds(60));
-    assertFalse(net.site(1).isUnfinished.test(299));
   }
 
   /// Under load two copies always differ a little. If each answer to a slow comparison made the

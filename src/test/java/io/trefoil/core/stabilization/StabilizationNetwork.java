@@ -46,7 +46,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /// Stabilizers with disks in memory and links between them.
@@ -119,7 +118,6 @@ public final class StabilizationNetwork
     final Map<Integer, NavigableMap<Key, Register>> disk = new TreeMap<>();
     final Map<Integer, Ballot> floors = new TreeMap<>();
     final Set<Integer> pending = new TreeSet<>();
-    IntPredicate isUnfinished = _ -> false;
 
     /// By partition: since when a key is pending that a comparison clears.
     final Map<Integer, Long> pendingNanos = new TreeMap<>();
@@ -192,21 +190,6 @@ public final class StabilizationNetwork
     @Override
     public boolean isPendingSince(Key key, long nanos) {
       return false;
-    }
-
-    @Override
-    public void catchingUp(NodeId voter) {
-      // The registers look after their repairs.
-    }
-
-    @Override
-    public boolean isCatchingUp(NodeId voter) {
-      return false;
-    }
-
-    @Override
-    public void awaitComparisons(IntPredicate isUnfinished) {
-      this.isUnfinished = isUnfinished;
     }
 
     NavigableMap<Key, Register> held(int partition) {
@@ -404,6 +387,7 @@ public final class StabilizationNetwork
       dropped.add(partition);
       onDisk(() -> take(new Input.Persisted<>(ticket)));
       disk.remove(partition);
+      listeners.forEach(listener -> listener.erased(partition));
     }
 
     @Override

@@ -24,7 +24,7 @@ class WaitingQuestionsTest {
   private final Deque<Effect<StabilizationMessage, StabilizationAlarm, Void>> effects =
       new ArrayDeque<>();
 
-  /// 8 are worked on, and 256 wait.
+  /// 32 are worked on, and 256 wait.
   @Test
   void tooManyQuestionsAreDropped() {
     net.map(ReplicaSet.of(1, ids(1, 2, 3)));
@@ -44,7 +44,7 @@ class WaitingQuestionsTest {
         }
       }
     }
-    assertEquals(8 + 256, answers);
+    assertEquals(32 + 256, answers);
   }
 
   private void take(Input<StabilizationMessage, StabilizationAlarm> input) {

@@ -51,6 +51,8 @@ class CleanRestartTest {
 
   private Cluster cluster;
   private final Set<String> scans = new TreeSet<>();
+  private int pages;
+  private int loads;
   private int writes;
   private boolean isLoaded;
 
@@ -62,8 +64,11 @@ class CleanRestartTest {
         new Observer() {
           @Override
           public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
-            if (effect instanceof Effect.Scan(_, Selection.OfPartition(int partition, _, _), _)) {
-              scans.add(host.name() + "/" + partition);
+            loads += effect instanceof Effect.Fetch ? 1 : 0;
+            if (effect instanceof Effect.Scan(_, Selection.OfPartition part, _)
+                && part.before().isEmpty()) {
+              pages++;
+              scans.add(host.name() + "/" + part.partition());
             }
           }
         });
@@ -115,6 +120,39 @@ class CleanRestartTest {
     assertEquals(KEYS, cluster.world.host(2).disk().keys());
     start();
     assertScans(1);
+  }
+
+  @Test
+  void rowsOfTheArchiveThatWereMissedNeedNoScan() {
+    fill(1, 3, Rule.ALL);
+    stop(2);
+    for (int number = 1; number <= 200; number++) {
+      cluster.begin(0, put(new Key("k" + number % 10)), number, new ArrayList<>());
+      cluster.run(Duration.ofMillis(5));
+    }
+    start();
+    int rows = cluster.world.host(2).disk().keys() - KEYS;
+    assertTrue(rows >= 170, rows + " rows");
+    cluster.run(SOON);
+    assertScans(1);
+  }
+
+  /// The saved sums also outlive the two changes of the voters.
+  @Test
+  void eachCopyOfALostNodeCostsOneScanAndNoReadOfAKey() {
+    fill(1, 5, Rule.ALL);
+    stop(0, 1, 2, 3, 4);
+    start();
+    int lost = cluster.node(4).registers().held().cardinality();
+    pages = 0;
+    loads = 0;
+    cluster.crash(4);
+    awaitStable();
+    assertEquals(List.of(lost, 0), List.of(pages, loads));
+    assertEquals(
+        3 * KEYS,
+        IntStream.range(0, 4).mapToLong(host -> cluster.node(host).registers().keys()).sum());
+    cluster.assertClean();
   }
 
   /// The voters have changed under load, and one key always has a write under way.

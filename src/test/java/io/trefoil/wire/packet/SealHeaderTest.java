@@ -82,7 +82,7 @@ class SealHeaderTest {
     String head = HexFormat.of().formatHex(bytes, 0, SealHeader.HEAD_BYTES);
     String id = K.toString().substring("key ".length());
     assertEquals(
-        "5446040"
+        "5446050"
             + sealCipher.kind
             + id
             + "0102030405060708"

@@ -11,7 +11,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The registers of a node in memory. They can be read by partition, by key over all partitions,
@@ -114,8 +113,7 @@ public final class RegisterTable {
   /// @param maxBytes approximate size of the page; a single register may be larger
   public ScanPage page(Selection selection, Set<Integer> without, int maxBytes) {
     return switch (selection) {
-      case Selection.OfPartition(int partition, var after, var wanted) ->
-          ScanPage.take(stored(partition, after, wanted), maxBytes);
+      case Selection.OfPartition part -> ScanPage.take(stored(part), maxBytes);
       case Selection.OfKeys(int partition, var keys) ->
           ScanPage.take(
               keys.stream()
@@ -124,7 +122,7 @@ public final class RegisterTable {
                   .iterator(),
               maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), var after, int most) ->
-          ScanPage.takeKeys(stored(partition, after, _ -> true), most, maxBytes);
+          ScanPage.takeKeys(stored(new Selection.OfPartition(partition, after)), most, maxBytes);
       case Selection.ByKey(KeyScope.WithPrefix scope, var after, int most) ->
           ScanPage.takeKeys(listed(scope, after, without), most, maxBytes);
       case Selection.ByExpiry(long untilMillis, var after, int most) ->
@@ -132,11 +130,17 @@ public final class RegisterTable {
     };
   }
 
-  private Iterator<StoredRegister> stored(
-      int partition, Optional<Key> after, Predicate<Key> wanted) {
-    NavigableMap<Key, Register> registers = partition(partition);
-    return after.map(key -> registers.tailMap(key, false)).orElse(registers).entrySet().stream()
-        .filter(entry -> wanted.test(entry.getKey()))
+  private Iterator<StoredRegister> stored(Selection.OfPartition part) {
+    NavigableMap<Key, Register> registers = partition(part.partition());
+    return part
+        .after()
+        .map(key -> registers.tailMap(key, false))
+        .orElse(registers)
+        .entrySet()
+        .stream()
+        .takeWhile(
+            entry -> part.before().map(end -> entry.getKey().compareTo(end) < 0).orElse(true))
+        .filter(entry -> part.wanted().test(entry.getKey()))
         .map(entry -> new StoredRegister(entry.getKey(), entry.getValue()))
         .iterator();
   }

@@ -1,5 +1,6 @@
 package io.trefoil.core.model.table;
 
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Key;
 import java.util.Collection;
 import java.util.List;
@@ -30,12 +31,24 @@ public sealed interface Selection {
   ///
   /// @param after begin behind this key; empty to begin with the first
   /// @param wanted which keys; any thread may ask it. The other registers are not decoded
-  record OfPartition(int partition, Optional<Key> after, Predicate<Key> wanted)
+  /// @param before end before this key; empty to end with the last
+  record OfPartition(
+      int partition, Optional<Key> after, Predicate<Key> wanted, Optional<Key> before)
       implements InPartition {
 
     /// All registers of a partition.
     public OfPartition(int partition, Optional<Key> after) {
-      this(partition, after, _ -> true);
+      this(partition, after, _ -> true, Optional.empty());
+    }
+
+    /// The rows of a partition's archive.
+    public static OfPartition archive(int partition, Optional<Key> after) {
+      Key first = new Key(ArchiveRow.PREFIX);
+      return new OfPartition(
+          partition,
+          Optional.of(after.orElse(first)),
+          _ -> true,
+          Optional.of(first.lastWithPrefix()));
     }
   }
 

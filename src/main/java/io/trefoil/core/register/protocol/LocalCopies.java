@@ -2,20 +2,18 @@ package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.IntPredicate;
 
 /// This node's copies of whole partitions, as stabilization uses them: it compares them with those
 /// of other voters, and installs what is missing here.
 public interface LocalCopies extends CopyDamage {
 
-  /// Learns of every write that changes a register. The erasure of a whole copy is no such write.
+  /// Learns of every write that changes registers.
   interface WriteListener {
 
     /// A register changes; its write is not durable yet.
@@ -23,6 +21,12 @@ public interface LocalCopies extends CopyDamage {
 
     /// The oldest write of a partition that had begun is durable.
     void writeEnded(int partition);
+
+    /// All registers of a partition are erased.
+    void erased(int partition);
+
+    /// Whether it knows that a key has no register once all writes so far are durable.
+    boolean isAbsent(int partition, Key key);
   }
 
   /// Adds a listener for the writes from now on.
@@ -90,19 +94,6 @@ public interface LocalCopies extends CopyDamage {
 
   /// Whether a key is pending, and stays so if its copy is found equal before that time.
   boolean isPendingSince(Key key, long nanos);
-
-  /// Takes note that a restarted voter compares its copies. It fetches what it has missed, which is
-  /// cheaper than a repair of each key. So these repairs wait for a moment.
-  void catchingUp(NodeId voter);
-
-  /// Whether that was noted a moment ago.
-  boolean isCatchingUp(NodeId voter);
-
-  /// Names the partitions whose voters have comparisons left to do here. These clear the keys that
-  /// are pending from an earlier epoch, so such keys are not repaired one by one meanwhile.
-  ///
-  /// @param isUnfinished whether a copy here is not yet both complete and in sync
-  void awaitComparisons(IntPredicate isUnfinished);
 
   /// The partitions of which there is a copy here, empty or not, with a vote or without. The caller
   /// may change the set.

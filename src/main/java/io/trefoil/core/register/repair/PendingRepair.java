@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /// Repairs keys that have been pending here for long, because a proposer died before it told all
@@ -25,9 +24,8 @@ import java.util.function.Predicate;
 /// newest record is written to all. The key's first voter does that. The others wait longer, so
 /// that they do not all do it.
 ///
-/// A voter that was away has missed many keys. They are repaired in [KeySteps]. A voter that was
-/// restarted fetches these keys itself, and they are not repaired meanwhile. The same holds when
-/// the voters have changed, because they all compare their copies then.
+/// A voter that was away has missed many keys. They are repaired in [KeySteps]. Comparisons of
+/// copies clear such keys at less cost, so the pacer prefers them.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.
@@ -44,10 +42,6 @@ public final class PendingRepair {
   /// and repaired it. A single lost message makes that necessary. A key that is pending for longer
   /// is missing on a voter.
   public static final Duration LONGEST = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
-
-  /// How long repairs wait after the last sign that a voter catches up: until the comparisons that
-  /// follow have cleared its keys.
-  private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
   /// How many keys are examined at once.
   private static final int EXAMINED = 4_096;
@@ -66,15 +60,6 @@ public final class PendingRepair {
   /// Whether keys may be due that the last step has not taken.
   private boolean hasMore;
 
-  private boolean mayGoOn;
-
-  private final Map<NodeId, CatchingUp> catchingUp = new LinkedHashMap<>();
-
-  private IntPredicate isUnfinished = _ -> false;
-
-  /// When a voter began to catch up, and until when it is waited for, on the monotonic clock.
-  private record CatchingUp(long beganNanos, long untilNanos) {}
-
   public PendingRepair(
       NodeId self,
       ClusterDirectory directory,
@@ -88,61 +73,15 @@ public final class PendingRepair {
     this.pending = pending;
   }
 
-  /// A voter catches up by itself. For a moment no key is repaired that it had missed when it
-  /// began.
-  public void waitFor(NodeId voter, Now now) {
-    catchingUp.merge(
-        voter,
-        new CatchingUp(now.nanos(), now.nanos() + CATCHING_UP.toNanos()),
-        (first, last) -> new CatchingUp(first.beganNanos, last.untilNanos));
-  }
-
-  /// Whether that moment still lasts.
-  public boolean waitsFor(NodeId voter, Now now) {
-    return catchingUp.containsKey(voter) && catchingUp.get(voter).untilNanos > now.nanos();
-  }
-
-  /// The same as [io.trefoil.core.register.protocol.LocalCopies#awaitComparisons].
-  public void awaitComparisons(IntPredicate isUnfinished) {
-    this.isUnfinished = isUnfinished;
-  }
-
-  /// Whether a voter of the key is about to fetch it.
-  private boolean isFetched(PendingKeys.Entry entry) {
-    Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
-    if (voters.isEmpty()) {
-      return false;
-    }
-    if (entry.ballot().epoch() < voters.get().epoch() && isUnfinished.test(entry.partition())) {
-      return true;
-    }
-    for (var voter : catchingUp.entrySet()) {
-      if (entry.sinceNanos() <= voter.getValue().beganNanos
-          && voters.get().contains(voter.getKey())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /// The regular time has come. A new backlog gets only one step until the next time: a voter that
-  /// has just returned may be about to fetch these keys.
+  /// The regular time has come.
   public void repairDue(RegisterTurn turn) {
-    mayGoOn = hasMore;
     hasMore = true;
     step(turn);
   }
 
-  /// A step or a pause has ended.
-  public void backlogDue(RegisterTurn turn) {
-    if (mayGoOn) {
-      step(turn);
-    }
-  }
-
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
   /// with the same keys share the work.
-  private void step(RegisterTurn turn) {
+  public void step(RegisterTurn turn) {
     if (!hasMore || !steps.mayBegin(turn)) {
       return;
     }
@@ -167,13 +106,12 @@ public final class PendingRepair {
   /// The keys that this node should repair now, the earliest first. Keys that must wait are not
   /// counted as examined, or they would hold up all keys behind them.
   private List<Due> due(Now now) {
-    catchingUp.values().removeIf(voter -> voter.untilNanos <= now.nanos());
+
     List<Due> due = new ArrayList<>();
     long latest = now.nanos() - PATIENCE.toNanos();
     Map<Integer, Boolean> canRepair = new LinkedHashMap<>();
     Predicate<PendingKeys.Entry> mustWait =
-        entry ->
-            !canRepair.computeIfAbsent(entry.partition(), proposer::canRepair) || isFetched(entry);
+        entry -> !canRepair.computeIfAbsent(entry.partition(), proposer::canRepair);
     for (PendingKeys.Entry entry : pending.olderThan(latest, EXAMINED, mustWait)) {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;

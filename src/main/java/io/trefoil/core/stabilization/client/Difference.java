@@ -54,7 +54,8 @@ final class Difference {
 
   /// Whether the suspects do not explain it, so that whole buckets must be fetched.
   boolean needsBuckets() {
-    return fruitless > 1
+    return mask == BucketSums.ARCHIVE
+        || fruitless > 1
         || comparisons == MOST_COMPARISONS
         || fetched.size() > StabilizationMessage.MOST_KEYS;
   }

@@ -88,7 +88,7 @@ public final class Scrubber {
   /// their turn. A copy that lacks keys needs two turns: to fetch them, and to be found equal.
   public void overflowDue(StabilizationTurn turn) {
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
-    if (!queue.has(WorkKind.DIFFERING)) {
+    if (!queue.has(WorkKind.DIFFERING) && turn.nanos() >= queue.catchingUpUntilNanos) {
       queue.overflowed = local.overflowed();
       queue.overflowed.stream()
           .mapToObj(table::find)
@@ -98,9 +98,8 @@ public final class Scrubber {
     }
   }
 
-  /// A restarted voter needs no prompt: it fetches what it has missed, and then compares again.
   private boolean canCatchUp(NodeId voter) {
-    return directory.isReachable(voter) && !directory.isFull(voter) && !local.isCatchingUp(voter);
+    return directory.isReachable(voter) && !directory.isFull(voter);
   }
 
   private void scrub(SyncState state) {

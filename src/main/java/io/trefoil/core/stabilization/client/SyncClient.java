@@ -50,9 +50,11 @@ import java.util.function.Consumer;
 /// since.
 public final class SyncClient {
 
-  private static final long FIRST_REPEAT_MILLIS = 50;
-  private static final int DOUBLINGS = 5;
-  private static final int REPEATS_TO_UNREACHABLE = 3;
+  /// Longer than a busy source takes: a question that crosses its answer has a page sent twice.
+  private static final long FIRST_REPEAT_MILLIS = 200;
+
+  private static final int DOUBLINGS = 3;
+  private static final int REPEATS_TO_UNREACHABLE = 2;
 
   /// How long a source may take for one answer. It may have much to read.
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -117,13 +119,13 @@ public final class SyncClient {
     SyncSession session = found.get();
     session.sourceRun = session.sourceRun == 0 ? compared.run() : session.sourceRun;
     long mask = own.differing(compared.sums()) & session.difference.mask();
+    if ((mask & ~BucketSums.ARCHIVE) == 0 && session.difference.provesEqual()) {
+      sessions.foundEqual(session.state, session.source, session.begunNanos);
+    }
     if (mask != 0) {
       session.state.markOutOfSync(session.source);
       differs(session, mask, compared.suspects(), turn);
     } else {
-      if (session.difference.provesEqual()) {
-        sessions.foundEqual(session.state, session.source, session.begunNanos);
-      }
       install(session, List.of(), compared.floor(), later -> sessions.finish(session, later), turn);
     }
   }
@@ -254,30 +256,22 @@ public final class SyncClient {
       StabilizationTurn turn) {
     session.enter(new Reading(), turn);
     turn.cancel(new RepeatDue(session.number));
-    PartitionScanner.Listener listener =
-        new PartitionScanner.Listener() {
-          @Override
-          public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
-            pacer.worked(session.kind, turn.nanos(), later.now());
-            if (!sessions.isOpen(session)) {
-              return;
-            }
-            table.addToDigest(digest, registers, last);
-            if (last) {
-              then.accept(later);
-            } else {
-              SyncClient.this.read(session, digest, then, later);
-            }
+    scanner.read(
+        digest.rest(),
+        (registers, last, later) -> {
+          pacer.worked(session.kind, turn.nanos(), later.now());
+          if (!sessions.isOpen(session)) {
+            return;
           }
-
-          @Override
-          public void unreadable(StabilizationTurn later) {
-            if (sessions.isOpen(session)) {
-              sessions.fail(session, later);
-            }
+          table.addToDigest(digest, registers, last);
+          if (last) {
+            then.accept(later);
+          } else {
+            read(session, digest, then, later);
           }
-        };
-    scanner.read(digest.rest(), listener, turn);
+        },
+        later -> sessions.find(session.number).ifPresent(open -> sessions.fail(open, later)),
+        turn);
   }
 
   private void compare(SyncSession session, Comparing step, StabilizationTurn turn) {
@@ -313,7 +307,7 @@ public final class SyncClient {
       fetch(session, new Fetching(done.mask(), next, done.keys()), turn);
     } else if (!done.keys().isEmpty()) {
       compareAgain(session, turn);
-    } else if (areSumsInDoubt(session)) {
+    } else if (done.mask() != BucketSums.ARCHIVE && areSumsInDoubt(session)) {
       table.forgetSums(session.state);
       CopyDigest anew = table.beginDigest(session.state, List.of());
       read(session, anew, later -> sessions.finish(session, later), turn);
@@ -323,7 +317,7 @@ public final class SyncClient {
   }
 
   /// If buckets differed and fetching them changed nothing here, the disk may have silently lost
-  /// something. At the end of a move, the copy is read anyway.
+  /// something. During a move that waits: the copies are compared again at its end.
   private boolean areSumsInDoubt(SyncSession session) {
     return !session.hasReadAll
         && !session.state.set.isMoving()
@@ -348,7 +342,8 @@ public final class SyncClient {
       case Reading _, Installing _ ->
           Check.that(false, "a session that reads or installs asks no question");
     }
-    wakeForRepeat(session, turn);
+    long millis = FIRST_REPEAT_MILLIS << Math.min(session.repeats, DOUBLINGS);
+    turn.wake(new RepeatDue(session.number), Duration.ofMillis(millis));
   }
 
   private Compare question(SyncSession session, Comparing step) {
@@ -357,10 +352,5 @@ public final class SyncClient {
     Ballot floor = local.floor(partition);
     return new Compare(
         session.number, partition, epoch, settings.run(), step.sums(), floor, step.without());
-  }
-
-  private void wakeForRepeat(SyncSession session, StabilizationTurn turn) {
-    long millis = FIRST_REPEAT_MILLIS << Math.min(session.repeats, DOUBLINGS);
-    turn.wake(new RepeatDue(session.number), Duration.ofMillis(millis));
   }
 }

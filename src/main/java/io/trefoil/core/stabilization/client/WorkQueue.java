@@ -23,6 +23,9 @@ public final class WorkQueue {
   /// it from here.
   static final Duration RETRY = Duration.ofMillis(500);
 
+  /// How long a restarted voter counts as catching up after it has begun with a copy.
+  private static final Duration CATCHING_UP = Duration.ofSeconds(2);
+
   /// The kinds of comparisons, the most urgent first.
   public static final List<WorkKind> KINDS =
       List.of(WorkKind.MISSING, WorkKind.DIFFERING, WorkKind.SCRUB);
@@ -35,6 +38,13 @@ public final class WorkQueue {
 
   /// Partitions that differ although they count as in sync: their pending keys have overflowed.
   BitSet overflowed = new BitSet();
+
+  long catchingUpUntilNanos = Long.MIN_VALUE;
+
+  /// A restarted voter fetches what it has missed, so overflowed partitions need no prompt.
+  public void catchingUp(StabilizationTurn turn) {
+    catchingUpUntilNanos = turn.nanos() + CATCHING_UP.toNanos();
+  }
 
   /// Puts a partition at the end of the queue that fits its state, unless it waits there already.
   public void add(SyncState state) {

@@ -1,5 +1,6 @@
 package io.trefoil.core.stabilization.copy;
 
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -30,6 +31,7 @@ public final class CopyDigest {
 
   long keys;
   long bytes;
+  long loose;
 
   private final long[] sums;
   private final SortedSet<Key> without;
@@ -83,11 +85,21 @@ public final class CopyDigest {
     sums[BucketSums.bucket(key)] += times * addToLatest(key, register, 1);
   }
 
+  /// 1 if a change of the voters matters to a register, else 0. The hash of a promise above the
+  /// record depends on the epoch. A tombstone becomes an orphan, which only a reading finds.
+  static int loose(Key key, Register register) {
+    boolean isDeleted = register.record().filter(record -> record.value().isEmpty()).isPresent();
+    return register.promised().above(register.accepted()) || isDeleted && !ArchiveRow.isRow(key)
+        ? 1
+        : 0;
+  }
+
   /// @return the hash of the register
   private long addToLatest(Key key, Register register, int times) {
     long token = Token.of(key);
     long hash = BucketSums.hash(token, register.copiedIn(epoch));
-    latest[BucketSums.bucket(token)] += times * hash;
+    latest[BucketSums.bucket(key, token)] += times * hash;
+    loose += times * loose(key, register);
     if (register.record().filter(record -> record.value().isPresent()).isPresent()) {
       keys += times;
       bytes += times * new StoredRegister(key, register).bytes();

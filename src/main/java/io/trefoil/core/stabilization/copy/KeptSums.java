@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The sums of this node's copies. They are read from disk once, and then follow every write, so
-/// that a comparison need not read the copy again (decision 0044). They are forgotten when the
-/// voters change, and at each scrub. A clean stop saves them (decision 0077).
+/// that a comparison need not read the copy again (decision 0044). They are forgotten at each
+/// scrub. A clean stop saves them (decision 0077).
 public final class KeptSums implements LocalCopies.WriteListener {
 
   private static final long[] UNKNOWN = {};
@@ -25,6 +25,9 @@ public final class KeptSums implements LocalCopies.WriteListener {
 
     /// That of the voters. It decides which promises count.
     long epoch;
+
+    /// How many registers are [loose][CopyDigest#loose(Key, Register)], if the sums are known.
+    long loose;
 
     long begunWrites;
     long durableWrites;
@@ -50,22 +53,27 @@ public final class KeptSums implements LocalCopies.WriteListener {
     return of(partition).begunWrites;
   }
 
+  long loose(int partition) {
+    return of(partition).loose;
+  }
+
   /// Keeps the sums that a copy had when this run began, unless it was written since.
-  void startWith(int partition, long epoch, BucketSums sums) {
+  void startWith(int partition, long epoch, BucketSums sums, long loose) {
     Copy copy = of(partition);
     if (copy.begunWrites == 0) {
       copy.sums = sums.toArray();
+      copy.loose = loose;
       copy.epoch = epoch;
     }
   }
 
-  /// Forgets what is of another epoch of the voters.
+  /// Follows a change of the voters. A copy with loose registers must be read again (!).
   void enter(int partition, long epoch) {
     Copy copy = of(partition);
     if (copy.epoch != epoch) {
       copy.epoch = epoch;
       copy.digests.clear();
-      forget(partition);
+      copy.sums = copy.loose == 0 ? copy.sums : UNKNOWN;
     }
   }
 
@@ -84,6 +92,7 @@ public final class KeptSums implements LocalCopies.WriteListener {
     boolean isKept = copy.digests.remove(digest) && digest.isWhole();
     if (isKept) {
       copy.sums = digest.latest;
+      copy.loose = digest.loose;
     }
     return isKept;
   }
@@ -102,7 +111,8 @@ public final class KeptSums implements LocalCopies.WriteListener {
     }
     if (copy.sums != UNKNOWN) {
       long token = Token.of(key);
-      copy.sums[BucketSums.bucket(token)] +=
+      copy.loose += CopyDigest.loose(key, after) - CopyDigest.loose(key, before);
+      copy.sums[BucketSums.bucket(key, token)] +=
           BucketSums.hash(token, after.copiedIn(copy.epoch))
               - BucketSums.hash(token, before.copiedIn(copy.epoch));
     }
@@ -111,6 +121,20 @@ public final class KeptSums implements LocalCopies.WriteListener {
   @Override
   public void writeEnded(int partition) {
     of(partition).durableWrites++;
+  }
+
+  @Override
+  public void erased(int partition) {
+    Copy copy = of(partition);
+    copy.digests.clear();
+    copy.sums = BucketSums.EMPTY.toArray();
+    copy.loose = 0;
+  }
+
+  @Override
+  public boolean isAbsent(int partition, Key key) {
+    long[] sums = of(partition).sums;
+    return sums != UNKNOWN && sums[BucketSums.bucket(key)] == 0;
   }
 
   private Copy of(int partition) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Reads this node's copies part by part, and draws the tickets under which the disk answers.
 public final class PartitionScanner {
@@ -26,12 +27,9 @@ public final class PartitionScanner {
     ///
     /// @param last whether it is the partition's last part
     void read(List<StoredRegister> registers, boolean last, StabilizationTurn turn);
-
-    /// The copy is damaged.
-    void unreadable(StabilizationTurn turn);
   }
 
-  private record Reading(int partition, Listener listener) {}
+  private record Reading(int partition, Listener listener, Consumer<StabilizationTurn> damaged) {}
 
   /// @param partBytes the approximate size of a part
   public PartitionScanner(int partBytes, LocalCopies local) {
@@ -44,10 +42,14 @@ public final class PartitionScanner {
     return ++tickets;
   }
 
-  /// Reads the first part of a selection.
-  public void read(Selection.InPartition selection, Listener listener, StabilizationTurn turn) {
+  /// Reads the first part of a selection, or tells that the copy is damaged.
+  public void read(
+      Selection.InPartition selection,
+      Listener listener,
+      Consumer<StabilizationTurn> damaged,
+      StabilizationTurn turn) {
     long ticket = ticket();
-    readings.put(ticket, new Reading(selection.partition(), listener));
+    readings.put(ticket, new Reading(selection.partition(), listener, damaged));
     turn.scan(ticket, selection, partBytes);
   }
 
@@ -67,7 +69,7 @@ public final class PartitionScanner {
       if (local.damage(reading.partition())) {
         turn.announce(new Event.CopyDamaged(reading.partition()));
       }
-      reading.listener().unreadable(turn);
+      reading.damaged().accept(turn);
     }
   }
 

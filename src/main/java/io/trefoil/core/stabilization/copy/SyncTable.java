@@ -53,7 +53,6 @@ public final class SyncTable {
     this.rules = rules;
     this.hasReturned = directory.partitions() > 0;
     local.listen(kept);
-    local.awaitComparisons(unfinished::get);
   }
 
   /// The sums of a copy, if they are known without reading it.
@@ -92,10 +91,15 @@ public final class SyncTable {
       if (sums.isPresent()) {
         List<Key> suspects = local.suspects(partition).stream().limit(room).toList();
         room -= suspects.size();
-        long keys = local.keys(partition);
         saved.add(
             new SavedCopies.Copy(
-                partition, state.set.epoch(), sums.get(), keys, local.bytes(partition), suspects));
+                partition,
+                state.set.epoch(),
+                sums.get(),
+                kept.loose(partition),
+                local.keys(partition),
+                local.bytes(partition),
+                suspects));
       }
     }
     return saved;
@@ -103,7 +107,7 @@ public final class SyncTable {
 
   /// Takes over what the last run knew of a copy. To be called before the first write.
   public void restore(SavedCopies.Copy saved) {
-    kept.startWith(saved.partition(), saved.epoch(), saved.sums());
+    kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose());
     local.counted(saved.partition(), saved.keys(), saved.bytes());
     local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
   }
@@ -245,7 +249,7 @@ public final class SyncTable {
 
   private SyncState copy(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
-      kept.startWith(partition, voters.epoch(), BucketSums.EMPTY);
+      kept.startWith(partition, voters.epoch(), BucketSums.EMPTY, 0);
       return SyncState.ofFounder(partition, voters, self, unfinished);
     }
     boolean trusted = !rules.contains(Rule.CATCH_UP_FIRST) && voters.old().contains(self);

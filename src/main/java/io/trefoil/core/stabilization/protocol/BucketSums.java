@@ -1,6 +1,7 @@
 package io.trefoil.core.stabilization.protocol;
 
 import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -23,6 +24,11 @@ public final class BucketSums {
   /// The number of buckets: the number of bits of a `long`.
   public static final int BUCKETS = 64;
 
+  /// The bit of the bucket that has the rows of the archive, and nothing else. Rows are never
+  /// pending, and each voter removes them at its own time. But they are stored side by side, so
+  /// they can be fetched without going through the copy.
+  public static final long ARCHIVE = 1;
+
   /// The sums of an empty copy.
   public static final BucketSums EMPTY = new BucketSums(new long[BUCKETS]);
 
@@ -38,10 +44,9 @@ public final class BucketSums {
     return new BucketSums(sums.clone());
   }
 
-  /// The bucket of a key, 0 to 63. It is taken from the lowest bits of the hash, the partition from
-  /// the highest.
+  /// The bucket of a key, 0 to 63.
   public static int bucket(Key key) {
-    return bucket(Token.of(key));
+    return bucket(key, Token.of(key));
   }
 
   /// Whether a key is in one of some buckets, of which each has one bit.
@@ -54,7 +59,7 @@ public final class BucketSums {
     long[] more = sums.clone();
     for (StoredRegister each : registers) {
       long token = Token.of(each.key());
-      more[bucket(token)] += hash(token, each.register());
+      more[bucket(each.key(), token)] += hash(token, each.register());
     }
     return new BucketSums(more);
   }
@@ -76,8 +81,8 @@ public final class BucketSums {
   }
 
   /// The bucket of the key with this token.
-  public static int bucket(long token) {
-    return (int) (token & (BUCKETS - 1));
+  public static int bucket(Key key, long token) {
+    return ArchiveRow.isRow(key) ? 0 : 1 + Math.floorMod(token, BUCKETS - 1);
   }
 
   /// What a register adds to the sum of its bucket; 0 if it is empty.

@@ -14,9 +14,16 @@ public record SavedCopies(long run, int lastScrubbed, List<Copy> copies) {
   /// One copy.
   ///
   /// @param epoch that of the voters, for which the sums were made
+  /// @param loose how many registers are tombstones, or have a promise above their record
   /// @param keys how many keys have a value
   /// @param bytes about how many bytes these take
   /// @param suspects keys in which the other voters may differ
   public record Copy(
-      int partition, long epoch, BucketSums sums, long keys, long bytes, List<Key> suspects) {}
+      int partition,
+      long epoch,
+      BucketSums sums,
+      long loose,
+      long keys,
+      long bytes,
+      List<Key> suspects) {}
 }

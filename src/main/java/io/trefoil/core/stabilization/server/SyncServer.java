@@ -5,7 +5,6 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
-import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The source's side of a session: answers what this node's copies hold. A few questions are worked
 /// on at a time, others wait, and when the queue is full further ones are dropped. The client
@@ -45,7 +45,6 @@ import java.util.Set;
 /// epochs any more, so its copy holds everything that it accepted in them.
 public final class SyncServer {
 
-  private static final int MAX_WORKING = 8;
   private static final int MAX_WAITING = 256;
 
   /// After a comparison by this node, differences seen by the same co-voter are ignored for this
@@ -73,11 +72,6 @@ public final class SyncServer {
     }
   }
 
-  /// The progress of summing up a copy.
-  ///
-  /// @param sinceNanos when it began
-  private record Summing(CopyDigest digest, long sinceNanos) {}
-
   public SyncServer(
       StabilizationSettings settings,
       ClusterDirectory directory,
@@ -102,7 +96,7 @@ public final class SyncServer {
     Optional<SyncState> state = stateFor(from, compare, compare.partition(), compare.epoch(), turn);
     if (state.isPresent()) {
       if (state.get().observedRun(from.id(), compare.run())) {
-        local.catchingUp(from.id());
+        queue.catchingUp(turn);
       }
       Question question = new Question(from, compare, state.get());
       if (answerFromMemory(question, compare, turn)) {
@@ -166,7 +160,7 @@ public final class SyncServer {
   public void fill(StabilizationTurn turn) {
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<Question> next = waiting.iterator();
-    while (next.hasNext() && working.size() < MAX_WORKING) {
+    while (next.hasNext() && working.size() < settings.sessions()) {
       Question question = next.next();
       WorkKind kind = question.kind();
       if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
@@ -182,7 +176,7 @@ public final class SyncServer {
         case Compare compare -> {
           if (!answerFromMemory(question, compare, turn)) {
             CopyDigest none = table.beginDigest(question.state(), compare.without());
-            sum(question, compare, new Summing(none, turn.nanos()), turn);
+            sum(question, compare, none, turn.nanos(), turn);
           }
         }
         case Fetch fetch -> sendPage(question, fetch, turn);
@@ -193,17 +187,22 @@ public final class SyncServer {
   }
 
   /// Sums up the rest of the copy and answers.
-  private void sum(Question question, Compare compare, Summing summing, StabilizationTurn turn) {
+  private void sum(
+      Question question,
+      Compare compare,
+      CopyDigest digest,
+      long sinceNanos,
+      StabilizationTurn turn) {
     read(
         question,
-        summing.digest().rest(),
+        digest.rest(),
         (registers, last, later) -> {
-          table.addToDigest(summing.digest(), registers, last);
+          table.addToDigest(digest, registers, last);
           if (last) {
-            answerWithSums(question, compare, summing.digest().sums(), summing.sinceNanos(), later);
+            answerWithSums(question, compare, digest.sums(), sinceNanos, later);
             working.remove(question);
           } else {
-            sum(question, compare, summing, later);
+            sum(question, compare, digest, sinceNanos, later);
           }
         },
         turn);
@@ -225,10 +224,16 @@ public final class SyncServer {
   }
 
   private static Selection.InPartition wanted(Fetch fetch) {
-    return fetch.keys().isEmpty()
-        ? new Selection.OfPartition(
-            fetch.partition(), fetch.after(), key -> BucketSums.isIn(fetch.mask(), key))
-        : Selection.OfKeys.behind(fetch.partition(), fetch.keys(), fetch.after());
+    if (!fetch.keys().isEmpty()) {
+      return Selection.OfKeys.behind(fetch.partition(), fetch.keys(), fetch.after());
+    }
+    return fetch.mask() == BucketSums.ARCHIVE
+        ? Selection.OfPartition.archive(fetch.partition(), fetch.after())
+        : new Selection.OfPartition(
+            fetch.partition(),
+            fetch.after(),
+            key -> BucketSums.isIn(fetch.mask(), key),
+            Optional.empty());
   }
 
   private List<Key> suspects(SyncState state, long mask) {
@@ -274,35 +279,28 @@ public final class SyncServer {
         .isPresent();
   }
 
-  /// Handles one part of a copy.
-  private interface Part {
-    void read(List<StoredRegister> registers, boolean last, StabilizationTurn turn);
-  }
-
   /// Reads the next part, unless the voters have changed meanwhile, because then the copy may be
   /// erased.
   private void read(
-      Question question, Selection.InPartition selection, Part part, StabilizationTurn turn) {
-    SyncState state = question.state();
-    PartitionScanner.Listener listener =
-        new PartitionScanner.Listener() {
-          @Override
-          public void read(List<StoredRegister> registers, boolean last, StabilizationTurn later) {
-            if (isCurrent(state)) {
-              pacer.worked(question.kind(), turn.nanos(), later.now());
-              part.read(registers, last, later);
-            } else {
-              unreadable(later);
-            }
-          }
-
-          @Override
-          public void unreadable(StabilizationTurn later) {
-            answer(question, new EpochMismatch(question.message().number(), 0), later);
-          }
-        };
+      Question question,
+      Selection.InPartition selection,
+      PartitionScanner.Listener part,
+      StabilizationTurn turn) {
+    Consumer<StabilizationTurn> refuse =
+        later -> answer(question, new EpochMismatch(question.message().number(), 0), later);
     working.add(question);
-    scanner.read(selection, listener, turn);
+    scanner.read(
+        selection,
+        (registers, last, later) -> {
+          if (isCurrent(question.state())) {
+            pacer.worked(question.kind(), turn.nanos(), later.now());
+            part.read(registers, last, later);
+          } else {
+            refuse.accept(later);
+          }
+        },
+        refuse,
+        turn);
   }
 
   /// Answers a question that was worked on, with something else than sums.

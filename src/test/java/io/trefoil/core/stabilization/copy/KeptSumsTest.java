@@ -3,6 +3,8 @@ package io.trefoil.core.stabilization.copy;
 import static io.trefoil.core.stabilization.StabilizationNetwork.tombstone;
 import static io.trefoil.core.stabilization.StabilizationNetwork.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -78,6 +80,39 @@ class KeptSumsTest {
     assertEquals(Optional.empty(), kept.find(0));
   }
 
+  @Test
+  void theyOutliveAChangeOfTheVotersUnlessARegisterIsLoose() {
+    Register plain = value(1, 1, 10);
+    for (Register register :
+        List.of(tombstone(1, 2), plain.promising(value(1, 2, 0).accepted()), plain)) {
+      for (boolean isRead : List.of(false, true)) {
+        disk.clear();
+        kept.erased(0);
+        kept.enter(0, 1);
+        write("a", Register.EMPTY.promising(plain.accepted()));
+        if (isRead) {
+          kept.forget(0);
+        }
+        write("a", register);
+        finish(kept.begin(0, List.of()), () -> {});
+        kept.enter(0, EPOCH);
+        assertEquals(Optional.of(read()).filter(_ -> register == plain), kept.find(0));
+      }
+    }
+  }
+
+  @Test
+  void aKeyIsAbsentOnlyIfItsBucketIsKnownToBeEmpty() {
+    Key key = new Key("a");
+    assertFalse(kept.isAbsent(0, key));
+    kept.erased(0);
+    kept.enter(0, EPOCH);
+    assertTrue(kept.isAbsent(0, key));
+    kept.writeBegan(
+        0, key, Register.EMPTY, Register.EMPTY.promising(value(EPOCH, 1, 0).accepted()));
+    assertFalse(kept.isAbsent(0, key));
+  }
+
   /// Reads one register at a time. Each part shows one write, and misses another.
   private void finish(CopyDigest digest, Runnable write) {
     ScanPage page;
@@ -94,7 +129,7 @@ class KeptSumsTest {
 
   @Test
   void theyCanBeForgotten() {
-    kept.startWith(0, EPOCH, read());
+    kept.startWith(0, EPOCH, read(), 0);
     assertEquals(Optional.of(read()), kept.find(0));
     kept.forget(0);
 
