@@ -381,7 +381,7 @@ public final class RegisterMachine
       case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
       case RegisterAlarm.SweepDue _ -> expirySweeper.due(turn);
       case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
-      case RegisterAlarm.BacklogDue _ -> pendingRepair.step(turn);
+      case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
         stalls.pulsed(lateNanos);
         retention.observe(turn.now());

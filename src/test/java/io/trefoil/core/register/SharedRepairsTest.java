@@ -39,7 +39,7 @@ class SharedRepairsTest {
     assertTrue(twice < KEYS / 5, twice + " keys were repaired by both");
   }
 
-  /// Repairs begin when it is alive, and pause when it begins to compare.
+  /// Repairs begin when it is alive, but slowly, so its comparisons come first.
   @SimulatedTest(nodes = 3, seeds = 2)
   void aRestartedVoterFetchesTheKeysItself(SimulatedCluster cluster) {
     Repairers repairers = missWrites(cluster, () -> cluster.crash(2));

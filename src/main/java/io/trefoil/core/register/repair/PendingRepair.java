@@ -60,6 +60,8 @@ public final class PendingRepair {
   /// Whether keys may be due that the last step has not taken.
   private boolean hasMore;
 
+  private boolean mayGoOn;
+
   public PendingRepair(
       NodeId self,
       ClusterDirectory directory,
@@ -73,15 +75,24 @@ public final class PendingRepair {
     this.pending = pending;
   }
 
-  /// The regular time has come.
+  /// The regular time has come. A new backlog gets only one step until the next time: a voter that
+  /// has just returned may be about to fetch these keys.
   public void repairDue(RegisterTurn turn) {
+    mayGoOn = hasMore;
     hasMore = true;
     step(turn);
   }
 
+  /// A step or a pause has ended.
+  public void backlogDue(RegisterTurn turn) {
+    if (mayGoOn) {
+      step(turn);
+    }
+  }
+
   /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
   /// with the same keys share the work.
-  public void step(RegisterTurn turn) {
+  private void step(RegisterTurn turn) {
     if (!hasMore || !steps.mayBegin(turn)) {
       return;
     }

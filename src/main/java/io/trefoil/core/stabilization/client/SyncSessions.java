@@ -66,11 +66,7 @@ public final class SyncSessions {
 
   /// The number of sessions that have asked for a page which is not durable yet.
   int withPage() {
-    int count = 0;
-    for (SyncSession session : open.values()) {
-      count += session.hasPage ? 1 : 0;
-    }
-    return count;
+    return (int) open.values().stream().filter(session -> session.hasPage).count();
   }
 
   /// The number of open sessions.
@@ -78,16 +74,11 @@ public final class SyncSessions {
     return open.size();
   }
 
-  /// A number for a question, never used before.
-  public long number() {
-    return ++numbers;
-  }
-
   /// Gives a session a new number.
   void renumber(SyncSession session, StabilizationTurn turn) {
     turn.cancel(new RepeatDue(session.number));
     open.remove(session.number);
-    session.number = number();
+    session.number = ++numbers;
     open.put(session.number, session);
   }
 
@@ -192,7 +183,7 @@ public final class SyncSessions {
       return Optional.empty();
     }
     SyncSession session =
-        new SyncSession(number(), state, source.get(), kind, table.writes(state), turn.nanos());
+        new SyncSession(++numbers, state, source.get(), kind, table.writes(state), turn.nanos());
     open.put(session.number, session);
     state.compared(session.source, turn.nanos());
     local.copying(state.partition, true);

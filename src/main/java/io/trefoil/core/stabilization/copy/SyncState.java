@@ -50,7 +50,7 @@ public final class SyncState {
     OptionalLong syncedRun = OptionalLong.empty();
 
     OptionalLong equalNanos = OptionalLong.empty();
-    Optional<Long> comparedNanos = Optional.empty();
+    long comparedNanos = Long.MIN_VALUE;
 
     Source(NodeId id) {
       this.id = id;
@@ -144,13 +144,12 @@ public final class SyncState {
 
   /// Records that a comparison with a source begins or has succeeded.
   public void compared(NodeId source, long nanos) {
-    find(source).ifPresent(found -> found.comparedNanos = Optional.of(nanos));
+    find(source).ifPresent(found -> found.comparedNanos = nanos);
   }
 
-  /// When the last comparison with a source began or succeeded; empty if there was none in this
-  /// epoch.
-  public Optional<Long> comparedNanos(NodeId source) {
-    return find(source).flatMap(found -> found.comparedNanos);
+  /// Whether a comparison with a source began or succeeded after a time, in this epoch.
+  public boolean wasComparedAfter(NodeId source, long nanos) {
+    return find(source).filter(found -> found.comparedNanos > nanos).isPresent();
   }
 
   /// Records that everything a source had accepted is here.

@@ -150,7 +150,9 @@ public final class SyncTable {
       Optional<Long> epoch = set.map(ReplicaSet::epoch);
       if (!epoch.equals(find(partition).map(state -> state.set.epoch()))) {
         changed.add(partition);
-        find(partition).filter(this::wasComplete).ifPresent(this::remember);
+        find(partition)
+            .filter(this::wasComplete)
+            .ifPresent(state -> completed.put(state.partition, state.set.since(self)));
         copies.remove(partition);
         kept.enter(partition, epoch.orElse(0L));
         voted.set(partition, set.isPresent());
@@ -160,10 +162,6 @@ public final class SyncTable {
     }
     changed.sort(Comparator.comparingInt(this::rank));
     return changed;
-  }
-
-  private void remember(SyncState state) {
-    completed.put(state.partition, state.set.since(self));
   }
 
   /// Whether a copy was complete at some time since this node entered the replica set, as far as

@@ -260,7 +260,7 @@ public final class SyncServer {
         question.from(),
         new Compared(compare.number(), settings.run(), own, floor, suspects(state, mask)));
     if (mask != 0 || !compare.without().isEmpty()) {
-      if (!wasComparedRecently(state, client, turn)) {
+      if (!state.wasComparedAfter(client, turn.nanos() - RECENT.toNanos())) {
         state.markOutOfSync(client);
       }
       letAskerGoFirst(state, turn);
@@ -270,13 +270,6 @@ public final class SyncServer {
       sessions.foundEqual(state, client, sinceNanos);
       sessions.synced(state, client, compare.run(), turn);
     }
-  }
-
-  private static boolean wasComparedRecently(SyncState state, NodeId with, StabilizationTurn turn) {
-    return state
-        .comparedNanos(with)
-        .filter(compared -> turn.nanos() - compared < RECENT.toNanos())
-        .isPresent();
   }
 
   /// Reads the next part, unless the voters have changed meanwhile, because then the copy may be
