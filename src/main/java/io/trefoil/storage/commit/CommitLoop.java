@@ -28,12 +28,11 @@ import java.util.concurrent.RejectedExecutionException;
 /// arrives during a sync becomes the next group. So a slow disk makes the groups larger, not the
 /// queue longer.
 ///
-/// A read sees every write submitted before it. A register with an unfinished write, or in a
-/// partition that is being erased, is answered from memory once that write is durable. All others
-/// are read from the store: at once if that needs no disk and [MemoryLookups] allows it, else on a
-/// reader thread, which never waits for a sync. A scan starts once all writes submitted before it
-/// are durable, so that it returns nothing that a crash could undo. Scans of whole partitions have
-/// a thread of their own, so that no client waits behind them.
+/// A read sees every write submitted before it, and nothing that a crash could undo. So a scan
+/// waits until all those writes are durable, and the read of a register until those of its key and
+/// the erasure of its partition are. A register is read at once if that needs no disk, else on a
+/// reader thread, which never waits for a sync. Scans of whole partitions have a thread of their
+/// own, so that no client waits behind them.
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {
@@ -46,33 +45,24 @@ public final class CommitLoop implements AutoCloseable {
   private final CommitThread commitThread;
   private final ExecutorService readers;
   private final ExecutorService scanner;
-  private final MemoryLookups lookups = new MemoryLookups();
-  private final Map<Key, PendingRegister> pendingRegisters = new HashMap<>();
-  private final Map<Integer, PendingErasure> pendingErasures = new HashMap<>();
+
+  /// The number of the newest write of each register, until it is committed.
+  private final Map<Key, Long> pendingRegisters = new HashMap<>();
+
+  /// The number of the write that erased each partition last.
+  private final Map<Integer, Long> erasures = new HashMap<>();
+
+  private final Queue<PendingRead> pendingReads = new ArrayDeque<>();
   private List<PendingWrite> turn = new ArrayList<>();
-  private final Queue<PendingScan> pendingScans = new ArrayDeque<>();
   private long submittedWrites;
   private long committedWrites;
   private boolean stopped;
 
   /// A write that is not committed yet.
-  ///
-  /// @param touched the registers that it changes, if reads may have to wait for it
-  record PendingWrite(long ticket, Write write, List<Key> touched) {}
+  record PendingWrite(long ticket, Write write) {}
 
-  /// The newest uncommitted state of a register, and the tickets of the reads that wait for it.
-  private record PendingRegister(
-      long ticket, int partition, Register register, List<Long> readers) {}
-
-  /// The newest uncommitted erasure of a partition, and the tickets of the reads that wait for it.
-  /// They want registers that were not written since; the store still holds the old ones.
-  private record PendingErasure(long ticket, List<Long> readers) {}
-
-  /// Reads that can be answered now, and their answer.
-  private record ReadableRegister(List<Long> readers, Register register) {}
-
-  /// A scan that starts after so many committed writes.
-  private record PendingScan(long barrier, Runnable start) {}
+  /// A read that starts after so many committed writes.
+  private record PendingRead(long barrier, Runnable start) {}
 
   /// Starts the threads.
   ///
@@ -98,88 +88,38 @@ public final class CommitLoop implements AutoCloseable {
     if (stopped) {
       return;
     }
-    List<Key> touched =
-        write instanceof Write.OfRegister(RegisterWrite change) ? track(ticket, change) : List.of();
     submittedWrites++;
-    turn.add(new PendingWrite(ticket, write, touched));
+    if (write instanceof Write.OfRegister(RegisterWrite.OfKey change)) {
+      pendingRegisters.put(change.key(), submittedWrites);
+    } else if (write instanceof Write.OfRegister(RegisterWrite.Copied(_, var erased))) {
+      erased.forEach(partition -> erasures.put(partition, submittedWrites));
+    }
+    turn.add(new PendingWrite(ticket, write));
     if (turn.size() == 1) {
       loop.execute(this::endTurn);
     }
   }
 
-  /// Notes what later reads must see.
-  ///
-  /// @return the registers whose newest state this write is
-  private List<Key> track(long ticket, RegisterWrite write) {
-    return switch (write) {
-      case RegisterWrite.Changed(int partition, Key key, _, Register register) ->
-          track(ticket, partition, key, register);
-      case RegisterWrite.Collected(var copy, Key key, _) ->
-          track(ticket, copy.partition(), key, Register.EMPTY);
-      case RegisterWrite.Unlisted _ -> List.of();
-      case RegisterWrite.Copied(_, List<Integer> erased) -> {
-        List<Key> gone = new ArrayList<>(0);
-        pendingRegisters.forEach(
-            (key, state) -> {
-              if (erased.contains(state.partition())) {
-                gone.add(key);
-              }
-            });
-        gone.forEach(
-            key -> track(ticket, pendingRegisters.get(key).partition(), key, Register.EMPTY));
-        erased.forEach(partition -> trackErasure(ticket, partition));
-        yield gone;
-      }
-    };
-  }
-
-  private List<Key> track(long ticket, int partition, Key key, Register register) {
-    PendingRegister before = pendingRegisters.get(key);
-    List<Long> waiting = before == null ? new ArrayList<>(0) : before.readers();
-    pendingRegisters.put(key, new PendingRegister(ticket, partition, register, waiting));
-    return List.of(key);
-  }
-
-  private void trackErasure(long ticket, int partition) {
-    PendingErasure before = pendingErasures.get(partition);
-    List<Long> waiting = before == null ? new ArrayList<>(0) : before.readers();
-    pendingErasures.put(partition, new PendingErasure(ticket, waiting));
-  }
-
-  /// Reads a register.
+  /// Reads a register. The listener may be told before this returns.
   public void fetch(long ticket, int partition, Key key) {
     if (stopped) {
       return;
     }
-    PendingRegister newest = pendingRegisters.get(key);
-    if (newest != null) {
-      newest.readers().add(ticket);
-      return;
-    }
-    PendingErasure pendingErasure = pendingErasures.get(partition);
-    if (pendingErasure != null) {
-      pendingErasure.readers().add(ticket);
+    if (pendingRegisters.containsKey(key)
+        || erasures.getOrDefault(partition, 0L) > committedWrites) {
+      pendingReads.add(new PendingRead(submittedWrites, () -> fetch(ticket, partition, key)));
       return;
     }
     try {
-      Optional<Register> found = loadFromMemory(partition, key);
+      Optional<Register> found = store.loadFromMemory(partition, key);
       if (found.isPresent()) {
-        onLoop(() -> fetched(ticket, found.get()));
+        listener.fetched(ticket, found.get());
       } else {
         readers.execute(() -> load(ticket, partition, key));
       }
     } catch (IOException failure) {
       failed(failure.getMessage());
     }
-  }
-
-  private Optional<Register> loadFromMemory(int partition, Key key) throws IOException {
-    if (!lookups.isWorthTrying()) {
-      return Optional.empty();
-    }
-    Optional<Register> found = store.loadFromMemory(partition, key);
-    lookups.tried(found.isPresent());
-    return found;
   }
 
   /// Reads a page of registers, once all writes submitted before are durable.
@@ -191,8 +131,8 @@ public final class CommitLoop implements AutoCloseable {
     }
     Runnable read = () -> readPage(ticket, selection, maxBytes);
     Executor reader = store.blocks() ? threadsFor(selection) : this::onLoop;
-    pendingScans.add(new PendingScan(submittedWrites, () -> reader.execute(read)));
-    beginScans();
+    pendingReads.add(new PendingRead(submittedWrites, () -> reader.execute(read)));
+    beginReads();
   }
 
   private Executor threadsFor(Selection selection) {
@@ -243,9 +183,9 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  private void beginScans() {
-    while (!pendingScans.isEmpty() && pendingScans.peek().barrier() <= committedWrites) {
-      pendingScans.remove().start().run();
+  private void beginReads() {
+    while (!pendingReads.isEmpty() && pendingReads.peek().barrier() <= committedWrites) {
+      pendingReads.remove().start().run();
     }
   }
 
@@ -296,39 +236,13 @@ public final class CommitLoop implements AutoCloseable {
       if (stopped) {
         return;
       }
-      List<ReadableRegister> readable = release(write);
+      committedWrites++;
+      if (write.write() instanceof Write.OfRegister(RegisterWrite.OfKey change)) {
+        pendingRegisters.remove(change.key(), committedWrites);
+      }
       listener.persisted(write.ticket());
-      for (ReadableRegister each : readable) {
-        each.readers().forEach(reader -> fetched(reader, each.register()));
-      }
     }
-    committedWrites += group.size();
-    beginScans();
-  }
-
-  /// The reads that can be answered now that a write is committed, if no newer write to the same
-  /// register is pending.
-  private List<ReadableRegister> release(PendingWrite done) {
-    List<ReadableRegister> readable = new ArrayList<>(done.touched().size());
-    for (Key key : done.touched()) {
-      if (pendingRegisters.get(key).ticket() == done.ticket()) {
-        PendingRegister state = pendingRegisters.remove(key);
-        readable.add(new ReadableRegister(state.readers(), state.register()));
-      }
-    }
-    for (int partition : erasedBy(done.write())) {
-      if (pendingErasures.get(partition).ticket() == done.ticket()) {
-        readable.add(
-            new ReadableRegister(pendingErasures.remove(partition).readers(), Register.EMPTY));
-      }
-    }
-    return readable;
-  }
-
-  private static List<Integer> erasedBy(Write write) {
-    return write instanceof Write.OfRegister(RegisterWrite.Copied(_, List<Integer> erased))
-        ? erased
-        : List.of();
+    beginReads();
   }
 
   /// Called on any thread.

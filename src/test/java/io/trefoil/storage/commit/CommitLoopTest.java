@@ -174,8 +174,6 @@ class CommitLoopTest {
     loop.runReady();
     store.awaitCommit();
     commits.fetch(2, 0, APPLE);
-    assertEquals(List.of(), journal.lines(), "never answered within the call");
-    loop.runUntil(() -> journal.lines().size() == 1);
 
     assertEquals(List.of("fetched 2"), journal.lines());
     assertEquals(List.of(Samples.register(9)), journal.registers());
@@ -238,28 +236,6 @@ class CommitLoopTest {
 
     assertEquals(List.of(Register.EMPTY), journal.registers());
     assertTrue(store.readBy().startsWith("trefoil-reader-"), store.readBy());
-  }
-
-  @Test
-  void lookupsInMemoryStopWhileTheyFailAndBeginAgainWhenTheySucceed() {
-    store.forgetMemory();
-    lookupsOf(100);
-    assertEquals(10, lookupsOf(320));
-
-    store.regainMemory();
-    lookupsOf(3_000);
-    assertEquals(320, lookupsOf(320));
-  }
-
-  /// Makes so many reads, and returns how many of them looked into memory.
-  private int lookupsOf(int reads) {
-    int before = store.lookups();
-    int answers = journal.registers().size() + reads;
-    for (int ticket = 0; ticket < reads; ticket++) {
-      commits.fetch(ticket, 0, APPLE);
-    }
-    loop.runUntil(() -> journal.registers().size() == answers);
-    return store.lookups() - before;
   }
 
   @Test

@@ -7,14 +7,17 @@ import java.util.List;
 
 /// What a replica puts on disk.
 public sealed interface RegisterWrite {
+  /// A write that gives one register a new state.
+  sealed interface OfKey extends RegisterWrite {
+    Key key();
+  }
 
   /// A register changed.
   ///
   /// @param partition the key's partition
   /// @param before what the store's index says of the key
   /// @param register the whole new state of the register
-  record Changed(int partition, Key key, Indexed before, Register register)
-      implements RegisterWrite {
+  record Changed(int partition, Key key, Indexed before, Register register) implements OfKey {
 
     /// The first write of a key.
     public Changed(int partition, Key key, Register register) {
@@ -27,7 +30,7 @@ public sealed interface RegisterWrite {
   ///
   /// @param copy the partition as it is after that
   /// @param before what the store's index says of the key
-  record Collected(PartitionCopy copy, Key key, Indexed before) implements RegisterWrite {}
+  record Collected(PartitionCopy copy, Key key, Indexed before) implements OfKey {}
 
   /// The deletion of a key is known to be chosen: the index need not list the key any more.
   record Unlisted(int partition, Key key) implements RegisterWrite {}
