@@ -30,7 +30,6 @@ public final class SlowStore implements Store {
   private volatile boolean forgetful;
   private volatile boolean holdsScans;
   private volatile String reader = "";
-  private int lookups;
 
   /// The partitions that are known to be damaged.
   public final List<Integer> leftOut = new ArrayList<>();
@@ -55,15 +54,6 @@ public final class SlowStore implements Store {
 
   public void forgetMemory() {
     forgetful = true;
-  }
-
-  public void regainMemory() {
-    forgetful = false;
-  }
-
-  /// How often a register was looked for in memory.
-  public synchronized int lookups() {
-    return lookups;
   }
 
   /// Adds a write without a commit.
@@ -128,7 +118,6 @@ public final class SlowStore implements Store {
 
   @Override
   public synchronized Optional<Register> loadFromMemory(int partition, Key key) {
-    lookups++;
     return forgetful ? Optional.empty() : kept.loadFromMemory(partition, key);
   }
 

@@ -78,4 +78,9 @@ public class Turn<M, A, W> {
   public final void announce(Event event) {
     out.emit(new Effect.Announce<>(event));
   }
+
+  /// The same as [Sink#followsOperations].
+  public final boolean followsOperations() {
+    return out.followsOperations();
+  }
 }

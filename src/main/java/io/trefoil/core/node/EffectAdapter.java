@@ -72,14 +72,11 @@ record EffectAdapter<M, A, W>(
   }
 
   /// The handling of one input by the node.
-  interface Outlet {
+  interface Outlet extends Sink<Envelope, Alarm, Write> {
 
     void send(Peer to, Message message);
 
     void announce(Event event);
-
-    /// Emits an effect of the node.
-    void emit(Effect<Envelope, Alarm, Write> effect);
   }
 
   /// Of a machine that writes nothing and reads nothing.
@@ -98,6 +95,11 @@ record EffectAdapter<M, A, W>(
     @Override
     public void emit(Effect<M, A, W> effect) {
       adapter.emit(effect, outlet);
+    }
+
+    @Override
+    public boolean followsOperations() {
+      return outlet.followsOperations();
     }
   }
 

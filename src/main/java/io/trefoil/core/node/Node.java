@@ -421,6 +421,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
 
     @Override
+    public boolean followsOperations() {
+      return out.followsOperations();
+    }
+
+    @Override
     public void announce(Event event) {
       if (event instanceof Event.MapAdopted(long epoch)) {
         Notice notice = new Notice.MapAdopted(epoch);

@@ -2,7 +2,6 @@ package io.trefoil.runtime.host;
 
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -48,16 +47,21 @@ final class AlarmClock<A> {
     void fired(A alarm, long lateNanos);
   }
 
-  private record Entry<A>(A alarm, long dueNanos, long order) {}
+  private record Entry<A>(A alarm, long dueNanos, long order) implements Comparable<Entry<A>> {
+    @Override
+    public int compareTo(Entry<A> other) {
+      return dueNanos == other.dueNanos
+          ? Long.compare(order, other.order)
+          : Long.compare(dueNanos, other.dueNanos);
+    }
+  }
 
   private final Vertx vertx;
   private final LongSupplier nanos;
   private final LongSupplier messagesReceived;
   private final AlarmHandler<A> handler;
   private final Map<A, Entry<A>> byAlarm = new HashMap<>();
-  private final TreeSet<Entry<A>> byTime =
-      new TreeSet<>(
-          Comparator.<Entry<A>>comparingLong(Entry::dueNanos).thenComparingLong(Entry::order));
+  private final TreeSet<Entry<A>> byTime = new TreeSet<>();
   private long orders;
   private long timer = -1;
   private long timerDue = Long.MAX_VALUE;

@@ -38,7 +38,8 @@ import org.jboss.logging.Logger;
 /// and [HostContext#onFailure] gets the reason.
 ///
 /// All methods but [#close] are called on the event loop.
-final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
+final class NodeHost
+    implements Sink<Envelope, Alarm, Write>, PacketListener, StoreListener, AutoCloseable {
 
   private static final Logger LOG = Logger.getLogger(NodeHost.class);
 
@@ -47,7 +48,6 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
   private final AlarmClock<Alarm> alarms;
   private final CommitLoop commits;
   private final Map<Long, OpenRequest> openRequests = new HashMap<>();
-  private final Sink<Envelope, Alarm, Write> effects = this::apply;
   private final long origin = System.nanoTime();
   private long lastNumber;
   private long packets;
@@ -224,14 +224,20 @@ final class NodeHost implements PacketListener, StoreListener, AutoCloseable {
       return;
     }
     try {
-      node.on(input, now(), effects);
+      node.on(input, now(), this);
     } catch (RuntimeException | Error thrown) {
       LOG.errorf(thrown, "The node failed while it handled %s", input.getClass().getSimpleName());
       fail("The node failed: " + thrown);
     }
   }
 
-  private void apply(Effect<Envelope, Alarm, Write> effect) {
+  @Override
+  public boolean followsOperations() {
+    return hostContext.listener().followsOperations();
+  }
+
+  @Override
+  public void emit(Effect<Envelope, Alarm, Write> effect) {
     switch (effect) {
       case Effect.Send(var to, var envelope) -> hostContext.network().accept(to, envelope);
       case Effect.Wake(var alarm, var after) -> alarms.set(alarm, after);

@@ -19,6 +19,11 @@ public final class NodeListeners implements NodeListener {
   }
 
   @Override
+  public boolean followsOperations() {
+    return !ofOperations.isEmpty();
+  }
+
+  @Override
   public void operationBegan(long number, Request request, Context parent) {
     for (NodeListener listener : all) {
       listener.operationBegan(number, request, parent);

@@ -57,7 +57,8 @@ public final class Coordinator {
 
   /// A client asks.
   public void asked(long number, Request request, RegisterTurn turn) {
-    run(request, OptionalLong.of(number), (outcome, later) -> later.reply(number, outcome), turn);
+    var traced = turn.followsOperations() ? OptionalLong.of(number) : OptionalLong.empty();
+    run(request, traced, (outcome, later) -> later.reply(number, outcome), turn);
   }
 
   /// Runs an operation of this node itself.

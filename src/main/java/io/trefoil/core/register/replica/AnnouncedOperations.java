@@ -8,7 +8,9 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedSet;
 
 /// The reads that one replica has announced as served. Each is announced once, however often its
 /// messages are repeated. The oldest are forgotten.
@@ -16,20 +18,16 @@ final class AnnouncedOperations {
 
   private static final int CAPACITY = 8_192;
 
-  /// A row has the coordinator and the number of an operation.
-  private final RowQueue operations = new RowQueue(2, 2);
+  private record ServedRead(NodeId coordinator, long operation) {}
+
+  private final SequencedSet<ServedRead> reads = new LinkedHashSet<>();
 
   /// Whether this is the first time; from then on it is not.
   boolean first(NodeId coordinator, RoundId roundId) {
-    long[] operation = {coordinator.bits(), roundId.operation()};
-    if (!operations.find(operation).isEmpty()) {
-      return false;
+    if (reads.size() > CAPACITY) {
+      reads.removeFirst();
     }
-    if (operations.size() == CAPACITY) {
-      operations.removeOldest();
-    }
-    operations.add(operation);
-    return true;
+    return reads.add(new ServedRead(coordinator, roundId.operation()));
   }
 
   /// Announces the changes of a batch, whichever proposal has brought them here.

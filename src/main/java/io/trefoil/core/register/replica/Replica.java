@@ -39,7 +39,6 @@ import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
-import io.trefoil.core.register.replica.RegisterStore.Continuation;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -193,11 +192,11 @@ public final class Replica {
   /// A proposer reports which ballots a quorum or all voters hold.
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
-      Continuation release = later -> release(each, settle.holders(), later);
       if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty() && copies.votesFor(each)) {
-        store.load(each.partition(), each.key(), 0, release, turn);
+        store.load(
+            each.partition(), each.key(), 0, later -> release(each, settle.holders(), later), turn);
       } else {
-        release.resume(turn);
+        release(each, settle.holders(), turn);
       }
       if (settle.holders() == Holders.ALL) {
         pending.settle(each.key(), each.ballot());
@@ -336,7 +335,8 @@ public final class Replica {
     }
     Register register = rules.contains(Rule.PERSIST_BEFORE_ANSWER) ? entry.durable : entry.latest;
     Optional<Record> record = register.record();
-    if (read.kind() == OperationKind.READ
+    if (turn.followsOperations()
+        && read.kind() == OperationKind.READ
         && announcedOperations.first(from.peer().id(), read.roundId())) {
       Optional<Record> seen = record.filter(r -> r.visibleAt(clock.wallMillis(turn.now())));
       long nanos = turn.nanos() - from.sinceNanos();
@@ -413,7 +413,9 @@ public final class Replica {
         entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);
     store.resize(entry);
     for (Receipt receipt : proposal.ledger().receipts()) {
-      if (receipt.untilMillis() > wallMillis && !known.covers(receipt)) {
+      if (turn.followsOperations()
+          && receipt.untilMillis() > wallMillis
+          && !known.covers(receipt)) {
         store.answer(
             entry, later -> announceChanges(entry, receipt, record, sinceNanos, later), turn);
       }
