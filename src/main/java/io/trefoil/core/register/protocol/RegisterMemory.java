@@ -8,9 +8,9 @@ package io.trefoil.core.register.protocol;
 /// @param pendingKeys how many pending keys it records at most
 public record RegisterMemory(long bytes, int cachedRegisters, int pendingKeys) {
 
-  /// Enough for busy keys, and for a change until it is settled. Others come from the store's
+  /// Enough for busy keys, and so few that the others die young. Others come from the store's
   /// cache, where they take less room and cost the collector nothing (decision 0075).
-  private static final int CACHED = Integer.getInteger("cached", 256);
+  private static final int CACHED = 256;
 
   /// The memory of a node in the simulator.
   public static final RegisterMemory DEFAULT = of(128L << 20);
