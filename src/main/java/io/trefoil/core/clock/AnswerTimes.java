@@ -50,6 +50,12 @@ public final class AnswerTimes {
     }
   }
 
+  /// Whether a question to this peer was lost, and it has not answered in time since.
+  public boolean isLate(NodeId peer) {
+    Estimate estimate = estimates.get(peer);
+    return estimate != null && estimate.leastNanos > LEAST_NANOS;
+  }
+
   /// After how many nanoseconds a question to this peer is asked again.
   public long timeoutNanos(NodeId peer) {
     Estimate estimate = estimates.get(peer);

@@ -19,7 +19,7 @@ public final class LiveVoters {
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
 
-  /// By how long they take to answer. Among equals this node comes first.
+  /// By how long they take to answer. This node needs no message, so it is first unless it is late.
   private final Comparator<NodeId> nearestFirst;
 
   LiveVoters(NodeId self, ClusterDirectory directory, AnswerTimes answerTimes) {
@@ -28,8 +28,11 @@ public final class LiveVoters {
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
     this.isFull = directory::isFull;
     this.nearestFirst =
-        Comparator.comparingLong(answerTimes::timeoutNanos)
-            .thenComparingInt(voter -> voter.equals(self) ? 0 : 1);
+        Comparator.comparingLong(
+            voter ->
+                voter.equals(self) && !answerTimes.isLate(self)
+                    ? 0
+                    : answerTimes.timeoutNanos(voter));
   }
 
   /// Whether the live voters are a quorum.

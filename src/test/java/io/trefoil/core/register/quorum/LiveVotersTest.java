@@ -29,6 +29,18 @@ class LiveVotersTest {
     assertEquals(ids(3), live.nearestOf(ReplicaSet.of(1, ids(2, 3, 4))));
   }
 
+  /// Its own answers look slow after writes, which wait for the disk. If it asked others for that
+  /// reason, it would never learn better.
+  @Test
+  void aQuorumHasThisNodeUnlessItsLastAnswerIsMissing() {
+    ReplicaSet voters = ReplicaSet.of(1, ids(3, 1, 4));
+    assertEquals(ids(1, 3), live.nearestQuorumOf(voters));
+    answerTimes.lost(new NodeId(1));
+    assertEquals(ids(3, 4), live.nearestQuorumOf(voters));
+    answerTimes.observe(new NodeId(1), Duration.ofMillis(100).toNanos());
+    assertEquals(ids(1, 3), live.nearestQuorumOf(voters));
+  }
+
   /// Its own copy is there even if the node is cut off.
   @Test
   void aReadOfOneVoterAsksThisNodeIfItVotes() {
