@@ -443,7 +443,8 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing</arg>
+            <!-- classfile: libraries of Quarkus name annotations of OSGi that they do not bring. -->
+            <arg>-Xlint:all,-processing,-classfile</arg>
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
