@@ -32,9 +32,6 @@ public final class RequestCheck {
       Pattern.compile(
           "([0-9.]++|[a-zA-Z0-9_-]++|[a-zA-Z0-9_.-]+\\.internal|\\[[0-9a-fA-F:.]+\\])(:[0-9]+)?");
 
-  /// Nearly all requests name the same host.
-  private static volatile String lastPlainHost;
-
   private RequestCheck() {}
 
   /// Refuses a request whose end or receiver a proxy may see differently (RFC 9112 §11.2). A part
@@ -149,14 +146,7 @@ public final class RequestCheck {
   }
 
   private static boolean isPlainHost(String host) {
-    if (host == null || host.equals(lastPlainHost)) {
-      return true;
-    }
-    boolean isPlain = PLAIN_HOST.matcher(host).matches();
-    if (isPlain) {
-      lastPlainHost = host;
-    }
-    return isPlain;
+    return host == null || PLAIN_HOST.matcher(host).matches();
   }
 
   /// Browsers send Sec-Fetch-Site. Old ones send only Origin, which is compared with Host.

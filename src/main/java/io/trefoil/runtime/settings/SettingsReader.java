@@ -51,6 +51,7 @@ public final class SettingsReader {
     }
     Setting.ALL.forEach(setting -> setting.check(config));
     checkTracing();
+    refusePermissions();
     exposure.check(http.host(), seeds());
     exposure.log();
     MemoryPlan memory = MemoryPlan.ofThisProcess(config);
@@ -88,6 +89,16 @@ public final class SettingsReader {
         membership(),
         policy(),
         copies());
+  }
+
+  /// Keys and watches do not pass Quarkus's rules, so these would only seem to protect them.
+  private void refusePermissions() {
+    for (String key : config.getPropertyNames()) {
+      if (key.matches("quarkus\\.http\\.auth\\.permission\\.[^*]+\\.paths")) {
+        throw new InvalidSettingException(
+            key, "is not supported; give rights by the roles of tokens");
+      }
+    }
   }
 
   private int replication() {

@@ -283,6 +283,8 @@ class SettingsReaderTest {
           trefoil.storage.reserve-bytes | -1 | is -1; it must be 0 or more.
           trefoil.copy.bytes-per-second | 1023 | is 1023; it must be 1024 or more.
           trefoil.copy.share-percent | 101 | is 101; it must be between 5 and 100.
+          quarkus.http.auth.permission.closed.paths | /v1/* | is not supported; give rights by \
+          the roles of tokens.
           trefoil.copy.scrub-every | 9s | is 9s; it must be between 10s and 90d.
           trefoil.storage.sync-interval | 0ms | is 0ms; it must be between 1ms and 60s.
           """)
