@@ -222,7 +222,8 @@ public final class RandomMessages {
 
   private RegisterMessage after(RegisterMessage previous) {
     return switch (previous) {
-      case RegisterMessage.Accepted _ -> new RegisterMessage.Read(roundId(), location(), kind());
+      case RegisterMessage.Accepted _ ->
+          new RegisterMessage.Read(roundId(), location(), kind(), values.coin());
       case RegisterMessage.Read _ ->
           new RegisterMessage.Reported(
               roundId(), values.ballotOrZero(), values.maybe(values::record));

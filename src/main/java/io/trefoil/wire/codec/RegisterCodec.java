@@ -114,12 +114,16 @@ public final class RegisterCodec {
         .setRoundId(encode(read.roundId()))
         .setLocation(encode(read.location()))
         .setKind(ModelCodec.encode(read.kind()))
+        .setForBallot(read.isForBallot())
         .build();
   }
 
   private static Read decode(RegisterProto.Read wire) throws UndecodableException {
     return new Read(
-        decode(wire.getRoundId()), decode(wire.getLocation()), ModelCodec.decode(wire.getKind()));
+        decode(wire.getRoundId()),
+        decode(wire.getLocation()),
+        ModelCodec.decode(wire.getKind()),
+        wire.getForBallot());
   }
 
   private static RegisterProto.Reported encode(Reported reported) {

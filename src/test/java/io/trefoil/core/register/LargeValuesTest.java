@@ -16,6 +16,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,40 @@ class LargeValuesTest {
     store();
     network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
 
-    assertEquals(3, lose(RegisterMessage.Reported.class, 900));
+    assertEquals(2, lose(LargeValuesTest::reportsValue, 900), "one voter sends only its ballot");
+  }
+
+  @Test
+  void aReadThatIsAnsweredInTimeMovesTheValueOnce() {
+    store();
+    network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
+
+    assertEquals(1, lose(LargeValuesTest::reportsValue, 5));
+  }
+
+  /// While the voters change, the nearest one may be needed for neither majority.
+  @Test
+  void ballotsOfAQuorumDoNotSayThatTheKeyIsAbsent() {
+    store();
+    long read = network.ask(3, new Operation.Get(KEY, Consistency.LINEARIZABLE));
+    network.deliver(packet -> !reportsValue(packet));
+    Packet<RegisterMessage> whole = network.packets.iterator().next();
+    var answer = (RegisterMessage.Reported) whole.message();
+    network.packets.clear();
+    network.deliver(
+        new Packet<RegisterMessage>(
+            whole.from(),
+            whole.to(),
+            whole.epoch(),
+            new RegisterMessage.Reported(answer.roundId(), answer.accepted(), Optional.empty())));
+    network.run(100);
+
+    assertEquals(LARGE.bytes().length, network.outcomes.get(read).foundBytes());
+  }
+
+  private static boolean reportsValue(Packet<RegisterMessage> packet) {
+    return packet.message() instanceof RegisterMessage.Reported answer
+        && answer.record().isPresent();
   }
 
   @Test

@@ -12,7 +12,8 @@ record RegisterWords(Names names) {
 
   String of(RegisterMessage message) {
     return switch (message) {
-      case RegisterMessage.Read m -> "Read " + location(m.location());
+      case RegisterMessage.Read m ->
+          (m.isForBallot() ? "Read the ballot of " : "Read ") + location(m.location());
       case RegisterMessage.Prepare m ->
           "Prepare " + names.ballot(m.ballot()) + " for " + location(m.location());
       case RegisterMessage.Accept m ->

@@ -31,7 +31,7 @@ final class AllVotersWait extends RoundTrip {
 
   @Override
   protected Ask question(RoundId roundId, KeyLocation location) {
-    return new Read(roundId, location, OperationKind.REPAIR);
+    return new Read(roundId, location, OperationKind.REPAIR, false);
   }
 
   /// Whatever is accepted above a chosen ballot builds on it.

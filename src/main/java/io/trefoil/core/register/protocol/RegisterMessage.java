@@ -31,7 +31,10 @@ public sealed interface RegisterMessage {
   }
 
   /// Asks what the replica has accepted.
-  record Read(RoundId roundId, KeyLocation location, OperationKind kind) implements Ask {}
+  ///
+  /// @param isForBallot whether the ballot is enough, because another voter sends the record
+  record Read(RoundId roundId, KeyLocation location, OperationKind kind, boolean isForBallot)
+      implements Ask {}
 
   /// Asks for the promise to accept nothing below this ballot, and for what was accepted so far.
   ///
@@ -119,7 +122,7 @@ public sealed interface RegisterMessage {
 
   /// Answers [Read].
   ///
-  /// @param record what was accepted; always empty for a repair, which only compares ballots
+  /// @param record what was accepted; always empty for a repair, or if the ballot was enough
   record Reported(RoundId roundId, Ballot accepted, Optional<Record> record) implements Answer {}
 
   /// Answers [Prepare].

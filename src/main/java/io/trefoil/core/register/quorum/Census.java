@@ -27,7 +27,7 @@ public final class Census extends RoundTrip {
 
   @Override
   protected Ask question(RoundId roundId, KeyLocation location) {
-    return new Read(roundId, location, kind);
+    return new Read(roundId, location, kind, false);
   }
 
   @Override

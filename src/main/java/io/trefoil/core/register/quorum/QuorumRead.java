@@ -1,5 +1,6 @@
 package io.trefoil.core.register.quorum;
 
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
@@ -14,8 +15,8 @@ import java.util.Optional;
 /// A linearizable read that writes nothing. If a quorum reports the same accepted ballot, its
 /// record is chosen, and nothing later was acknowledged before the read began.
 ///
-/// Only the nearest quorum is asked at first. The other voters are asked if these differ, refuse or
-/// are late (decision 0047).
+/// Only the nearest quorum is asked at first, and only its first voter for the record. The other
+/// voters are asked if these differ, refuse or are late (decision 0047).
 public abstract class QuorumRead extends RoundTrip {
 
   private final OperationKind kind;
@@ -36,7 +37,12 @@ public abstract class QuorumRead extends RoundTrip {
 
   @Override
   protected final Ask question(RoundId roundId, KeyLocation location) {
-    return new Read(roundId, location, kind);
+    return new Read(roundId, location, kind, false);
+  }
+
+  @Override
+  protected final Ask shortQuestion(Ask question) {
+    return new Read(question.roundId(), question.location(), kind, true);
   }
 
   @Override
@@ -49,9 +55,12 @@ public abstract class QuorumRead extends RoundTrip {
     if (!tally.isQuorum()) {
       return;
     }
-    boolean isChosen = tally.isChosen(tally.highestAccepted());
     long wallMillis = trips.wallMillis(turn.now());
     Optional<Record> newest = tally.newestRecord();
+    Ballot highest = tally.highestAccepted();
+    // A ballot without its record does not say that the key is absent (!).
+    boolean isChosen =
+        tally.isChosen(highest) && (newest.isPresent() || highest.equals(Ballot.ZERO));
     if (isChosen && newest.filter(record -> record.isExpiredAt(wallMillis)).isEmpty()) {
       close(turn);
       found(newest.filter(record -> record.visibleAt(wallMillis)), turn);

@@ -52,6 +52,11 @@ public abstract class RoundTrip {
   /// What is asked.
   protected abstract Ask question(RoundId roundId, KeyLocation location);
 
+  /// What all but the first voter are asked, as long as others are left out.
+  protected Ask shortQuestion(Ask question) {
+    return question;
+  }
+
   /// Looks at the answers so far, and closes the round trip if they are enough.
   ///
   /// @param late whether it has lasted long enough to go on without the missing answers
@@ -182,7 +187,11 @@ public abstract class RoundTrip {
         turn.announce(
             new Event.VoterAsked(topic.client.getAsLong(), id.round(), voter, Event.Question.READ));
       }
-      turn.send(trips.peer(voter), question);
+      boolean isShort =
+          repeats == 0
+              && voters.size() < tally.voters().all().size()
+              && !voter.equals(voters.getFirst());
+      turn.send(trips.peer(voter), isShort ? shortQuestion(question) : question);
     }
   }
 

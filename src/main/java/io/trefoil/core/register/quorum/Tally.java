@@ -164,7 +164,9 @@ public final class Tally {
   public Optional<Record> newestRecord() {
     Ballot highest = highestAccepted();
     for (Answer answer : granted.values()) {
-      if (answer instanceof Reported reported && reported.accepted().equals(highest)) {
+      if (answer instanceof Reported reported
+          && reported.accepted().equals(highest)
+          && reported.record().isPresent()) {
         return reported.record();
       }
     }

@@ -344,8 +344,9 @@ public final class Replica {
           new Event.ReplicaServed(
               read.kind(), entry.key, entry.partition, seen.isPresent(), seen, nanos));
     }
+    Optional<Record> sent = read.isForBallot() ? Optional.empty() : record;
     largeAnswers.send(
-        from.peer(), new Reported(read.roundId(), register.accepted(), record), record, turn);
+        from.peer(), new Reported(read.roundId(), register.accepted(), sent), sent, turn);
   }
 
   private void promise(Entry entry, Caller from, Prepare prepare, RegisterTurn turn) {
