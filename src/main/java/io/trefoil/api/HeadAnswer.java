@@ -22,7 +22,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   private final HttpServerResponse response;
 
-  private HeadAnswer(HttpServerResponse response) {
+  HeadAnswer(HttpServerResponse response) {
     super(response);
     this.response = response;
   }
@@ -56,7 +56,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void write(Buffer part, Handler<AsyncResult<Void>> written) {
-    written.handle(Future.succeededFuture());
+    tell(written, Future.succeededFuture());
   }
 
   @Override
@@ -66,7 +66,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void write(String part, Handler<AsyncResult<Void>> written) {
-    written.handle(Future.succeededFuture());
+    tell(written, Future.succeededFuture());
   }
 
   @Override
@@ -76,7 +76,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void write(String part, String encoding, Handler<AsyncResult<Void>> written) {
-    written.handle(Future.succeededFuture());
+    tell(written, Future.succeededFuture());
   }
 
   @Override
@@ -92,7 +92,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void end(Buffer body, Handler<AsyncResult<Void>> ended) {
-    end(body).onComplete(ended);
+    tell(ended, end(body));
   }
 
   @Override
@@ -102,7 +102,7 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void end(String body, Handler<AsyncResult<Void>> ended) {
-    end(body).onComplete(ended);
+    tell(ended, end(body));
   }
 
   @Override
@@ -112,6 +112,13 @@ final class HeadAnswer extends AbstractResponseWrapper {
 
   @Override
   public void end(String body, String encoding, Handler<AsyncResult<Void>> ended) {
-    end(body, encoding).onComplete(ended);
+    tell(ended, end(body, encoding));
+  }
+
+  /// Vert.x allows null for the handler.
+  private static void tell(Handler<AsyncResult<Void>> handler, Future<Void> result) {
+    if (handler != null) {
+      result.onComplete(handler);
+    }
   }
 }

@@ -44,12 +44,11 @@ class ByNameTest {
           "api.cluster.ClusterResource.bodyOf -> ObjectMapper.writeValueAsBytes",
           // Bytes.
           "api.http.SharedBody.response -> Response.ok",
-          "api.http.ProblemAnswers.response -> ResponseBuilder.entity",
+          "api.http.ProblemAnswers.of -> ResponseBuilder.entity",
           "api.kv.BatchResource.response -> Response.ok",
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.
-          "cli.console.Console.json -> ObjectWriter.writeValueAsString",
           "cli.backup.file.BackupFolder.json -> ObjectWriter.writeValueAsBytes",
           "cli.backup.file.Manifest.read -> ObjectMapper.writeValueAsBytes",
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",

@@ -59,8 +59,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   /// The version of the protocol that this code speaks.
   public static final int WIRE_VERSION = 5;
 
-  private static final int RANDOM_BITS = 20;
-
   private final NodeSettings settings;
   private final RecoveredState recoveredState;
   private final long cluster;
@@ -135,18 +133,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.listings = new ListingMachine(directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
-            ownRun(recoveredState.run(), chance),
+            chance.ownRun(),
             directory,
             clock,
             stabilizer::neverComplete,
             registers::rewrite,
             registers::get,
             rules);
-  }
-
-  /// The number of a run, with a random part.
-  private static long ownRun(long run, NodeRandom chance) {
-    return (run << RANDOM_BITS) + chance.of("watch").nextInt(1 << RANDOM_BITS);
   }
 
   /// The hash of the cluster's name that every packet carries.

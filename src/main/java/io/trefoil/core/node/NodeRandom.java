@@ -13,9 +13,16 @@ import java.util.random.RandomGenerator;
 /// @param run the node's run
 record NodeRandom(long seed, NodeId id, long run) {
 
+  private static final int RANDOM_BITS = 20;
+
   /// The stream for one purpose.
   RandomGenerator of(String purpose) {
     long mixed = (seed * 31 + id.bits()) * 31 + run;
     return new SplittableRandom(mixed * 31 + Token.hash(purpose.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /// The number of the run, with a random part.
+  long ownRun() {
+    return (run << RANDOM_BITS) + of("watch").nextInt(1 << RANDOM_BITS);
   }
 }

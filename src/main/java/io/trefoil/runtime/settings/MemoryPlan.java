@@ -37,10 +37,15 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
 
   /// The plan of a process that has yet to get its heap.
   ///
-  /// @throws InvalidSettingException if the size is malformed, too small, or beyond the container's
+  /// @throws InvalidSettingException if the size is malformed, too small, or more than there is
   public static MemoryPlan wanted(Config config) {
     long total =
         size(config.getOptionalValue(KEY, String.class), limitIn(Path.of("/sys/fs/cgroup")));
+    long machine = machineBytes();
+    if (total > machine && config.getOptionalValue(KEY, String.class).isPresent()) {
+      throw new InvalidSettingException(
+          KEY, "is %d MiB; the machine has only %d".formatted(total / MIB, machine / MIB));
+    }
     String engine = config.getOptionalValue("trefoil.storage.engine", String.class).orElse("");
     return of(
         total,
@@ -112,6 +117,18 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
       }
     }
     return OptionalLong.empty();
+  }
+
+  /// Without Linux's file, any size passes.
+  private static long machineBytes() {
+    try {
+      Matcher total =
+          Pattern.compile("MemTotal: +(\\d+) kB")
+              .matcher(Files.readString(Path.of("/proc/meminfo")));
+      return total.find() ? Long.parseLong(total.group(1)) << 10 : Long.MAX_VALUE;
+    } catch (IOException _) {
+      return Long.MAX_VALUE;
+    }
   }
 
   /// The sum of the parts.

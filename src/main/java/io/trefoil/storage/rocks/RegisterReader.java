@@ -202,7 +202,7 @@ final class RegisterReader implements IndexScan.Source {
     return failure instanceof IllegalArgumentException || code(failure) == Status.Code.Corruption;
   }
 
-  private static Status.Code code(Exception failure) {
+  static Status.Code code(Exception failure) {
     return failure instanceof RocksDBException cause && cause.getStatus() != null
         ? cause.getStatus().getCode()
         : Status.Code.Undefined;

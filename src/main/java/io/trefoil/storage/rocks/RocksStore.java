@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /// Keeps a node's state in RocksDB, one write batch and one sync per commit.
@@ -100,8 +101,15 @@ public final class RocksStore implements Store {
       directory.close();
       throw failure instanceof UnusableDirectoryException unusable
           ? unusable
-          : new UnusableDirectoryException(path, "cannot be opened", failure);
+          : new UnusableDirectoryException(path, "cannot be opened" + adviceFor(failure), failure);
     }
+  }
+
+  private static String adviceFor(Exception failure) {
+    return RegisterReader.code(failure) == Status.Code.Corruption
+        ? ". If the other nodes are healthy, move it away: this node then starts as a new one."
+            + " It is damaged"
+        : "";
   }
 
   /// Builds the index if it was found damaged.

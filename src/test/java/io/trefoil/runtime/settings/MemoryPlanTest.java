@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,17 @@ class MemoryPlanTest {
   void aSizeThatCannotWorkIsRefused(String given, Long limit, String sentence) {
     var refused = assertThrows(InvalidSettingException.class, () -> size(given, limit));
     assertEquals(sentence, refused.getMessage());
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void soIsMoreThanThereIs() {
+    var refused =
+        assertThrows(
+            InvalidSettingException.class,
+            () -> SettingsReaderTest.read("127.0.0.1", Map.of(MemoryPlan.KEY, "9999999G")));
+
+    assertTrue(refused.getMessage().contains(" has only "), refused.getMessage());
   }
 
   @Test

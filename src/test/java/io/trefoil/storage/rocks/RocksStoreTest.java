@@ -155,6 +155,7 @@ class RocksStoreTest extends StoreContract {
     UnusableDirectoryException refusal =
         assertThrows(UnusableDirectoryException.class, () -> open(copy));
     assertTrue(refusal.getMessage().contains("cannot be opened"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("move it away"), refusal.getMessage());
     assertTrue(refusal.getMessage().contains("checksum mismatch"), refusal.getMessage());
   }
 
