@@ -24,9 +24,6 @@ public interface LocalCopies extends CopyDamage {
 
     /// All registers of a partition are erased.
     void erased(int partition);
-
-    /// Whether it knows that a key has no register once all writes so far are durable.
-    boolean isAbsent(int partition, Key key);
   }
 
   /// Adds a listener for the writes from now on.

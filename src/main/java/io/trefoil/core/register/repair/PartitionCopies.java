@@ -145,8 +145,6 @@ public final class PartitionCopies {
         PartitionCopy raised = copies.raise(partition, floor);
         store.write(new RegisterWrite.Copied(List.of(raised), List.of()), _ -> finish(merge), turn);
       }
-      // First for all keys: after a write, its bucket is no longer known to be empty.
-      entries.forEach(stored -> store.loadIfAbsent(partition, stored.key()));
       entries.forEach(stored -> merge(stored, merge, turn));
     }
     finish(merge);

@@ -118,17 +118,6 @@ public final class RegisterStore {
     under.waiting().add(continuation);
   }
 
-  /// Saves the reading of a register, if it is known that there is none.
-  public void loadIfAbsent(int partition, Key key) {
-    for (WriteListener listener : listeners) {
-      if (listener.isAbsent(partition, key)
-          && find(key).isEmpty()
-          && !loadingByKey.containsKey(key)) {
-        cache.load(partition, key, Register.EMPTY);
-      }
-    }
-  }
-
   /// The disk has read a register. If its copy was erased meanwhile, it is read again.
   public void fetched(long ticket, Register register, RegisterTurn turn) {
     Loading load = loaded(ticket);

@@ -131,12 +131,6 @@ public final class KeptSums implements LocalCopies.WriteListener {
     copy.loose = 0;
   }
 
-  @Override
-  public boolean isAbsent(int partition, Key key) {
-    long[] sums = of(partition).sums;
-    return sums != UNKNOWN && sums[BucketSums.bucket(key)] == 0;
-  }
-
   private Copy of(int partition) {
     return copies.of(partition);
   }

@@ -101,18 +101,6 @@ class KeptSumsTest {
     }
   }
 
-  @Test
-  void aKeyIsAbsentOnlyIfItsBucketIsKnownToBeEmpty() {
-    Key key = new Key("a");
-    assertFalse(kept.isAbsent(0, key));
-    kept.erased(0);
-    kept.enter(0, EPOCH);
-    assertTrue(kept.isAbsent(0, key));
-    kept.writeBegan(
-        0, key, Register.EMPTY, Register.EMPTY.promising(value(EPOCH, 1, 0).accepted()));
-    assertFalse(kept.isAbsent(0, key));
-  }
-
   /// Reads one register at a time. Each part shows one write, and misses another.
   private void finish(CopyDigest digest, Runnable write) {
     ScanPage page;
