@@ -65,7 +65,7 @@ def speed(options):
             seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
             yield from row(cell, lambda cluster: turn(cluster, load, seconds), options.rounds)
         if "restarted" in options.cells:
-            yield from row("restarted", restarted)
+            yield from row("restarted", restarted, options.rounds)
 
 
 def growth(options):
