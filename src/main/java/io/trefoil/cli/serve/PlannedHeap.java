@@ -17,10 +17,14 @@ import java.util.NoSuchElementException;
 /// the process starts anew. One that was given a size, by its user or by this class, goes on.
 final class PlannedHeap {
 
-  /// The C library keeps freed memory in each arena, and would make eight for each processor. Large
-  /// values would leave holes of 50 MiB there, so they get pages of their own.
+  /// The C library keeps freed memory in each arena, and would make eight for each processor. It
+  /// uses the memory of a large value again: new pages for each would cost a third of the speed.
+  /// Only whole batches of them get pages of their own.
   private static final Map<String, String> ENVIRONMENT =
-      Map.of("MALLOC_ARENA_MAX", "2", "MALLOC_MMAP_THRESHOLD_", "524288");
+      Map.of(
+          "MALLOC_ARENA_MAX", "2",
+          "MALLOC_MMAP_THRESHOLD_", Integer.toString(4 << 20),
+          "MALLOC_TRIM_THRESHOLD_", Integer.toString(8 << 20));
 
   /// The serial collector takes the least memory and CPU. Beyond this heap its pauses are too long.
   private static final long SERIAL_HEAP = 512 << 20;
@@ -75,6 +79,10 @@ final class PlannedHeap {
     }
     if (System.getProperty("os.name").equals("Linux") && !has(given, ".*HugePages")) {
       options.addAll(List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off"));
+    }
+    if (System.getProperty("os.name").equals("Linux") && !has(given, ".*TrimNativeHeap.*")) {
+      // Gives back the holes that large values and the compilers leave in the arenas.
+      options.add("-XX:TrimNativeHeapInterval=1000");
     }
     return options;
   }

@@ -21,7 +21,12 @@ class PlannedHeapTest {
   /// Java would refuse a second collector.
   @Test
   void whatTheUserHasChosenStays() {
-    var given = List.of("-XX:+UseZGC", "-XX:-UseTransparentHugePages", "MaxDirectMemorySize=1g");
+    var given =
+        List.of(
+            "-XX:+UseZGC",
+            "-XX:-UseTransparentHugePages",
+            "MaxDirectMemorySize=1g",
+            "-XX:TrimNativeHeapInterval=0");
     assertEquals(List.of("-Xmx201326592", "-Xms201326592"), PlannedHeap.javaOptions(PLAN, given));
     assertTrue(PlannedHeap.hasSize(List.of("-XX:MaxRAMPercentage=40")));
   }
