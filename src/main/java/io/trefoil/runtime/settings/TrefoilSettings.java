@@ -274,7 +274,7 @@ public interface TrefoilSettings {
     /// Share of the time for background work while the node serves clients: copying, comparing,
     /// repairing and removing. A higher share heals sooner, but clients get less meanwhile.
     @Bounds(min = "5", max = "100")
-    @WithDefault("20")
+    @WithDefault("15")
     int sharePercent();
 
     /// Time in which every partition is compared with its other copies once, to find silent damage.

@@ -13,9 +13,9 @@ import java.time.Duration;
 ///   silent corruption is found sooner, all data is read more often
 public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
 
-  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; clients keep 80 % of the time;
+  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; clients keep 85 % of the time;
   /// all data is read and compared once an hour.
-  public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 20, Duration.ofHours(1));
+  public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 15, Duration.ofHours(1));
 
   /// Refuses values with which copying would never progress or never pause.
   public CopyPolicy {
