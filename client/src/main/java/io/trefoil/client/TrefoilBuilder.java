@@ -4,7 +4,6 @@ import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Transport;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +14,7 @@ import javax.net.ssl.SSLContext;
 
 /** The settings of a client. Only the endpoints are needed. */
 public final class TrefoilBuilder {
-  private final List<URI> endpoints = new ArrayList<>();
+  private final List<String> endpoints = new ArrayList<>();
   private final List<String> headers = new ArrayList<>();
   private Optional<String> token = Optional.empty();
   private Optional<Path> tokenFile = Optional.empty();
@@ -28,7 +27,8 @@ public final class TrefoilBuilder {
 
   /**
    * Adds nodes of one cluster: {@code host:port} or URLs, also several with commas between them.
-   * The first is asked first.
+   * The first is asked first. {@code host:port} means https if there is an {@link #sslContext}, or
+   * if a token would go to another machine. To send it in plain text, write {@code http://}.
    *
    * @throws IllegalArgumentException if one is malformed
    */
@@ -38,7 +38,10 @@ public final class TrefoilBuilder {
 
   /** The same for a collection of texts or URIs. */
   public TrefoilBuilder endpoints(Collection<?> addresses) {
-    addresses.forEach(address -> endpoints.addAll(Endpoint.parseAll(address.toString())));
+    for (Object address : addresses) {
+      Endpoint.parseAll(address.toString());
+      endpoints.addAll(List.of(address.toString().split(",")));
+    }
     return this;
   }
 
@@ -100,16 +103,21 @@ public final class TrefoilBuilder {
   /**
    * The client. It connects when it is first used.
    *
-   * @throws IllegalArgumentException without an endpoint, or if a header or the token is wrong
+   * @throws IllegalArgumentException without an endpoint, if a header or the token is wrong, or if
+   *     an endpoint on another machine says http although there are a token and an {@link
+   *     #sslContext}
    */
   public Trefoil build() {
     if (endpoints.isEmpty()) {
       throw new IllegalArgumentException("the list of endpoints is empty");
     }
+    Credentials credentials = new Credentials(headers, token, tokenFile);
     return new Trefoil(
         new Transport(
-            endpoints,
-            new Credentials(headers, token, tokenFile),
+            endpoints.stream()
+                .map(text -> Endpoint.parse(text, tls.isPresent(), credentials.areSecret()))
+                .toList(),
+            credentials,
             tls,
             new RetryPolicy(timeout, patience, isBulk)));
   }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// in the file `~/.config/trefoil/config`. Each of its lines is `CONTEXT.OPTION = VALUE`, and one
 /// line can be `context = CONTEXT`, which chooses the context to use. A `#` after a space begins a
 /// comment.
-final class ClientProfile {
+public final class ClientProfile {
 
   /// The options that a context can have. All except the first name a file.
   private static final Set<String> OPTIONS =
@@ -50,7 +50,7 @@ final class ClientProfile {
   ClientProfile(Map<String, String> environment, Optional<String> chosen, List<URI> nodes) {
     this.environment = environment;
     this.isChosen = chosen.isPresent();
-    this.file = folder(environment).resolve("trefoil").resolve("config");
+    this.file = location(environment);
     if (chosen.filter(String::isEmpty).isPresent()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--context is empty; it must name a context");
@@ -74,10 +74,27 @@ final class ClientProfile {
     try {
       List<URI> named =
           nodes.isEmpty() ? variable("endpoint").map(Endpoint::parseAll).orElse(nodes) : nodes;
-      return own == null || named.isEmpty() || Endpoint.parseAll(own).containsAll(named);
+      return own == null || placesOf(Endpoint.parseAll(own)).containsAll(placesOf(named));
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
+  }
+
+  /// Without their schemes, which a user may leave out.
+  private static List<String> placesOf(List<URI> endpoints) {
+    return endpoints.stream().map(URI::getRawSchemeSpecificPart).toList();
+  }
+
+  /// Where the file with the contexts is, whether it exists or not.
+  public static Path location(Map<String, String> environment) {
+    return folder(environment).resolve("trefoil").resolve("config");
+  }
+
+  /// Whether that file has a context of a name.
+  ///
+  /// @throws CommandFailedException if the file is wrong
+  public static boolean has(Map<String, String> environment, String name) {
+    return new ClientProfile(environment, Optional.empty(), List.of()).contexts().contains(name);
   }
 
   private static Path folder(Map<String, String> environment) {

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
@@ -29,6 +28,7 @@ import picocli.CommandLine.Option;
 public final class EndpointOptions {
 
   private static final String DEFAULT = "http://localhost:8080";
+  private static final String DEFAULT_WITH_TLS = "https://localhost:8443";
 
   /// The time between a node's deadline and the timeout, for connecting and for the answer. It is
   /// the difference of their defaults.
@@ -41,8 +41,9 @@ public final class EndpointOptions {
       description =
           "The address of a node, or several with commas between them. The next node is asked if"
               + " one fails or is frozen. Default: TREFOIL_ENDPOINT, else"
-              + " all nodes of a running 'trefoil local', else http://localhost:8080.")
-  private List<URI> given;
+              + " all nodes of a running 'trefoil local', else http://localhost:8080. Without"
+              + " http:// it is https with --ca, --cert, or a token for another machine.")
+  private List<String> given;
 
   @Option(
       names = "--timeout",
@@ -128,22 +129,29 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if there is none, or if a default is wrong
   public List<URI> endpoints() {
-    List<URI> endpoints = given == null ? defaultEndpoints() : given;
-    if (endpoints.isEmpty()) {
+    List<String> texts =
+        given == null
+            ? List.of(profile().endpoint().orElseGet(this::onThisMachine).split(","))
+            : given;
+    if (texts.isEmpty()) {
       throw new CommandFailedException(ExitCode.USAGE, "the list of endpoints is empty");
     }
-    return endpoints;
-  }
-
-  private List<URI> defaultEndpoints() {
+    boolean hasToken =
+        file(tokenFile, "token-file").isPresent()
+            || checked(() -> new Credentials(ofHeaderFile(), Optional.empty(), Optional.empty()))
+                .areSecret();
     return checked(
-        () -> Endpoint.parseAll(profile().endpoint().orElseGet(EndpointOptions::onThisMachine)));
+        () -> texts.stream().map(text -> Endpoint.parse(text, hasTls(), hasToken)).toList());
   }
 
-  private static String onThisMachine() {
+  private boolean hasTls() {
+    return file(authorities, "ca").isPresent() || file(certificate, "cert").isPresent();
+  }
+
+  private String onThisMachine() {
     return ClusterFile.read(ClusterFile.defaultLink(System.getenv()))
         .map(ClusterFile::endpoints)
-        .orElse(DEFAULT);
+        .orElse(hasTls() ? DEFAULT_WITH_TLS : DEFAULT);
   }
 
   private Optional<Path> file(Path option, String name) {
@@ -153,7 +161,8 @@ public final class EndpointOptions {
   private ClientProfile profile() {
     if (profile == null) {
 
-      List<URI> nodes = Objects.requireNonNullElse(given, List.of());
+      List<URI> nodes =
+          given == null ? List.of() : checked(() -> given.stream().map(Endpoint::parse).toList());
       profile = new ClientProfile(System.getenv(), Optional.ofNullable(context), nodes);
     }
     return profile;

@@ -38,7 +38,9 @@ public final class Failures {
     if (problem.name().equals("unauthenticated")) {
       return " A command takes its token from --token-file or TREFOIL_TOKEN_FILE.";
     }
-    return problem.sentence().contains("no TLS connection") ? "; --ca or --cert can help" : "";
+    return problem.sentence().contains("no TLS connection")
+        ? "; --ca or --cert can help. For a node without TLS, begin its address with http://"
+        : "";
   }
 
   /// What a command that watches says when no node serves it.

@@ -84,6 +84,11 @@ public final class Credentials {
         : ": " + error.getMessage();
   }
 
+  /** Whether requests carry a token, or other credentials. */
+  public boolean areSecret() {
+    return token.isPresent() || has("Authorization") || has("Proxy-Authorization");
+  }
+
   boolean has(String header) {
     return headers.stream().anyMatch(header::equalsIgnoreCase);
   }

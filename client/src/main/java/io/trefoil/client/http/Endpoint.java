@@ -26,6 +26,9 @@ public final class Endpoint {
   /** The end of an address that has the path of requests too. */
   private static final Pattern API = Pattern.compile("/v1(/kv)?/*$");
 
+  private static final Pattern THIS_MACHINE =
+      Pattern.compile("(?i)(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d+)?");
+
   private Endpoint() {}
 
   /**
@@ -35,6 +38,28 @@ public final class Endpoint {
    */
   public static List<URI> parseAll(String text) {
     return Stream.of(text.split(",")).map(Endpoint::parse).toList();
+  }
+
+  /**
+   * Reads the address of a node so that no token goes out in plain text by a slip. Without a scheme
+   * it means https if TLS is set up, or if a token would leave this machine.
+   *
+   * @param hasTls whether the client was told what to trust, or has a certificate
+   * @param hasToken whether requests carry a token or other credentials
+   * @throws IllegalArgumentException if it is malformed, or says http although TLS is set up and a
+   *     token would leave this machine
+   */
+  public static URI parse(String text, boolean hasTls, boolean hasToken) {
+    URI plain = parse(text);
+    boolean isExposed = hasToken && !THIS_MACHINE.matcher(plain.getRawAuthority()).matches();
+    if (!text.contains("://")) {
+      return hasTls || isExposed ? parse("https://" + text.strip()) : plain;
+    }
+    if (hasTls && isExposed && plain.getScheme().equals("http")) {
+      throw new IllegalArgumentException(
+          "'" + plain + "' would get the token in plain text, although TLS is set up; write https");
+    }
+    return plain;
   }
 
   /**

@@ -50,6 +50,25 @@ class EndpointTest {
     assertEquals(uri, request.uri().toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "a:8080,                 false, false, http://a:8080",
+    "a:8443,                 false, true,  https://a:8443",
+    "127.0.0.1.example:8443, false, true,  https://127.0.0.1.example:8443",
+    "127.0.0.1:8080,         false, true,  http://127.0.0.1:8080",
+    "127.0.0.1:8443,         true,  false, https://127.0.0.1:8443",
+    "http://a:8080,          false, true,  http://a:8080",
+    "http://localhost:8080,  true,  true,  http://localhost:8080"
+  })
+  void aTokenLeavesInPlainTextOnlyOnRequest(String typed, boolean tls, boolean token, String uri) {
+    assertEquals(uri, Endpoint.parse(typed, tls, token).toString());
+  }
+
+  @Test
+  void plainTextContradictsTheSettingsForTls() {
+    assertThrows(IllegalArgumentException.class, () -> Endpoint.parse("http://a", true, true));
+  }
+
   @Test
   void aNameWithAnUnderscoreHasNoCertificate() {
     var e = assertThrows(IllegalArgumentException.class, () -> Endpoint.parse("https://my_node"));
