@@ -17,6 +17,7 @@ import io.trefoil.transport.stream.OutgoingStream;
 import io.trefoil.transport.stream.SendBudgets;
 import io.trefoil.transport.stream.StreamHello;
 import io.trefoil.wire.packet.DecodedPacket;
+import io.trefoil.wire.packet.PacketCodec;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -190,8 +191,13 @@ public final class Transport {
 
   private void received(DatagramPacket datagram) {
     switch (packetReceiver.decode(SocketKind.DATAGRAM, datagram.data().getBytes())) {
-      case DecodedPacket.Rejected(String reason) ->
-          packetReceiver.reject(reason, datagram.sender().hostAddress());
+      case DecodedPacket.Rejected(String reason) -> {
+        packetReceiver.reject(reason, datagram.sender().hostAddress());
+        if (reason.equals(PacketCodec.OTHER_VERSION) && datagram.sender().port() > 0) {
+          PacketCodec.refusalOf(datagram.data().length())
+              .ifPresent(refusal -> datagramSender.send(sourceOf(datagram), refusal));
+        }
+      }
       case DecodedPacket.Packet packet ->
           packetReceiver.deliver(new Peer(packet.header().from(), sourceOf(datagram)), packet);
     }

@@ -60,6 +60,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -293,6 +294,24 @@ class TransportTest {
 
     a.send(b.peer(), List.of(nack(1)));
     eventually(() -> b.messages().equals(List.of(nack(1))));
+  }
+
+  @Test
+  void aNodeOfAnotherVersionLearnsThatItIsRefused() {
+    DatagramSocket socket = join(vertx.createDatagramSocket().listen(0, "127.0.0.1"));
+    List<Buffer> answers = new CopyOnWriteArrayList<>();
+    socket.handler(answer -> answers.add(answer.data()));
+    Address to = b.transport.address();
+    byte[] packet = PacketCodec.encode(a.envelope(b.id, nack(1)));
+    packet[2]++;
+
+    join(socket.send(Buffer.buffer(packet).slice(0, 4), to.port(), to.host()));
+    join(socket.send(Buffer.buffer(packet), to.port(), to.host()));
+    eventually(() -> b.rejectedCount("version") == 2 && !answers.isEmpty());
+    join(socket.close());
+
+    assertEquals(List.of(Buffer.buffer(new byte[] {'T', 'F', PacketCodec.VERSION, 0})), answers);
+    assertEquals(List.of(), b.received);
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Node;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WireLimits;
@@ -27,7 +28,7 @@ import java.util.Optional;
 public final class PacketCodec {
 
   /// The protocol version that is written and read.
-  public static final int VERSION = 5;
+  public static final int VERSION = Node.WIRE_VERSION;
 
   /// The reason for which a packet of another version is rejected.
   public static final String OTHER_VERSION = "version";
@@ -46,6 +47,14 @@ public final class PacketCodec {
   private static final byte MAGIC_2 = 'F';
 
   private PacketCodec() {}
+
+  /// The answer to a datagram of another version: only the beginning of a packet, so that its
+  /// sender learns of the difference, too. Empty if the datagram is such an answer itself.
+  public static Optional<byte[]> refusalOf(int datagramBytes) {
+    return datagramBytes > FRAME_BYTES
+        ? Optional.of(new byte[] {MAGIC_1, MAGIC_2, VERSION, SealHeader.NOT_SEALED})
+        : Optional.empty();
+  }
 
   /// Encodes a packet with one message.
   public static byte[] encode(Envelope envelope) {

@@ -1,0 +1,115 @@
+package io.trefoil.release;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.core.node.Envelope;
+import io.trefoil.wire.RandomMessages;
+import io.trefoil.wire.packet.ClusterKeys;
+import io.trefoil.wire.packet.DecodedPacket;
+import io.trefoil.wire.packet.EncodedMessage;
+import io.trefoil.wire.packet.PacketCodec;
+import io.trefoil.wire.packet.PacketHeader;
+import io.trefoil.wire.packet.PacketOpener;
+import io.trefoil.wire.packet.PacketSealer;
+import io.trefoil.wire.packet.SealCipher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Builds with the same protocol version understand each other, and others refuse each other.
+class EarlierPacketsTest {
+
+  private static final long CLUSTER = 0x5eedL;
+  private static final ClusterKeys KEYS = ClusterKeys.parse(List.of("ab".repeat(32), "none"));
+
+  /// Each kind of message comes several times.
+  private static final int PACKETS = 300;
+
+  private static final int LARGEST = 3_000;
+
+  @BeforeAll
+  static void writeThoseOfThisBuild() throws IOException {
+    Optional<Path> file = Fixtures.wanted("packets.txt");
+    if (file.isEmpty()) {
+      return;
+    }
+    var messages = new RandomMessages(1);
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < PACKETS; i++) {
+      Envelope envelope = messages.nextEnvelope(CLUSTER);
+      byte[] plain = PacketCodec.encode(envelope);
+      SealCipher cipher = SealCipher.values()[i % SealCipher.values().length];
+      var sealer = new PacketSealer(cipher, () -> KEYS, envelope.from(), envelope.run(), i);
+      byte[] sealed =
+          PacketCodec.encode(
+              sealer, PacketHeader.of(envelope), List.of(EncodedMessage.of(envelope.message())));
+      if (plain.length < LARGEST) {
+        lines.add(
+            Base64.getEncoder().encodeToString(plain)
+                + " "
+                + Base64.getEncoder().encodeToString(sealed));
+      }
+    }
+    Files.write(file.get(), lines);
+    Files.writeString(file.get().resolveSibling("schema.txt"), schema());
+  }
+
+  /// Each line has a packet, and the same sealed.
+  @ParameterizedTest
+  @MethodSource("io.trefoil.release.Fixtures#all")
+  void everyPacketIsReadWithoutLossOrRefusedForItsVersion(Path release) throws IOException {
+    for (String line : Files.readAllLines(release.resolve("packets.txt"))) {
+      List<byte[]> forms = Stream.of(line.split(" ")).map(Base64.getDecoder()::decode).toList();
+      for (byte[] bytes : forms) {
+        DecodedPacket read =
+            PacketCodec.decode(bytes.clone(), CLUSTER, new PacketOpener(() -> KEYS));
+        if (bytes[2] == PacketCodec.VERSION) {
+          Envelope envelope =
+              assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
+          assertArrayEquals(forms.getFirst(), PacketCodec.encode(envelope));
+        } else {
+          assertEquals(new DecodedPacket.Rejected(PacketCodec.OTHER_VERSION), read);
+        }
+      }
+    }
+  }
+
+  /// An earlier node skips what it does not know. It would admit a later one that cannot work with
+  /// it.
+  @Test
+  void noFormatChangesWithoutADecision() throws IOException {
+    List<String> known = new ArrayList<>();
+    for (Path release : Fixtures.all()) {
+      known.add(Files.readString(release.resolve("schema.txt")));
+    }
+    assertTrue(
+        known.contains(schema()),
+        "A format has changed. Follow 'Changing a format' in CONTRIBUTING.md.");
+  }
+
+  /// The protocol's version, and all protobuf sources without their comments.
+  private static String schema() throws IOException {
+    var text = new StringBuilder("protocol " + PacketCodec.VERSION + "\n");
+    try (Stream<Path> files = Files.list(Path.of("src/main/proto"))) {
+      for (Path file : files.sorted().toList()) {
+        Files.readAllLines(file).stream()
+            .map(line -> line.replaceFirst("//.*", "").strip())
+            .filter(line -> !line.isEmpty() && !line.matches("(import|option|syntax) .*"))
+            .forEach(line -> text.append(line).append('\n'));
+      }
+    }
+    return text.toString();
+  }
+}
