@@ -44,6 +44,9 @@
     <archunit.version>1.5.0</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
 
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>
+    <assembly-plugin.version>3.8.0</assembly-plugin.version>
+    <os-plugin.version>1.7.1</os-plugin.version>
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
@@ -78,6 +81,8 @@
     <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>
+    <!-- What a release has as its program. -->
+    <trefoil.program>java</trefoil.program>
     <skipTests>false</skipTests>
     <trefoil.skip-projects>${skipTests}</trefoil.skip-projects>
   </properties>
@@ -235,6 +240,11 @@
       <artifactId>lua51-platform</artifactId>
       <version>${luajava.version}</version>
       <classifier>natives-desktop</classifier>
+    </dependency>
+    <!-- Encodes the certificates of `trefoil init`. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <!-- MurmurHash3 for the ring, SHA-256 elsewhere. -->
     <dependency>
@@ -827,6 +837,134 @@
         <trefoil.only-plain>true</trefoil.only-plain>
       </properties>
     </profile>
+    <!-- ./mvnw package -Prelease: the archive, and beside it chart, client and test kit (decision 0080). -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <trefoil.stage>${project.build.directory}/release/trefoil-${project.version}</trefoil.stage>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>kr.motd.maven</groupId>
+            <artifactId>os-maven-plugin</artifactId>
+            <version>${os-plugin.version}</version>
+            <executions>
+              <execution>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>detect</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Client and test kit become jars in a repository under target. -->
+          <plugin>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release-projects</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skipInvocation>${trefoil.without-jars}</skipInvocation>
+                  <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+                  <properties>
+                    <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
+                    <maven.test.skip>true</maven.test.skip>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stage-release</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>bash</executable>
+                  <arguments>
+                    <argument>src/main/release/stage.sh</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${trefoil.program}</argument>
+                    <argument>${java.home}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>${assembly-plugin.version}</version>
+            <configuration>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <overrideUid>0</overrideUid>
+              <overrideGid>0</overrideGid>
+              <overrideUserName>root</overrideUserName>
+              <overrideGroupName>root</overrideGroupName>
+            </configuration>
+            <executions>
+              <execution>
+                <id>archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>trefoil-${project.version}-${os.detected.classifier}</finalName>
+                  <descriptors>src/main/release/archive.xml</descriptors>
+                </configuration>
+              </execution>
+              <execution>
+                <id>chart</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>trefoil-chart-${project.version}</finalName>
+                  <descriptors>src/main/release/chart.xml</descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The jars go beside the archive. Each file gets one with its checksum, as `sha256sum -c` reads it. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>${antrun-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>checksums</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <copy todir="${project.build.directory}" flatten="true" failonerror="false" quiet="true">
+                      <fileset dir="${project.build.directory}/repository/io/trefoil" includes="*/${project.version}/*.jar,*/${project.version}/*.pom"/>
+                    </copy>
+                    <checksum algorithm="SHA-256" fileext=".sha256" format="MD5SUM" forceoverwrite="true">
+                      <fileset dir="${project.build.directory}" includes="*.tar.gz,*.tgz,trefoil-client-*,trefoil-testkit-*" excludes="*.sha256"/>
+                    </checksum>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- ./mvnw -Pmutations test-compile pitest:mutationCoverage -Dmutate='io.trefoil.core.register.replica.*' -->
     <profile>
       <id>mutations</id>
@@ -870,6 +1008,7 @@
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <trefoil.packaged-flags/>
+        <trefoil.program>native</trefoil.program>
         <trefoil.executable>${project.build.directory}/${project.build.finalName}-runner</trefoil.executable>
         <trefoil.without-jars>true</trefoil.without-jars>
         <trefoil.skip-projects>true</trefoil.skip-projects>

@@ -116,13 +116,8 @@ public class AccessPolicy {
     Need need = ApiEndpoint.of(target).need;
     caller.require(need);
     Callers.set(http, caller);
-    if (need.role() == Role.OPERATOR) {
-      String what = target.path() + (target.query().isEmpty() ? "" : "?" + target.query());
-      if (RequestCheck.READ_METHODS.contains(request.method())) {
-        log.read(caller, what);
-      } else {
-        log.ordered(caller, request.method() + " " + what);
-      }
+    if (need.role() == Role.OPERATOR && RequestCheck.READ_METHODS.contains(request.method())) {
+      log.read(caller, target.path() + (target.query().isEmpty() ? "" : "?" + target.query()));
     }
   }
 }

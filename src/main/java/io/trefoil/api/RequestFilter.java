@@ -37,6 +37,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.WeakHashMap;
 
@@ -69,6 +70,7 @@ public class RequestFilter {
   private final UnreadAnswers unreadAnswers;
   private final Authenticator tokens;
   private final ScrapeLimit scrapes;
+  private final OptionalInt healthPort;
 
   /// Connections on which a malformed request came.
   private final Set<HttpConnection> closing =
@@ -86,6 +88,7 @@ public class RequestFilter {
       ScrapeLimit scrapes,
       TrefoilSettings settings) {
     this.scrapes = scrapes;
+    this.healthPort = settings.healthPort();
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
     this.sites = new AllowedSites(config.cors());
@@ -187,13 +190,18 @@ public class RequestFilter {
       ProblemAnswers.refuse(http.response(), refusal.problem());
       return;
     }
-    if (ApiEndpoint.isMetrics(http.normalizedPath())) {
+    if (!ApiEndpoint.isMetrics(http.normalizedPath())) {
+      http.next();
+    } else if (healthPort.isPresent()
+        && healthPort.getAsInt() != http.request().connection().localAddress().port()) {
+      ProblemAnswers.refuse(
+          http.response(),
+          Problem.of(ProblemKind.NO_SUCH_PATH, "Metrics are served only at trefoil.health-port."));
+    } else {
       scrapes
           .admit(ClientNetwork.of(http.request().remoteAddress()))
           .subscribe()
           .with(_ -> http.next(), http::fail);
-    } else {
-      http.next();
     }
   }
 

@@ -2,7 +2,6 @@ package io.trefoil.api;
 
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.JdkSSLEngineOptions;
 import jakarta.inject.Singleton;
 
 /// The options of the HTTP servers for which Quarkus has no settings.
@@ -14,11 +13,5 @@ public class ServerOptions implements HttpServerOptionsCustomizer {
   @Override
   public void customizeHttpServer(HttpServerOptions options) {
     options.setHttp2ClearTextEnabled(false);
-  }
-
-  /// Without a pool, TLS makes new buffers for each request and each answer.
-  @Override
-  public void customizeHttpsServer(HttpServerOptions options) {
-    options.setSslEngineOptions(new JdkSSLEngineOptions().setPooledHeapBuffers(true));
   }
 }

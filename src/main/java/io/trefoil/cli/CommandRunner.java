@@ -1,5 +1,7 @@
 package io.trefoil.cli;
 
+import io.trefoil.cli.access.InitCommand;
+import io.trefoil.cli.access.TokenCommand;
 import io.trefoil.cli.backup.BackupCommand;
 import io.trefoil.cli.backup.RestoreCommand;
 import io.trefoil.cli.bench.BenchCommand;
@@ -19,7 +21,6 @@ import io.trefoil.cli.console.CompletionCommand;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Subcommand;
-import io.trefoil.cli.console.TokenCommand;
 import io.trefoil.cli.keys.AddCommand;
 import io.trefoil.cli.keys.BatchCommand;
 import io.trefoil.cli.keys.CountCommand;
@@ -40,11 +41,9 @@ import io.trefoil.cli.simulate.LabCommand;
 import io.trefoil.cli.simulate.SeedRange;
 import io.trefoil.cli.simulate.SimulateCommand;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.client.http.Endpoint;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -106,6 +105,7 @@ public final class CommandRunner {
     return List.of(
         new ServeCommand(),
         new LocalCommand(),
+        new InitCommand(),
         new PutCommand(),
         new GetCommand(),
         new DeleteCommand(),
@@ -145,7 +145,6 @@ public final class CommandRunner {
     line.setExpandAtFiles(false)
         .registerConverter(Key.class, converter(Key::new))
         .registerConverter(Version.class, converter(Version::parse))
-        .registerConverter(URI.class, converter(Endpoint::parse))
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8))

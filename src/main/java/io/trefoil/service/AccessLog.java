@@ -1,9 +1,11 @@
 package io.trefoil.service;
 
 import io.micrometer.core.instrument.Counter;
+import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.observe.LogLimit;
+import io.trefoil.runtime.observe.LogQueue;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -11,22 +13,26 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /// Logs who gives orders, and who is refused: the client, its address, and what it asked. Every
-/// order is logged, and so is every attempt of a client with a token to act as an operator. Other
-/// refusals and the reads of operators can be very frequent, so only one line per interval is
-/// logged for them.
+/// order is logged, and so is its outcome. Refusals and the reads of operators can be very
+/// frequent, so only some lines per second are logged for them: a flood would push orders out of
+/// the log.
 @Singleton
 public class AccessLog {
 
   private static final Logger LOG = Logger.getLogger(AccessLog.class);
+  private static final Logger ORDERS = Logger.getLogger(LogQueue.ORDERS);
 
   /// Characters that would begin a new line in the log, or control the terminal that shows it.
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f\\u2028\\u2029]");
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cntrl}\\p{Cf}\\x80-\\x9f\\u2028\\u2029]");
 
-  private static final int MOST_LOGGED = 300;
+  /// An order that names five members fits.
+  private static final int MOST_LOGGED = 1_000;
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -36,16 +42,40 @@ public class AccessLog {
   /// Clients with a token have their own limit, so that a stranger cannot hide their refusals.
   private final LogLimit refusalsOfTokens = new LogLimit(INTERVAL);
 
+  /// Attempts of clients with a token to act as an operator.
+  private final LogLimit refusedOrders = new LogLimit(INTERVAL, 50);
+
   /// A backup reads each partition.
   private final LogLimit reads = new LogLimit(INTERVAL);
 
   private final Counter unauthenticated = Refusals.counter("unauthenticated");
   private final Counter forbidden = Refusals.counter("forbidden");
 
-  /// A client gives an order.
-  public void ordered(Caller caller, String order) {
-    LOG.infof(
-        "%s at %s asks: %s", printable(caller.name()), caller.origin().address(), printable(order));
+  /// Logs an order when it begins, and how it ends.
+  ///
+  /// @param wish the order as it was understood, such as `decommission node-2`
+  /// @param work carries it out; it fails with a [ProblemException] if it is not done
+  public <T> Uni<T> order(Caller caller, String wish, Supplier<Uni<T>> work) {
+    String who = "%s at %s".formatted(printable(caller.described()), caller.origin().address());
+    ORDERS.infof("%s asks: %s", who, printable(wish));
+    return Uni.createFrom()
+        .deferred(work::get)
+        .onTermination()
+        .invoke(
+            (_, failure, isCancelled) ->
+                ORDERS.infof(
+                    "%s has asked: %s. Outcome: %s",
+                    who, printable(wish), printable(outcome(failure, isCancelled))));
+  }
+
+  private static String outcome(Throwable failure, boolean isCancelled) {
+    return switch (failure) {
+      case null -> isCancelled ? "unknown; the client left before the answer" : "done";
+      case ProblemException refusal when refusal.problem().kind().status() < 500 ->
+          "refused. " + refusal.problem().detail();
+      case ProblemException silence -> "unknown. " + silence.problem().detail();
+      default -> "unknown. " + failure;
+    };
   }
 
   /// A client reads what only operators may read.
@@ -56,7 +86,10 @@ public class AccessLog {
             leftOut ->
                 LOG.infof(
                     "%s at %s reads: %s (%d more since the last such line)",
-                    printable(caller.name()), caller.origin().address(), printable(what), leftOut));
+                    printable(caller.described()),
+                    caller.origin().address(),
+                    printable(what),
+                    leftOut));
   }
 
   /// A client could not be identified. Returns what to throw.
@@ -78,7 +111,7 @@ public class AccessLog {
         Problem.of(
             ProblemKind.FORBIDDEN,
             mistakes.isEmpty() ? detail : detail + " " + mistakes.getFirst()),
-        need.role() == Role.OPERATOR ? OptionalLong.of(0) : refusalsOfTokens.next());
+        need.role() == Role.OPERATOR ? refusedOrders.next() : refusalsOfTokens.next());
   }
 
   private static ProblemException refused(

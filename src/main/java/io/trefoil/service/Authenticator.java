@@ -1,5 +1,7 @@
 package io.trefoil.service;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -43,10 +45,12 @@ public final class Authenticator {
   private final boolean hasProvider;
   private final boolean isOpen;
   private final AccessLog log;
+  private final IdentityProvider provider;
   private volatile LiveSetting<TokenTable> table = LiveSetting.of(TokenTable.EMPTY);
 
   @Inject
-  Authenticator(TrefoilSettings settings, AccessLog log) {
+  Authenticator(TrefoilSettings settings, AccessLog log, IdentityProvider provider) {
+    this.provider = provider;
     this.log = log;
     this.isOpen = settings.security().mode() == Mode.OPEN;
     this.hasProvider =
@@ -62,6 +66,12 @@ public final class Authenticator {
       throw new ConfigurationException(wrong.getMessage());
     }
     table.follow(vertx);
+    Gauge.builder("trefoil.tokens.fingerprint", () -> table.get().fingerprint())
+        .description("A number that is equal on nodes that know the same tokens")
+        .register(Metrics.globalRegistry);
+    if (hasProvider) {
+      provider.follow(vertx);
+    }
   }
 
   /// The caller with a token of the file; empty if the token is unknown.
@@ -94,8 +104,13 @@ public final class Authenticator {
   }
 
   private Caller identified(SecurityIdentity identity, Caller.Origin origin) {
+    Optional<String> objection = provider.objectionTo(identity);
+    if (objection.isPresent()) {
+      throw log.unauthenticated(origin, "The token is not valid: " + objection.get() + ".");
+    }
+    BooleanSupplier keyRemains = provider.keyRemains(identity);
     String name = Objects.requireNonNullElse(identity.getPrincipal().getName(), "");
-    var rights = ClientRights.ofRoles(name.isEmpty() ? UNNAMED : name, identity.getRoles());
+    var rights = ClientRights.ofRoles(name.isEmpty() ? UNNAMED : name, provider.rolesOf(identity));
     Long expiry = identity.getAttribute("quarkus.identity.expire-time");
     long now = System.currentTimeMillis();
     long end = expiry != null && expiry * 1_000 > now ? expiry * 1_000 : now + TRUSTED_MILLIS;
@@ -103,7 +118,7 @@ public final class Authenticator {
         Caller.Realm.PROVIDER,
         rights,
         origin,
-        () -> System.currentTimeMillis() < end,
+        () -> System.currentTimeMillis() < end && keyRemains.getAsBoolean(),
         log,
         Optional.ofNullable(expiry).map(Instant::ofEpochSecond));
   }

@@ -62,6 +62,16 @@ public final class Caller {
     return rights.name();
   }
 
+  /// Its name for the log, behind where the name comes from. No name can imitate another text.
+  String described() {
+    String quoted = "'" + name().replace('\'', '?') + "'";
+    return switch (realm) {
+      case ANONYMOUS -> "anyone";
+      case TOKEN_FILE -> "token " + quoted;
+      case PROVIDER -> "provider's user " + quoted;
+    };
+  }
+
   /// Whether its rights come from a token.
   public boolean hasToken() {
     return realm != Realm.ANONYMOUS;

@@ -56,6 +56,8 @@ class ByNameTest {
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
           // Registered by Quarkus (PackagedIT) and in reachability-metadata.json (ConsoleIT).
           "api.http.PackagedFiles.read -> Class.getResourceAsStream",
+          // Registered in reachability-metadata.json (InitIT).
+          "cli.access.ClusterFolder.fill -> Class.getResourceAsStream",
           // The builder runs the feature, which registers the library (RocksMetadataTest).
           "storage.rocks.RocksLibraryFeature.beforeAnalysis -> ClassLoader.getResourceAsStream",
           "storage.rocks.RocksLibrary.packaged -> ClassLoader.getResource");

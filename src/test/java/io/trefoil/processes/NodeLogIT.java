@@ -18,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,5 +105,21 @@ class NodeLogIT {
       node.awaitReady();
     }
     return Files.readAllLines(folder.resolve("out"));
+  }
+
+  @Test
+  void ordersAreLoggedWhenNothingElseIs() throws IOException {
+    try (var node =
+        new SingleNode(folder, "-Dquarkus.log.level=OFF", "-Dquarkus.log.console.enabled=false")) {
+      node.awaitReady();
+      RestAssured.given()
+          .urlEncodingEnabled(false)
+          .post("http://" + node.endpoint() + "/v1/cluster/members/nobody:decommission");
+      Awaitility.await()
+          .until(
+              () ->
+                  Files.readString(folder.resolve("out"))
+                      .contains("decommission nobody. Outcome: refused"));
+    }
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.console.TokenCommand;
 import io.trefoil.processes.cluster.RunningCluster;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
@@ -39,8 +38,8 @@ class RotationIT {
   void keysAndTokensAreReplacedWithoutALostRequest() throws IOException {
     tokens = folder.resolve("tokens");
     clientToken = folder.resolve("token");
-    String old = TokenCommand.newSecret();
-    String next = TokenCommand.newSecret();
+    String old = TokenTable.newSecret();
+    String next = TokenTable.newSecret();
     replace(tokens, line(old));
     replace(clientToken, old);
     try (RunningCluster running =
@@ -50,7 +49,7 @@ class RotationIT {
 
       Path keys = folder.resolve("data").resolve("peer-keys");
       String first = Files.readString(keys).strip();
-      String second = TokenCommand.newSecret();
+      String second = TokenTable.newSecret();
       for (String step : List.of(first + "," + second, second + "," + first, second)) {
         replaceEverywhere(keys, step);
       }

@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,9 @@ class DatabaseCommandsTest {
         ScriptedFacades.listing(vertx, this::page, each -> write.apply(each.operation().key()));
     var log = new AccessLog();
     var service = new KeyService(node, vertx, memory, settings);
-    var tokens = new Authenticator(settings, log);
+    var tokens =
+        new Authenticator(
+            settings, log, new IdentityProvider(null, settings, ConfigProvider.getConfig()));
     var services =
         new SessionServices(
             service, memory, new Computations(vertx, memory), settings, tokens, null, log);

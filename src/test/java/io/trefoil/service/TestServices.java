@@ -9,6 +9,7 @@ import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /// The services of a node, without Quarkus.
 public final class TestServices {
@@ -30,7 +31,9 @@ public final class TestServices {
   public static SessionServices of(Vertx vertx, NodeFacade node, TrefoilSettings settings) {
     var memory = ClientMemory.of(256 << 20, System::nanoTime);
     var log = new AccessLog();
-    var tokens = new Authenticator(settings, log);
+    var tokens =
+        new Authenticator(
+            settings, log, new IdentityProvider(null, settings, ConfigProvider.getConfig()));
     tokens.start(null, vertx);
     return new SessionServices(
         new KeyService(node, vertx, memory, settings),

@@ -10,6 +10,7 @@ import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.service.AccessLog;
 import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
 
 /// Operators' orders about members, copies and the council. Every node takes them.
 @Singleton
@@ -36,16 +36,17 @@ public class OperatorResource {
   /// The path before a member's name.
   public static final String MEMBERS = ClusterResource.ROOT + "/members";
 
-  private static final Logger LOG = Logger.getLogger(OperatorResource.class);
   private static final String GIVE_UP = "giveUp";
   private static final String COPIES = "copies";
 
   private final NodeFacade node;
   private final KeyService service;
+  private final AccessLog log;
 
   /// Orders that this node passes on to the steward or the council.
   @Inject
-  OperatorResource(NodeFacade node, KeyService service) {
+  OperatorResource(NodeFacade node, KeyService service, AccessLog log) {
+    this.log = log;
     this.node = node;
     this.service = service;
   }
@@ -55,9 +56,14 @@ public class OperatorResource {
   @Path("members{rest: (/.*)?}")
   public Uni<Response> order(@Context RoutingContext http) {
     MemberOrder order = MemberOrder.parse(RequestTarget.of(http.request().uri()));
-    return node.cluster()
-        .invoke(view -> requireMember(view, order))
-        .chain(() -> carryOut(order, http));
+    String wish = order.givenBy(clientOf(http)).wish();
+    return log.order(
+        Callers.of(http),
+        order.isDryRun() ? "only check: " + wish : wish,
+        () ->
+            node.cluster()
+                .invoke(view -> requireMember(view, order))
+                .chain(() -> carryOut(order, http)));
   }
 
   private Uni<Response> carryOut(MemberOrder order, RoutingContext http) {
@@ -99,14 +105,20 @@ public class OperatorResource {
   public Uni<Response> replicate(@Context RoutingContext http) {
     return JsonBody.read(http, service, List.of(COPIES))
         .map(OperatorResource::copies)
-        .chain(copies -> requireDone(setReplication(copies, http), ProblemKind.REPLICATION_REFUSED))
+        .chain(copies -> setReplication(copies, http))
         .map(_ -> Response.noContent().build());
   }
 
   private Uni<CommandResult> setReplication(int copies, RoutingContext http) {
     String wish = "keep " + copies + " copies of each key";
     var order = new GivenOrder("replication", Optional.empty(), wish, clientOf(http));
-    return node.noted(order, node.setReplication(copies, MemberOrder.DEFAULT_MILLIS));
+    return log.order(
+        Callers.of(http),
+        wish,
+        () ->
+            requireDone(
+                node.noted(order, node.setReplication(copies, MemberOrder.DEFAULT_MILLIS)),
+                ProblemKind.REPLICATION_REFUSED));
   }
 
   private static int copies(JsonBody body) {
@@ -122,19 +134,27 @@ public class OperatorResource {
   @POST
   @Path("council:force")
   public Uni<ClusterAnswer> force(@Context RoutingContext http) {
-    var order =
-        new GivenOrder("council-force", Optional.empty(), "force the council", clientOf(http));
-    String asker = String.valueOf(http.request().remoteAddress());
     return JsonBody.read(http, service, List.of(GIVE_UP))
         .map(body -> body.texts(GIVE_UP))
-        .chain(names -> node.cluster().map(view -> councilMembers(view, names)))
-        .invoke(lost -> LOG.warnf("%s asks to force the council, giving up %s", asker, lost))
+        .chain(
+            names ->
+                log.order(
+                    Callers.of(http),
+                    "force the council, giving up " + names.stream().distinct().toList(),
+                    () -> forceWithout(names, http)))
+        .chain(node::cluster)
+        .map(ClusterAnswer::of);
+  }
+
+  private Uni<CommandResult> forceWithout(List<String> names, RoutingContext http) {
+    var order =
+        new GivenOrder("council-force", Optional.empty(), "force the council", clientOf(http));
+    return node.cluster()
+        .map(view -> councilMembers(view, names))
         .chain(
             lost ->
                 requireDone(
-                    node.noted(order, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST))
-        .chain(node::cluster)
-        .map(ClusterAnswer::of);
+                    node.noted(order, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST));
   }
 
   private Uni<Response> member(String name) {

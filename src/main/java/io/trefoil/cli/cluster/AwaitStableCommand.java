@@ -10,6 +10,8 @@ import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,8 +73,14 @@ public final class AwaitStableCommand extends ResultCommand {
 
   private CommandFailedException unstable(JsonNode view) {
     String partitions = String.join("", JsonTable.lines(view, List.of("partitions")));
+    JsonNode summary = view.path("summary");
+    String why =
+        Stream.of("sentence", "reason", "advice")
+            .filter(summary::hasNonNull)
+            .map(field -> " " + JsonTable.text(summary.get(field)))
+            .collect(Collectors.joining("", ".", ""));
     return new CommandFailedException(
         ExitCode.NOT_DONE,
-        "not stable after " + waitSeconds + " s; " + partitions.replace("  ", " "));
+        "not stable after " + waitSeconds + " s; " + partitions.replace("  ", " ") + why);
   }
 }

@@ -63,7 +63,16 @@ final class ClusterText {
     List<String> columns =
         new ArrayList<>(
             List.of(
-                "name", "state", "standing", "zone", "replicas", "keys", "size", "disk", "http"));
+                "name",
+                "state",
+                "standing",
+                "zone",
+                "replicas",
+                "keys",
+                "size",
+                "disk",
+                "http",
+                "release"));
     Stream.of("version", "epoch").filter(field -> kinds(members, field) > 1).forEach(columns::add);
     if (kinds(members, "name") < members.size()) {
       columns.add("id");

@@ -2,8 +2,8 @@ package io.trefoil.cli.local;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.TokenCommand;
 import io.trefoil.files.FileErrors;
+import io.trefoil.runtime.access.TokenTable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class ControlPort implements AutoCloseable {
   private static final int REQUEST_TIMEOUT_MILLIS = 60_000;
 
   private final ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral(LocalPlan.HOST));
-  private final String secret = TokenCommand.newSecret();
+  private final String secret = TokenTable.newSecret();
   private final Handler handler;
 
   /// Listens on a free port.

@@ -2,9 +2,9 @@ package io.trefoil.cli.local;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.TokenCommand;
 import io.trefoil.files.LockFile;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ public final class LocalFolder implements AutoCloseable {
     if (Files.notExists(file) || Files.size(file) == 0) {
       Files.deleteIfExists(file);
       Files.createFile(file, OwnerOnly.FILE);
-      Files.writeString(file, TokenCommand.newSecret() + "\n");
+      Files.writeString(file, TokenTable.newSecret() + "\n");
     }
     return file;
   }

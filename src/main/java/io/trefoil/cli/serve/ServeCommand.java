@@ -31,7 +31,10 @@ public final class ServeCommand extends ResultCommand {
 
   /// With `--json`, standard output has nothing but the document.
   private static final List<String> LOG_TO_STANDARD_ERROR =
-      List.of("quarkus.log.console.stderr", "quarkus.log.handler.console.\"operations\".stderr");
+      List.of(
+          "quarkus.log.console.stderr",
+          "quarkus.log.handler.console.\"operations\".stderr",
+          "quarkus.log.handler.console.\"orders\".stderr");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -59,7 +62,7 @@ public final class ServeCommand extends ResultCommand {
       names = "--http-port",
       order = 3,
       paramLabel = "PORT",
-      description = "The port for clients (quarkus.http.port). Default: 8080.")
+      description = "The port for clients (quarkus.http.port). Default: 8080, with TLS 8443.")
   private void httpPort(int port) {
     settings.put("quarkus.http.port", Integer.toString(port));
   }
@@ -93,8 +96,26 @@ public final class ServeCommand extends ResultCommand {
   }
 
   @Option(
-      names = "-D",
+      names = "--tls-cert",
       order = 7,
+      paramLabel = "FILE",
+      description = "The node's certificate (trefoil.tls.cert). Clients then need TLS.")
+  private void tlsCert(String file) {
+    settings.put("trefoil.tls.cert", file);
+  }
+
+  @Option(
+      names = "--tls-key",
+      order = 8,
+      paramLabel = "FILE",
+      description = "Its private key (trefoil.tls.key). Default: in the certificate's file.")
+  private void tlsKey(String file) {
+    settings.put("trefoil.tls.key", file);
+  }
+
+  @Option(
+      names = "-D",
+      order = 9,
       paramLabel = "NAME=VALUE",
       description = "Any setting, by its full name. Can be repeated.")
   private void setting(Map<String, String> given) {

@@ -10,9 +10,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
-import io.quarkus.tls.CertificateUpdatedEvent;
 import io.quarkus.tls.TlsConfigurationRegistry;
-import io.quarkus.tls.runtime.config.TlsConfig;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.quarkus.vertx.http.runtime.VertxHttpBuildTimeConfig;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
@@ -97,7 +95,7 @@ public class RespPort {
         HttpServerOptionsUtils.createSslOptions(
             built, http, LaunchMode.current(), List.of(), certificates);
     var options = new NetServerOptions();
-    if (https != null && https.getKeyCertOptions() != null) {
+    if (https != null && services.settings().tls().cert().isPresent()) {
       customizers.forEach(each -> each.customizeHttpsServer(https));
       options =
           new NetServerOptions(https)
@@ -162,16 +160,6 @@ public class RespPort {
               connections.remove(connection);
               gauge.add(-1);
             });
-  }
-
-  void reload(@Observes CertificateUpdatedEvent event) {
-    if (!servers.isEmpty()
-        && event.name().equals(http.tlsConfigurationName().orElse(TlsConfig.DEFAULT_NAME))) {
-      servers
-          .getFirst()
-          .updateSSLOptions(event.tlsConfiguration().getSSLOptions().setUseAlpn(false))
-          .onFailure(failure -> LOG.error("The Redis port keeps its old certificate", failure));
-    }
   }
 
   /// The node has finished its operations by now, and refuses new ones.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// What the client with one token may do.
 ///
@@ -45,6 +46,13 @@ public record ClientRights(String name, List<Grant> grants, List<String> mistake
       }
     }
     return new ClientRights(name, List.copyOf(grants), List.copyOf(mistakes));
+  }
+
+  /// Its roles for people, such as `writer:orders/,reader`.
+  public String roles() {
+    return grants.stream()
+        .map(grant -> grant.role().label() + (grant.prefix().isEmpty() ? "" : ":" + grant.prefix()))
+        .collect(Collectors.joining(","));
   }
 
   /// Whether one of the grants is enough.

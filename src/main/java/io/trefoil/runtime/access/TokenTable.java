@@ -2,12 +2,14 @@ package io.trefoil.runtime.access;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /// The tokens of a file. Each line has a name, roles separated by commas, and the SHA-256 hash of
@@ -70,10 +72,27 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
     return Optional.ofNullable(byHash.get(hash(token)));
   }
 
-  /// The number of tokens, for the log.
+  /// A number below a million, by which people compare tables. The order of lines does not matter.
+  public int fingerprint() {
+    Map<String, ClientRights> all = new TreeMap<>(byHash);
+    withoutToken.ifPresent(rights -> all.put(NO_TOKEN, rights));
+    var text = new StringBuilder();
+    all.forEach(
+        (hash, rights) -> text.append(rights.name() + " " + rights.roles() + " " + hash + "\n"));
+    return (int) (Long.parseLong(hash(text.toString()), 0, 15, 16) % 1_000_000);
+  }
+
+  /// The number of tokens and their fingerprint.
   @Override
   public String toString() {
-    return byHash.size() + " tokens";
+    return byHash.size() + " tokens, with the fingerprint " + fingerprint();
+  }
+
+  /// 32 random bytes in hexadecimal digits, for tokens and keys.
+  public static String newSecret() {
+    byte[] random = new byte[32];
+    new SecureRandom().nextBytes(random);
+    return HexFormat.of().formatHex(random);
   }
 
   /// The hash of a token, as in the file.

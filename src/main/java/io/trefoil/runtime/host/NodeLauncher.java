@@ -1,5 +1,6 @@
 package io.trefoil.runtime.host;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.quarkus.runtime.LaunchMode;
@@ -102,6 +103,12 @@ public class NodeLauncher {
       throw new ConfigurationException(wrong.getMessage());
     }
     status.setName(configuration.node().name());
+    Gauge.builder(
+            "trefoil.unsealed.accepted",
+            configuration.keys(),
+            keys -> keys.get().acceptUnsealed() ? 1 : 0)
+        .description("1 if the node takes packets of peers that are not sealed")
+        .register(meters);
     // Tests inside Quarkus run no command that could start the node.
     if (LaunchMode.current() == LaunchMode.TEST) {
       start();
@@ -131,7 +138,7 @@ public class NodeLauncher {
       status.fail("The node did not start.");
       throw startError(failed.getCause());
     }
-    for (String logger : List.of("", OperationLog.CATEGORY)) {
+    for (String logger : List.of("", OperationLog.CATEGORY, LogQueue.ORDERS)) {
       logs.addAll(LogQueue.before(java.util.logging.Logger.getLogger(logger)));
     }
     if (settings.resp().port().isPresent()) {
@@ -261,7 +268,7 @@ public class NodeLauncher {
     boolean hasTls =
         config
             .getOptionalValue("quarkus.http.insecure-requests", String.class)
-            .filter("disabled"::equalsIgnoreCase)
+            .filter(plain -> !plain.equalsIgnoreCase("enabled"))
             .isPresent();
     String prefix =
         LaunchMode.current() == LaunchMode.TEST ? "quarkus.http.test-" : "quarkus.http.";

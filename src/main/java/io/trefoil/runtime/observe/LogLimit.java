@@ -8,13 +8,20 @@ import java.util.OptionalLong;
 public final class LogLimit {
 
   private final long intervalNanos;
+  private final int most;
+  private int written;
   private long dueNanos;
-  private boolean hasBegun;
   private long leftOut;
 
   /// A limit that lets the first message through.
   public LogLimit(Duration interval) {
+    this(interval, 1);
+  }
+
+  /// The same with so many messages per interval.
+  public LogLimit(Duration interval, int most) {
     this.intervalNanos = interval.toNanos();
+    this.most = most;
   }
 
   /// A message is about to be written.
@@ -25,12 +32,15 @@ public final class LogLimit {
   }
 
   synchronized OptionalLong next(long nanos) {
-    if (hasBegun && nanos - dueNanos < 0) {
+    if (written == 0 || nanos - dueNanos >= 0) {
+      written = 0;
+      dueNanos = nanos + intervalNanos;
+    }
+    if (written == most) {
       leftOut++;
       return OptionalLong.empty();
     }
-    hasBegun = true;
-    dueNanos = nanos + intervalNanos;
+    written++;
     long before = leftOut;
     leftOut = 0;
     return OptionalLong.of(before);

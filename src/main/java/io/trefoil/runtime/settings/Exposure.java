@@ -24,7 +24,6 @@ final class Exposure {
   private final TrefoilSettings settings;
   private final LocalHost machine;
   private final boolean isSealed;
-  private final boolean isHalfSealed;
   private final boolean hasTokens;
 
   /// @param keys the keys for peers
@@ -33,7 +32,6 @@ final class Exposure {
     this.settings = settings;
     this.machine = machine;
     this.isSealed = !keys.isNone();
-    this.isHalfSealed = isSealed && keys.acceptUnsealed();
     this.hasTokens = hasProvider || settings.security().tokens().isPresent();
   }
 
@@ -48,6 +46,9 @@ final class Exposure {
   /// @param seeds the seeds, as they are set
   /// @throws InvalidSettingException if they could
   void check(String httpHost, List<Address> seeds) {
+    if (hasTokens && settings.tls().cert().isEmpty() && !machine.isLoopback(httpHost)) {
+      LOG.warn("Tokens reach this node in plain text, because trefoil.tls.cert is not set");
+    }
     if (isOpen()) {
       return;
     }
@@ -84,12 +85,16 @@ final class Exposure {
             + ADVICE);
   }
 
-  /// Logs who can reach this node, unless it is protected.
-  void log() {
-    if (isHalfSealed) {
+  /// Warns of keys with which a node also takes packets that are not sealed.
+  static void warnIfHalfSealed(ClusterKeys keys) {
+    if (!keys.isNone() && keys.acceptUnsealed()) {
       LOG.warn(
           "Anyone who reaches this node can act as another one while 'none' is among its keys");
     }
+  }
+
+  /// Logs who can reach this node, unless it is protected.
+  void log() {
     if (isOpen() && !(hasTokens && isSealed)) {
       LOG.warnf(
           "trefoil.security=open: anyone who reaches this node can %s",

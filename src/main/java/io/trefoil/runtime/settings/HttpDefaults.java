@@ -7,7 +7,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import io.trefoil.storage.FileDescriptors;
 
-/// Replaces four defaults of Quarkus:
+/// Replaces these defaults of Quarkus:
 /// - `quarkus.http.limits.max-connections`: as many as the [MemoryPlan] allows.
 /// - `quarkus.http.host`: a node listens on all interfaces if it has tokens or is open, else for
 ///   this machine only.
@@ -16,6 +16,10 @@ import io.trefoil.storage.FileDescriptors;
 ///   (decision 0037).
 /// - `quarkus.oidc.token.allow-jwt-introspection`: a node asks the provider about a JWT with an
 ///   unknown key only if it has a client id. Without one, the question's failure hides the cause.
+/// - `quarkus.oidc.token.forced-jwk-refresh-interval`: a node asks for the provider's keys every
+///   ten seconds at most, not every ten minutes.
+/// - `quarkus.http.insecure-requests`: with a certificate, the port without TLS is closed.
+/// - `quarkus.http.ssl-port`: then a port that was chosen for clients is the one with TLS.
 public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
 
   @Override
@@ -30,24 +34,42 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
     private static final String CONNECTIONS = "quarkus.http.limits.max-connections";
     private static final String LOOPS = "quarkus.vertx.event-loops-pool-size";
     private static final String INTROSPECTION = "quarkus.oidc.token.allow-jwt-introspection";
+    private static final String KEYS_AGAIN = "quarkus.oidc.token.forced-jwk-refresh-interval";
+    private static final String PLAIN = "quarkus.http.insecure-requests";
+    private static final String TLS_PORT = "quarkus.http.ssl-port";
 
     @Override
     public ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
       ConfigValue given = context.proceed(name);
-      // The sources of defaults have negative ordinals.
-      if (given != null && given.getConfigSourceOrdinal() >= 0) {
+      if (isChosen(given)) {
         return given;
       }
-      return switch (name) {
-        case HOST -> ConfigValue.builder().withName(name).withValue(host(context)).build();
-        case CONNECTIONS -> ConfigValue.builder().withName(name).withValue(connections()).build();
-        case LOOPS -> ConfigValue.builder().withName(name).withValue(loops()).build();
-        case INTROSPECTION ->
-            context.restart("quarkus.oidc.client-id") == null
-                ? ConfigValue.builder().withName(name).withValue("false").build()
-                : given;
-        default -> given;
-      };
+      String value =
+          switch (name) {
+            case HOST -> host(context);
+            case CONNECTIONS -> connections();
+            case LOOPS -> loops();
+            case INTROSPECTION ->
+                context.restart("quarkus.oidc.client-id") == null ? "false" : null;
+            case KEYS_AGAIN -> "10S";
+            case PLAIN -> isChosen(context.restart("trefoil.tls.cert")) ? "disabled" : null;
+            case TLS_PORT -> tlsPort(context);
+            default -> null;
+          };
+      return value == null ? given : ConfigValue.builder().withName(name).withValue(value).build();
+    }
+
+    /// The sources of defaults have negative ordinals.
+    private static boolean isChosen(ConfigValue value) {
+      return value != null && value.getConfigSourceOrdinal() >= 0;
+    }
+
+    private static String tlsPort(ConfigSourceInterceptorContext context) {
+      ConfigValue plain = context.restart(PLAIN);
+      ConfigValue port = context.restart("quarkus.http.port");
+      return plain != null && "disabled".equalsIgnoreCase(plain.getValue()) && isChosen(port)
+          ? port.getValue()
+          : null;
     }
 
     private static String connections() {

@@ -1,15 +1,20 @@
 package io.trefoil.runtime.settings;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
 import io.trefoil.files.FileErrors;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /// A setting whose value can change while the node runs: the contents of a file, which is read
@@ -20,27 +25,35 @@ public final class LiveSetting<T> implements Supplier<T> {
   private static final Logger LOG = Logger.getLogger(LiveSetting.class);
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-  /// A file that has a setting's value.
+  /// The files that have a setting's value.
   ///
-  /// @param key the setting that names the file
-  /// @param parser makes the value of the lines, or throws an IllegalArgumentException with a
+  /// @param key the setting that names them
+  /// @param parser makes the value of all their lines, or throws an IllegalArgumentException with a
   ///   sentence
-  private record Source<T>(String key, Path path, Function<List<String>, T> parser) {
+  private record Source<T>(String key, List<Path> paths, Function<List<String>, T> parser) {
+
+    String path() {
+      return paths.stream().map(Path::toString).collect(Collectors.joining(" and "));
+    }
 
     List<String> lines() {
-      try {
-        return Files.readAllLines(path);
-      } catch (IOException error) {
-        throw new InvalidSettingException(
-            key, "names " + path + ", which cannot be read: " + FileErrors.reason(error));
+      List<String> all = new ArrayList<>();
+      for (Path path : paths) {
+        try {
+          all.addAll(Files.readAllLines(path));
+        } catch (IOException error) {
+          throw new InvalidSettingException(
+              key, "names " + path + ", which cannot be read: " + FileErrors.reason(error));
+        }
       }
+      return all;
     }
 
     T parse(List<String> lines) {
       try {
         return parser.apply(lines);
       } catch (IllegalArgumentException error) {
-        throw new InvalidSettingException(key, "names " + path + ": " + error.getMessage());
+        throw new InvalidSettingException(key, "names " + path() + ": " + error.getMessage());
       }
     }
   }
@@ -53,7 +66,7 @@ public final class LiveSetting<T> implements Supplier<T> {
   private List<String> seen;
 
   /// What was last wrong with the file; empty if nothing is. It is logged once.
-  private String complaint = "";
+  private volatile String complaint = "";
 
   private LiveSetting(T value) {
     this.source = Optional.empty();
@@ -80,7 +93,22 @@ public final class LiveSetting<T> implements Supplier<T> {
   ///   sentence
   /// @throws InvalidSettingException if the file cannot be read or is wrong
   public static <T> LiveSetting<T> ofFile(String key, Path path, Function<List<String>, T> parser) {
-    return new LiveSetting<>(new Source<>(key, path, parser));
+    return ofFiles(key, List.of(path), parser);
+  }
+
+  /// The same for files that count only together. The parser gets the lines of all.
+  public static <T> LiveSetting<T> ofFiles(
+      String key, List<Path> paths, Function<List<String>, T> parser) {
+    return new LiveSetting<>(new Source<>(key, paths, parser));
+  }
+
+  /// Shows in a metric whether the node goes on with an old value of a setting.
+  public static void showFailure(String key, BooleanSupplier hasFailed) {
+    Gauge.builder("trefoil.reload.failed", () -> hasFailed.getAsBoolean() ? 1 : 0)
+        .description(
+            "1 while a setting's source cannot be read again, so that its old value counts")
+        .tag("setting", key)
+        .register(Metrics.globalRegistry);
   }
 
   /// The present value.
@@ -92,6 +120,7 @@ public final class LiveSetting<T> implements Supplier<T> {
   /// Looks for changes from now on.
   public void follow(Vertx vertx) {
     if (source.isPresent()) {
+      showFailure(source.get().key(), () -> !complaint.isEmpty());
       vertx.setPeriodic(LOOK_AGAIN.toMillis(), _ -> vertx.executeBlocking(this::readAgain));
     }
   }

@@ -1,14 +1,19 @@
 package io.trefoil.runtime.settings;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
 
 /// The machine that the node runs on: its name and addresses, for settings without a value.
 public class LocalHost {
+
+  private static final Path KERNELS_NAME = Path.of("/proc/sys/kernel/hostname");
 
   /// The machine's name.
   String name() {
@@ -17,8 +22,11 @@ public class LocalHost {
       return variable;
     }
     try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException _) {
+      // Java tells the name only if it can be resolved.
+      return Files.exists(KERNELS_NAME)
+          ? Files.readString(KERNELS_NAME).strip()
+          : InetAddress.getLocalHost().getHostName();
+    } catch (IOException _) {
       return "localhost";
     }
   }

@@ -51,7 +51,7 @@ public final class SettingsReader {
     }
     Setting.ALL.forEach(setting -> setting.check(config));
     checkTracing();
-    refusePermissions();
+    new SecurityCheck(config, settings).check();
     exposure.check(http.host(), seeds());
     exposure.log();
     MemoryPlan memory = MemoryPlan.ofThisProcess(config);
@@ -72,6 +72,7 @@ public final class SettingsReader {
 
   private NodeSettings node(HttpPort http, MemoryPlan memory) {
     Address advertised = advertise();
+    requireReachable(advertised);
     return new NodeSettings(
         named("trefoil.cluster.name", settings.cluster().name()),
         named("trefoil.node.name", settings.node().name().orElseGet(machine::name)),
@@ -91,13 +92,18 @@ public final class SettingsReader {
         copies());
   }
 
-  /// Keys and watches do not pass Quarkus's rules, so these would only seem to protect them.
-  private void refusePermissions() {
-    for (String key : config.getPropertyNames()) {
-      if (key.matches("quarkus\\.http\\.auth\\.permission\\.[^*]+\\.paths")) {
-        throw new InvalidSettingException(
-            key, "is not supported; give rights by the roles of tokens");
-      }
+  /// Debian and others give the machine's own name the address 127.0.1.1.
+  private void requireReachable(Address advertised) {
+    boolean hasOtherMachines =
+        seeds().stream()
+            .flatMap(seed -> machine.resolve(seed.host()).stream())
+            .anyMatch(address -> !machine.isOwn(address) && !machine.isLoopback(address));
+    if (hasOtherMachines && machine.isLoopback(advertised.host())) {
+      throw new InvalidSettingException(
+          "trefoil.peer.advertise",
+          ("leads to %s, where the seeds on other machines cannot reach this node. Use IP addresses"
+                  + " here and in the seeds, or correct this machine's name in /etc/hosts")
+              .formatted(advertised.host()));
     }
   }
 
@@ -149,7 +155,9 @@ public final class SettingsReader {
       return LiveSetting.ofFile("trefoil.peer.keys-file", file.get(), this::requireKey);
     }
     try {
-      return LiveSetting.of(ClusterKeys.parse(given));
+      ClusterKeys keys = ClusterKeys.parse(given);
+      Exposure.warnIfHalfSealed(keys);
+      return LiveSetting.of(keys);
     } catch (IllegalArgumentException wrong) {
       throw new InvalidSettingException("trefoil.peer.keys", wrong.getMessage());
     }
@@ -161,6 +169,7 @@ public final class SettingsReader {
     if (keys.isNone() && settings.security().mode() == TrefoilSettings.Mode.CLOSED) {
       throw new IllegalArgumentException("it has no key, and trefoil.security is not open");
     }
+    Exposure.warnIfHalfSealed(keys);
     return keys;
   }
 

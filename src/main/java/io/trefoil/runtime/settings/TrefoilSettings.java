@@ -51,6 +51,9 @@ public interface TrefoilSettings {
   /// Who may use the HTTP API.
   Security security();
 
+  /// TLS for clients.
+  Tls tls();
+
   /// Recovery after the loss of a majority.
   Recovery recovery();
 
@@ -80,7 +83,8 @@ public interface TrefoilSettings {
   /// large store faster.
   Optional<String> memory();
 
-  /// A port that serves only health and metrics, always with plain HTTP. The Helm chart uses 9000.
+  /// A port that serves only health and metrics, always with plain HTTP. The port for clients then
+  /// has no metrics. The Helm chart uses 9000.
   @Bounds(min = "1", max = "65535")
   OptionalInt healthPort();
 
@@ -217,6 +221,25 @@ public interface TrefoilSettings {
     /// too.
     @WithDefault("none")
     ClientAuth clientCertificates();
+
+    /// With an identity provider, only its roles that begin with this text count, without it: with
+    /// `trefoil-`, the role `trefoil-operator` gives orders, and `operator` does not.
+    Optional<String> rolePrefix();
+  }
+
+  /// TLS for clients.
+  interface Tls {
+
+    /// PEM file with the node's certificate, followed by those of its issuers. With it, clients are
+    /// served only with TLS, by default at port 8443. It is read again when it changes.
+    Optional<Path> cert();
+
+    /// PEM file with the certificate's private key (RSA or EC), without a password. If not set: the
+    /// key is in the certificate's file.
+    Optional<Path> key();
+
+    /// PEM file with the issuers of clients' certificates. It is read again when it changes.
+    Optional<Path> clientCa();
   }
 
   /// The node's place on the ring.

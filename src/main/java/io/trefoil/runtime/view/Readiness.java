@@ -111,7 +111,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     }
     return node.maps()
         .obstacle()
-        .map(obstacle -> "The cluster cannot be founded: " + obstacle + ".")
+        .map(
+            obstacle ->
+                "The node waits for a cluster map, and cannot found a cluster now: "
+                    + obstacle
+                    + ".")
         .orElseGet(() -> waitingForMap(node.maps().waitingFor()));
   }
 

@@ -23,7 +23,9 @@ public final class TokenProblems {
 
   /// Why an identity provider did not identify a client.
   public static Problem of(Throwable failure, String token) {
+    // Quarkus's parsers fail on a malformed token with exceptions of any kind.
     if (!(failure instanceof AuthenticationException)
+            && cause(failure, OIDCException.class).isPresent()
         || cause(failure, SocketException.class).isPresent()
         || cause(failure, UnknownHostException.class).isPresent()
         || cause(failure, TimeoutException.class).isPresent()) {
@@ -50,7 +52,10 @@ public final class TokenProblems {
                     .distinct()
                     .collect(Collectors.joining("; ")))
         .or(() -> cause(failure, OIDCException.class).map(Throwable::getMessage))
-        .orElse("the identity provider does not confirm it");
+        .orElse(
+            failure instanceof AuthenticationException
+                ? "the identity provider does not confirm it"
+                : "it is a malformed JWT");
   }
 
   private static String reason(ErrorCodeValidator.Error error, InvalidJwtException invalid) {

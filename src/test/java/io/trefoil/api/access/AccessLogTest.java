@@ -19,12 +19,17 @@ class AccessLogTest extends ApiTest {
   private static final String ANYONE = "anyone at 127\\.0\\.0\\.1:[0-9]+ ";
 
   @Test
-  void everyOrderHasALine() {
+  void everyOrderHasALineAndSoHasItsOutcome() {
     node.show(ExampleViews.CLUSTER);
-    String order = "/v1/cluster/members/node-b:decommission";
+    String members = "/v1/cluster/members/";
     try (var log = new LoggedAccess()) {
-      request().post(order).then().statusCode(202);
-      assertTrue(log.has(ANYONE + "asks: POST " + order));
+      String encoded = "%6Eode-b:decommission?timeout=8s";
+      request().urlEncodingEnabled(false).post(members + encoded).then().statusCode(202);
+      request().post(members + "nobody:recommission").then().statusCode(404);
+
+      assertTrue(log.has(ANYONE + "asks: decommission node-b"));
+      assertTrue(log.has(ANYONE + "has asked: decommission node-b. Outcome: done"));
+      assertTrue(log.has(ANYONE + "has asked: recommission nobody. Outcome: refused. No member.*"));
     }
   }
 

@@ -113,7 +113,7 @@ class BothProtocolsTest extends ApiTest {
   }
 
   private static double metric(String name) {
-    return RestAssured.get("/q/metrics")
+    return RestAssured.get(TokensTest.healthPort() + "/q/metrics")
         .asString()
         .lines()
         .filter(line -> line.startsWith(name))

@@ -74,8 +74,9 @@ class GreedyClientIT {
             "trefoil.security.tokens=" + Files.writeString(folder.resolve("tokens"), lines),
             "trefoil.limits.operations-per-second=100",
             "quarkus.http.ssl-port=" + tlsPort,
-            "quarkus.tls.key-store.pem.a.cert=" + TlsTest.CERTIFICATE.toAbsolutePath(),
-            "quarkus.tls.key-store.pem.a.key=" + TlsTest.KEY.toAbsolutePath());
+            "quarkus.http.insecure-requests=enabled",
+            "trefoil.tls.cert=" + TlsTest.CERTIFICATE.toAbsolutePath(),
+            "trefoil.tls.key=" + TlsTest.KEY.toAbsolutePath());
     http = HttpClient.newHttpClient();
     ask("PUT", "/v1/kv/orders/large", MIB);
     ask("PUT", "/v1/kv/small", 1);

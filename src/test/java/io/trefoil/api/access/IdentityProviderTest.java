@@ -2,6 +2,7 @@ package io.trefoil.api.access;
 
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -167,7 +168,10 @@ class IdentityProviderTest extends ApiTest {
     assertRefused("has expired", token(Duration.ofHours(-1), "reader"));
     assertRefused("signature", token(newKeys().getPrivate(), Duration.ofHours(1), "reader"));
     assertRefused("not a JWT", "no-token");
-    assertRefused("malformed", "a.b.c");
+    for (String malformed : List.of("a.b.c", "..", "e30..", "e30.e30.", "W10.W10.a", "....")) {
+      assertRefused("JWT|signature|algorithm", malformed);
+    }
+    assertRefused("its type", claims().claim("typ", "Refresh").sign(privateKey()));
     assertRefused("its audience", claims().audience("other").sign(privateKey()));
     assertRefused("no audience", claims().remove("aud").sign(privateKey()));
     assertRefused("its issuer", claims().issuer("other").sign(privateKey()));
@@ -192,7 +196,7 @@ class IdentityProviderTest extends ApiTest {
   private static void assertRefused(String cause, String token) {
     assertProblem(with(token).get("/v1/kv/k").then(), 401, "unauthenticated", "none")
         .header("WWW-Authenticate", "Bearer")
-        .body("detail", containsString(cause));
+        .body("detail", matchesPattern(".*(" + cause + ").*"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.trefoil.api.access;
 
+import io.trefoil.runtime.observe.LogQueue;
 import io.trefoil.service.AccessLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,7 +14,8 @@ final class LoggedAccess implements AutoCloseable {
 
   private final List<String> lines = new CopyOnWriteArrayList<>();
   private final PatternFormatter text = new PatternFormatter("%s");
-  private final Logger logger = Logger.getLogger(AccessLog.class.getName());
+  private final List<Logger> loggers =
+      List.of(Logger.getLogger(AccessLog.class.getName()), Logger.getLogger(LogQueue.ORDERS));
 
   private final ExtHandler handler =
       new ExtHandler() {
@@ -24,7 +26,7 @@ final class LoggedAccess implements AutoCloseable {
       };
 
   LoggedAccess() {
-    logger.addHandler(handler);
+    loggers.forEach(logger -> logger.addHandler(handler));
   }
 
   /// Whether a line matches a regular expression.
@@ -34,6 +36,6 @@ final class LoggedAccess implements AutoCloseable {
 
   @Override
   public void close() {
-    logger.removeHandler(handler);
+    loggers.forEach(logger -> logger.removeHandler(handler));
   }
 }

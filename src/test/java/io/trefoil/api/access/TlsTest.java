@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -12,8 +14,10 @@ import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.access.TestCertificates;
 import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.FakeFacade;
+import io.trefoil.runtime.access.NodeCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -53,6 +57,7 @@ class TlsTest extends ApiTest {
   private static final String PASSWORD = "secret";
 
   @Inject Vertx vertx;
+  @Inject MeterRegistry meters;
 
   private final TestConsole captured = new TestConsole();
 
@@ -158,6 +163,41 @@ class TlsTest extends ApiTest {
     assertEquals(RawResp.CLOSED, resp(old, "GET k"));
   }
 
+  @Test
+  void anAddressWithoutASchemeMeansTls() {
+    String bare = "localhost:" + port();
+    int code =
+        captured.run(
+            "put",
+            "k",
+            "v",
+            "-e",
+            bare,
+            "--ca",
+            "" + CERTIFICATE,
+            "--cert",
+            "" + IDENTITY,
+            WaitLimit.OPTION);
+    assertEquals(0, code, captured.err());
+  }
+
+  @Test
+  void aKeyThatDoesNotFitLeavesTheOldOneInUse() throws Exception {
+    String key = Files.readString(KEY);
+    Gauge failed = meters.get("trefoil.reload.failed").tag("setting", "trefoil.tls.cert").gauge();
+    try {
+      Files.writeString(KEY, TestCertificates.valid().key());
+      await().atMost(WaitLimit.LONGEST).until(() -> failed.value() == 1);
+      assertEquals(0, run("put", "k", "v"), captured.err());
+    } finally {
+      Files.writeString(KEY, key);
+    }
+    await().atMost(WaitLimit.LONGEST).until(() -> failed.value() == 0);
+    assertEquals(
+        NodeCertificate.read(Files.readString(IDENTITY)).end().getEpochSecond(),
+        meters.get("trefoil.certificate.expiry").gauge().value());
+  }
+
   /// A fake node with a certificate for localhost.
   public static final class WithTls implements QuarkusTestProfile {
 
@@ -168,12 +208,10 @@ class TlsTest extends ApiTest {
         makeCertificate();
       }
       Map<String, String> settings = new HashMap<>(new FakeNode().getConfigOverrides());
-      settings.put("quarkus.tls.key-store.pem.a.cert", CERTIFICATE.toString());
-      settings.put("quarkus.tls.key-store.pem.a.key", KEY.toString());
-      settings.put("quarkus.tls.trust-store.pem.certs", CERTIFICATE.toString());
-      settings.put("quarkus.tls.reload-period", "1s");
+      settings.put("trefoil.tls.cert", CERTIFICATE.toString());
+      settings.put("trefoil.tls.key", KEY.toString());
+      settings.put("trefoil.tls.client-ca", CERTIFICATE.toString());
       settings.put("trefoil.security.client-certificates", "required");
-      settings.put("quarkus.http.insecure-requests", "disabled");
       settings.put("quarkus.http.test-ssl-port", "0");
       settings.put("trefoil.resp.port", "0");
       return settings;

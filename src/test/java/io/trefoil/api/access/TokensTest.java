@@ -19,6 +19,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.cli.TestConsole;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
@@ -43,6 +44,7 @@ import org.awaitility.Awaitility;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -206,21 +208,39 @@ class TokensTest extends ApiTest {
   }
 
   @Test
-  void healthMetricsAndTheFirstPageNeedNone() {
-    for (String path : new String[] {"/q/health/live", "/q/metrics", "/q/openapi", "/"}) {
+  void healthAndTheFirstPageNeedNone() {
+    for (String path : new String[] {"/q/health/live", "/q/openapi", "/"}) {
       given().get(path).then().statusCode(200);
     }
   }
 
   @Test
   void healthAndMetricsCanHaveAPortThatServesNothingElse() {
-    String port = ConfigProvider.getConfig().getValue("trefoil.health-port", String.class);
-    String url = "http://localhost:" + port;
+    String url = healthPort();
+    for (String path : new String[] {"/q/metrics", "/q/metrics/", "/q/./metrics", "/q/%6Detrics"}) {
+      request().urlEncodingEnabled(false).get(path).then().statusCode(404);
+    }
     given().get(url + "/q/health/live").then().statusCode(200);
     given().get(url + "/q/metrics").then().statusCode(200).body(containsString("trefoil_"));
     for (String path : new String[] {"/v1/kv/k", "/", "/q/health/../../v1/kv/k", "/q/openapi"}) {
       as("operator").get(url + path).then().statusCode(404).body(containsString("no-such-path"));
     }
+  }
+
+  static String healthPort() {
+    return "http://localhost:"
+        + ConfigProvider.getConfig().getValue("trefoil.health-port", String.class);
+  }
+
+  @Test
+  void theCommandLineSaysWhoItIs(@TempDir Path folder) throws IOException {
+    var console = new TestConsole();
+    String token = "--token-file=" + Files.writeString(folder.resolve("token"), "reader");
+    assertEquals(
+        0,
+        console.run(
+            "token", "whoami", token, "-e", "localhost:" + RestAssured.port, WaitLimit.OPTION));
+    assertEquals("reader: reader\n", console.out());
   }
 
   @Test
@@ -268,7 +288,7 @@ class TokensTest extends ApiTest {
                 return log.has("Refused: POST /v1/kv:batch by .*: The token 'shop' .* of 'k'.*");
               });
       as("operator").post("/v1/cluster/members/node-b:prepare-stop");
-      assertTrue(log.has("operator at .* asks: POST .*/node-b:prepare-stop"));
+      assertTrue(log.has("token 'operator' at .* asks: prepare a stop of node-b"));
     }
   }
 
@@ -328,7 +348,7 @@ class TokensTest extends ApiTest {
 
   @Test
   void aFloodOfRequestsForMetricsIsRefused() {
-    URI metrics = URI.create("http://localhost:" + RestAssured.port + "/q/metrics");
+    URI metrics = URI.create(healthPort() + "/q/metrics");
     HttpRequest scrape = HttpRequest.newBuilder(metrics).build();
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       Awaitility.await()
@@ -343,7 +363,7 @@ class TokensTest extends ApiTest {
               });
     }
     request().get("/q/health/live").then().statusCode(200);
-    given().get("/q/metrics").then().body(containsString("scrapes-per-second"));
+    given().get(healthPort() + "/q/metrics").then().body(containsString("scrapes-per-second"));
   }
 
   /// The node asks for the body when it has accepted the token.

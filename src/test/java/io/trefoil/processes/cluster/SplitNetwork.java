@@ -33,7 +33,7 @@ public final class SplitNetwork implements AutoCloseable {
   ///
   /// @param size the number of nodes; they are numbered from 1
   /// @throws IllegalStateException if the machine does not allow it
-  SplitNetwork(int size) {
+  public SplitNetwork(int size) {
     this.size = size;
     Runtime.getRuntime().addShutdownHook(atExit);
     try {
@@ -60,12 +60,12 @@ public final class SplitNetwork implements AutoCloseable {
   }
 
   /// A node's address.
-  String address(int node) {
+  public String address(int node) {
     return SUBNET + node;
   }
 
   /// The words before a command that make it run in a node's namespace.
-  List<String> inside(int node) {
+  public List<String> inside(int node) {
     return List.of("ip", "netns", "exec", space(node));
   }
 

@@ -45,7 +45,10 @@ public record DeclaredSetting(String key, Method method) {
           "security",
           "security.client-certificates",
           "security.tokens",
-          "shutdown-delay");
+          "shutdown-delay",
+          "tls.cert",
+          "tls.client-ca",
+          "tls.key");
 
   static List<DeclaredSetting> all() {
     return ConfigMappings.getProperties(ConfigClass.configClass(TrefoilSettings.class))

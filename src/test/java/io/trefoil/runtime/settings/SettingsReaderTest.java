@@ -311,6 +311,15 @@ class SettingsReaderTest {
   }
 
   @Test
+  void aNodeWithSeedsElsewhereCannotHaveALoopbackAddress() {
+    var given =
+        Map.of(
+            "trefoil.cluster.seeds", "alder.example:7400", "trefoil.peer.advertise", "127.0.1.1");
+    String said = assertThrows(InvalidSettingException.class, () -> read(given)).getMessage();
+    assertTrue(said.contains("/etc/hosts"), said);
+  }
+
+  @Test
   void whatWasFixedWhenTheClusterWasFoundedCannotBeSetToAnotherValue() {
     var map = new ClusterMap(1, 1, new Partitions(2), 3, 1_024, List.of(), List.of(), List.of());
 

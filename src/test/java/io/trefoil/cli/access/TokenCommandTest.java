@@ -1,4 +1,4 @@
-package io.trefoil.cli.console;
+package io.trefoil.cli.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +11,8 @@ import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,34 @@ class TokenCommandTest {
     TokenTable table = TokenTable.parse(text.lines().toList());
     assertTrue(table.find(shop).orElseThrow().allow(Need.of(Role.WRITER, "orders/1")));
     assertTrue(table.find(admin).orElseThrow().allow(Need.of(Role.OPERATOR)));
+  }
+
+  @Test
+  void tokensAreListedAndRevokedByNameOrHash() throws IOException {
+    String first = make("shop", "--role", "writer:orders/");
+    String second = make("shop", "--role", "reader");
+    String admin = make("admin", "--role", "operator");
+    String file = "--file=" + folder.resolve("tokens");
+    String hash = TokenTable.hash(first).substring(0, 12);
+    assertEquals(0, captured.run("token", "list", file), captured.err());
+    assertTrue(captured.out().contains("shop   writer:orders/  " + hash), captured.out());
+    int before = table().fingerprint();
+
+    assertEquals(0, captured.run("token", "revoke", "shop", "--hash", hash, file), captured.err());
+    assertEquals(List.of(second, admin), valid(first, second, admin));
+    assertEquals(0, captured.run("token", "revoke", "shop", file), captured.err());
+    assertEquals(List.of(admin), valid(first, second, admin));
+    assertEquals(1, captured.run("token", "revoke", "shop", file));
+    assertEquals(0, captured.run("token", "list", file));
+    assertFalse(captured.out().contains("fingerprint " + before), captured.out());
+  }
+
+  private TokenTable table() {
+    return new TokenFile(folder.resolve("tokens")).read();
+  }
+
+  private List<String> valid(String... tokens) {
+    return Stream.of(tokens).filter(token -> table().find(token).isPresent()).toList();
   }
 
   private String make(String name, String... roles) {
