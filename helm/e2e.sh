@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Installs the chart into the cluster that kubectl points at and shows that nothing is lost while a pod is
 # deleted, all pods are rolled, and the release is scaled from three to five and back to three, once by a
-# rollback and once by an upgrade.
+# rollback and once by an upgrade. The pods have TLS; their certificate is renewed, and a backup is made.
 set -euo pipefail
 
 usage() {
   cat <<'END'
 Usage: helm/e2e.sh --image REPOSITORY:TAG [options]
 
-Needs kubectl and helm 3.14 or newer on the PATH, a current context whose cluster can pull the image,
+Needs openssl, kubectl and helm 3.14 or newer on the PATH, a current context whose cluster can pull the image,
 five pods' worth of room (each 500m CPU, 1 GiB) and a default storage class. With fewer than three
 processors, lower resources.requests.cpu in a file for --values.
 
@@ -50,7 +50,7 @@ done
 [[ $records =~ ^[1-9][0-9]{0,6}$ ]] || refuse "--records is '$records'; it is a number from 1 to 9999999"
 [[ $timeout =~ ^[1-9][0-9]*[smh]$ ]] || refuse "--timeout is '$timeout'; it is a time such as 10m"
 [ -z "$values" ] || [ -r "$values" ] || refuse "--values names '$values', which cannot be read"
-for program in kubectl helm; do
+for program in kubectl helm openssl; do
   command -v "$program" >/dev/null || refuse "$program is not on the PATH"
 done
 
@@ -101,8 +101,22 @@ step() { echo "e2e: $(date -u +%H:%M:%S) $*"; }
 upgrade() {
   local more=()
   [ -z "$values" ] || more=(-f "$values")
-  h upgrade --install "$release" "$chart" "${more[@]}" \
+  h upgrade --install "$release" "$chart" --set tls.existingSecret=e2e-tls,backup.enabled=true,backup.keep=1 "${more[@]}" \
     --set-string "image.repository=${image%:*},image.tag=${image##*:}" --timeout "$timeout" "$@" >/dev/null
+}
+
+# Puts a new certificate for the pods, with this serial number, into their secret.
+certify() {
+  local key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)
+  (
+    cd "$scratch"
+    [ -f ca.crt ] || openssl req -x509 "${key[@]}" -keyout ca.key -out ca.crt -subj /CN=e2e-authority -days 2
+    openssl req "${key[@]}" -keyout tls.key -out tls.csr -subj "/CN=e2e-$1"
+    openssl x509 -req -in tls.csr -CA ca.crt -CAkey ca.key -set_serial "$1" -days 1 -out tls.crt \
+      -extfile <(echo "subjectAltName=DNS:*.$set_name-peers.$namespace.svc.cluster.local")
+  ) 2>"$scratch/openssl.log"
+  k create secret generic e2e-tls --from-file="$scratch"/{ca.crt,tls.crt,tls.key} --dry-run=client -o yaml |
+    k apply -f - >/dev/null
 }
 
 # Every pod of the set's present template is ready.
@@ -142,6 +156,7 @@ kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
 made=true
 
 step "installs three pods"
+certify 1
 upgrade --set replicas=3
 settle
 h test "$release" --timeout "$timeout"
@@ -152,6 +167,24 @@ for ((i = 0; i < records; i++)); do
 done >"$scratch/records.tsv"
 trefoil "$set_name-0" load - --repeat-unknown
 check
+
+step "renews the certificate; the pods take it without a restart"
+certify 2
+for pod in "$set_name"-{0,1,2}; do
+  end=$((SECONDS + 300))
+  until [[ $(k logs "$pod" -c trefoil) == *"was read again: the certificate 'CN=e2e-2'"* ]]; do
+    [ "$SECONDS" -lt "$end" ] || { echo "e2e: $pod does not take the new certificate" >&2; exit 1; }
+    sleep 2
+  done
+done
+check
+
+step "makes two backups, of which one stays"
+for job in e2e-backup-1 e2e-backup-2; do
+  k create job "$job" --from="cronjob/$set_name-backup" >/dev/null
+  k wait --for=condition=complete "job/$job" --timeout="$timeout"
+done
+[[ $(k logs job/e2e-backup-2) == *Deleting* ]] || { echo "e2e: the older backup was not deleted" >&2; exit 1; }
 
 step "deletes a pod"
 k delete pod "$set_name-1" --wait=true >/dev/null

@@ -46,6 +46,29 @@ sealing:
   existingSecret: ""
   # -- Entry of the secret that has the keys.
   secretKey: keys
+  # -- For one upgrade of pods that have no key yet: the new secret lets them go on without it, so that they can learn
+  # it one by one. Until you finish the steps of "Sealing", anyone who reaches a pod can act as a node.
+  fromUnsealed: false
+
+tls:
+  # -- Secret with the entries tls.crt, tls.key and ca.crt, as cert-manager writes it. With it, the pods serve clients
+  # only with TLS, at the same ports. The certificate must name *.NAME-peers.NAMESPACE.svc.DOMAIN, and the names that
+  # clients use. Pods use a renewed one without a restart. Empty: no TLS.
+  existingSecret: ""
+
+backup:
+  # -- Makes the CronJob NAME-backup, which saves all keys into a new folder of a volume.
+  enabled: false
+  # -- When it runs, as in a crontab. The alert TrefoilBackupOld expects one backup a day.
+  schedule: "17 3 * * *"
+  # -- How many complete backups stay. Older ones are deleted after a new one has succeeded.
+  keep: 7
+  # -- Claim of the volume. Empty: the chart makes NAME-backups, which stays after `helm uninstall`.
+  existingClaim: ""
+  # -- Size of that volume: it must hold one backup more than `keep`.
+  size: 20Gi
+  # -- Its storage class. null: the cluster's default. Choose one that does not fail together with the pods' volumes.
+  storageClassName: null
 
 access:
   # -- Secret that says who may use the HTTP API (docs/guides/security.md). Its entry `tokens` is the file that
@@ -158,6 +181,8 @@ ingress:
   #  - host: trefoil.example.org
   #    path: /
   tls: []
+  # -- Allows hosts that `tls` does not cover. Their tokens travel in plain text, unless TLS ends before the ingress.
+  allowPlainHttp: false
 
 probes:
   # -- Succeeds when the data directory is open and the sockets are bound.

@@ -145,3 +145,45 @@
   annotations:
     summary: "{{ $labels.pod }} drops packets: {{ $labels.reason }}."
     runbook_url: "@RUNBOOKS@/TrefoilPacketsRejected.md"
+- alert: TrefoilCertificateExpiring
+  expr: >-
+    trefoil_certificate_expiry_seconds{job="@JOB@",namespace="@NAMESPACE@"} - time() < 14 * 86400
+  for: 15m
+  labels: {severity: warning}
+  annotations:
+    summary: "The certificate of {{ $labels.pod }} ends in {{ $value | humanizeDuration }}."
+    runbook_url: "@RUNBOOKS@/TrefoilCertificateExpiring.md"
+- alert: TrefoilReloadFailed
+  expr: >-
+    trefoil_reload_failed{job="@JOB@",namespace="@NAMESPACE@"} > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.pod }} cannot read {{ $labels.setting }} again, and goes on with the old value."
+    runbook_url: "@RUNBOOKS@/TrefoilReloadFailed.md"
+- alert: TrefoilTokensDiffer
+  expr: >-
+    max(trefoil_tokens_fingerprint{job="@JOB@",namespace="@NAMESPACE@"})
+    != min(trefoil_tokens_fingerprint{job="@JOB@",namespace="@NAMESPACE@"})
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "The nodes know different tokens: a revoked one may still count."
+    runbook_url: "@RUNBOOKS@/TrefoilTokensDiffer.md"
+- alert: TrefoilClientsRefused
+  expr: >-
+    sum by (reason)
+    (rate(trefoil_refusals_total{job="@JOB@",namespace="@NAMESPACE@"}[5m])) > 1
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $value }} requests per second are refused: {{ $labels.reason }}."
+    runbook_url: "@RUNBOOKS@/TrefoilClientsRefused.md"
+- alert: TrefoilUnsealed
+  expr: >-
+    trefoil_unsealed_accepted{job="@JOB@",namespace="@NAMESPACE@"} > 0
+  for: 30m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.pod }} takes packets that are not sealed: whoever reaches it can act as a node."
+    runbook_url: "@RUNBOOKS@/TrefoilUnsealed.md"

@@ -40,6 +40,17 @@
 {{- if and .Values.ingress.enabled (not .Values.ingress.hosts) -}}
 {{- fail "ingress.enabled is true, but ingress.hosts is empty: name at least one host." -}}
 {{- end -}}
+{{- if and .Values.ingress.enabled (not .Values.ingress.allowPlainHttp) -}}
+{{- range $rule := .Values.ingress.hosts -}}
+{{- $isCovered := false -}}
+{{- range $.Values.ingress.tls -}}
+{{- if or (not .hosts) (has $rule.host .hosts) (has (regexReplaceAll "^[^.]+" $rule.host "*") .hosts) -}}{{- $isCovered = true -}}{{- end -}}
+{{- end -}}
+{{- if not $isCovered -}}
+{{- fail (printf "ingress.tls does not cover the host %s, so tokens would travel in plain text: add it there, or set ingress.allowPlainHttp=true." $rule.host) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- if and .Values.service.nodePort (eq .Values.service.type "ClusterIP") -}}
 {{- fail (printf "service.nodePort is %d, but service.type is ClusterIP: use NodePort or LoadBalancer." (int .Values.service.nodePort)) -}}
 {{- end -}}

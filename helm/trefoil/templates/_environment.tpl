@@ -31,7 +31,17 @@
   value: /peers/{{ .Values.sealing.secretKey }}
 - name: TREFOIL_SECURITY_TOKENS
   value: /access/tokens
-{{ include "trefoil.tokenFile" . }}
+{{ include "trefoil.credentials" . }}
+{{- if .Values.tls.existingSecret }}
+- name: TREFOIL_TLS_CERT
+  value: /tls/tls.crt
+- name: TREFOIL_TLS_KEY
+  value: /tls/tls.key
+- name: QUARKUS_HTTP_SSL_PORT
+  value: "8080"
+- name: TREFOIL_ENDPOINT
+  value: https://$(TREFOIL_NODE_NAME).{{ include "trefoil.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.cluster.domain }}:8080
+{{- end }}
 {{- if not (or .Values.persistence.enabled (hasKey .Values.settings "storage.engine")) }}
 - name: TREFOIL_STORAGE_ENGINE
   value: memory

@@ -63,11 +63,20 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- join "," $seeds -}}
 {{- end -}}
 
+{{- define "trefoil.scheme" -}}
+{{- if .Values.tls.existingSecret -}}https{{- else -}}http{{- end -}}
+{{- end -}}
+
+{{/* Where the command line reaches one pod: dict "root" $ "ordinal" 0. */}}
+{{- define "trefoil.endpoint" -}}
+{{- printf "%s://%s:8080" (include "trefoil.scheme" .root) (include "trefoil.host" .) -}}
+{{- end -}}
+
 {{/* Where the command line asks: every pod, with commas between. */}}
 {{- define "trefoil.endpoints" -}}
 {{- $endpoints := list -}}
 {{- range $i := until (int .Values.replicas) -}}
-{{- $endpoints = append $endpoints (printf "http://%s:8080" (include "trefoil.host" (dict "root" $ "ordinal" $i))) -}}
+{{- $endpoints = append $endpoints (include "trefoil.endpoint" (dict "root" $ "ordinal" $i)) -}}
 {{- end -}}
 {{- join "," $endpoints -}}
 {{- end -}}
@@ -81,7 +90,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- printf "%d:%s" (int .Values.cluster.seeds) (join "," .Values.cluster.externalSeeds) -}}
 {{- end -}}
 
-{{/* What the pods beside the nodes (test, scaling down) have in common. They have the namespace's default service
+{{/* What the pods beside the nodes (test, scaling down, backup) have in common. They have the namespace's default service
 account: the release's own may be new in the upgrade that a job precedes. */}}
 {{- define "trefoil.helper" -}}
 restartPolicy: Never
@@ -115,22 +124,34 @@ volumes:
 {{- end -}}
 {{- end -}}
 
-{{/* Where nodes find the tokens of clients, and the command line the token of an operator. */}}
+{{/* Where nodes find the tokens of clients, and the command line the token of an operator and what to trust. */}}
 {{- define "trefoil.accessVolume" -}}
 - name: access
   secret: {secretName: {{ .Values.access.existingSecret | default (printf "%s-access" (include "trefoil.name" .)) | quote }}}
+{{- with .Values.tls.existingSecret }}
+- name: authority
+  secret: {secretName: {{ . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
+{{- end }}
 {{- end -}}
 
 {{- define "trefoil.accessMount" -}}
 - {name: access, mountPath: /access, readOnly: true}
+{{- if .Values.tls.existingSecret }}
+- {name: authority, mountPath: /authority, readOnly: true}
+{{- end }}
 {{- end -}}
 
-{{- define "trefoil.tokenFile" -}}
+{{- define "trefoil.credentials" -}}
 - name: TREFOIL_TOKEN_FILE
   value: /access/token
+{{- if .Values.tls.existingSecret }}
+- name: TREFOIL_CA
+  value: /authority/ca.crt
+{{- end }}
 {{- end -}}
 
-{{/* A container that runs one command: dict "root" $ "name" "put" "command" (list ...). Its own volumes follow. */}}
+{{/* A container that runs one command: dict "root" $ "name" "put" "command" (list ...), and perhaps "memory" "512Mi".
+Its own volumes follow. */}}
 {{- define "trefoil.command" -}}
 name: {{ .name }}
 image: {{ include "trefoil.image" .root }}
@@ -139,10 +160,10 @@ command: {{- toJson .command | nindent 2 }}
 securityContext: {{- toYaml .root.Values.securityContext | nindent 2 }}
 resources:
   requests: {cpu: 100m, memory: 128Mi}
-  limits: {memory: 256Mi}
+  limits: {memory: {{ .memory | default "256Mi" }}}
 env:
   - {name: TREFOIL_ENDPOINT, value: {{ include "trefoil.endpoints" .root | quote }}}
-  {{- include "trefoil.tokenFile" .root | nindent 2 }}
+  {{- include "trefoil.credentials" .root | nindent 2 }}
 volumeMounts:
   - {name: tmp, mountPath: /tmp}
   {{- include "trefoil.accessMount" .root | nindent 2 }}

@@ -22,7 +22,7 @@ spec:
       ports:
         - {port: 7400, protocol: UDP}
         - {port: 7400, protocol: TCP}
-    # The release's own test and scale-down job, then the clients.
+    # The release's own test and jobs, then the clients.
     - from:
         - podSelector:
             matchLabels: {{- include "trefoil.selector" . | nindent 14 }}

@@ -31,11 +31,11 @@ spec:
     - name: records
       configMap: {name: {{ $name }}-test}
   initContainers:
-    {{- $first := printf "http://%s:8080" (include "trefoil.host" (dict "root" $ "ordinal" 0)) }}
+    {{- $first := include "trefoil.endpoint" (dict "root" $ "ordinal" 0) }}
     - {{ include "trefoil.command" (dict "root" $ "name" "write" "command" (list "trefoil" "load" "/records/records.tsv" "--repeat-unknown" "-e" $first)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- range $i := until (int .Values.replicas) }}
-    {{- $endpoint := printf "http://%s:8080" (include "trefoil.host" (dict "root" $ "ordinal" $i)) }}
+    {{- $endpoint := include "trefoil.endpoint" (dict "root" $ "ordinal" $i) }}
     - {{ include "trefoil.command" (dict "root" $ "name" (printf "read-%d" $i) "command" (list "trefoil" "load" "/records/records.tsv" "--verify-only" "-e" $endpoint)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- end }}

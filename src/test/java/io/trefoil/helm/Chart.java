@@ -34,6 +34,8 @@ record Chart(List<HasMetadata> manifests) {
       image: {repository: registry.example/trefoil, tag: 1.2.3, pullSecrets: [pull]}
       sealing: {existingSecret: wood-peers, secretKey: now}
       access: {existingSecret: wood-access}
+      tls: {existingSecret: wood-tls}
+      backup: {enabled: true, storageClassName: far}
       zone: {value: east}
       stop: {waitSeconds: 300, delaySeconds: 10}
       updateStrategy: {type: OnDelete}

@@ -119,7 +119,17 @@ class ChartManifestsTest {
     Chart given = Chart.of(Chart.EVERYTHING);
     assertEquals(List.of(), given.all(Secret.class));
     StatefulSet set = given.one(StatefulSet.class, "birch-trefoil");
-    assertEquals(Map.of("peers", "wood-peers", "access", "wood-access"), secrets(set));
+    assertEquals(
+        Map.of(
+            "peers",
+            "wood-peers",
+            "access",
+            "wood-access",
+            "tls",
+            "wood-tls",
+            "authority",
+            "wood-tls"),
+        secrets(set));
     assertEquals("/peers/now", environment(set).get("TREFOIL_PEER_KEYS_FILE"));
   }
 

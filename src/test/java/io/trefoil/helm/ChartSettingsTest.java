@@ -37,7 +37,14 @@ class ChartSettingsTest {
     strangers.addAll(environment(Chart.MINIMAL).keySet());
     strangers.removeAll(names);
     assertEquals(
-        Set.of("JAVA_TOOL_OPTIONS", "QUARKUS_LOG_CONSOLE_JSON", "TREFOIL_TOKEN_FILE"), strangers);
+        Set.of(
+            "JAVA_TOOL_OPTIONS",
+            "QUARKUS_HTTP_SSL_PORT",
+            "QUARKUS_LOG_CONSOLE_JSON",
+            "TREFOIL_CA",
+            "TREFOIL_ENDPOINT",
+            "TREFOIL_TOKEN_FILE"),
+        strangers);
   }
 
   @Test

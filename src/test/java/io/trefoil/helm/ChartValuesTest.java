@@ -163,7 +163,7 @@ class ChartValuesTest {
         serviceAccount: {name: "no"}
         topologySpread: {topologyKey: "no"}
         persistence: {storageClassName: "no"}
-        ingress: {enabled: true, className: "no", hosts: [{host: "no"}]}
+        ingress: {enabled: true, className: "no", allowPlainHttp: true, hosts: [{host: "no"}]}
         metrics:
           serviceMonitor: {enabled: true}
           prometheusRule: {enabled: true}

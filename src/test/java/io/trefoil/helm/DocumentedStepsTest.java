@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -42,9 +41,9 @@ class DocumentedStepsTest {
   }
 
   @Test
-  void thereAreThree() throws IOException {
+  void thereAreTwo() throws IOException {
     assertEquals(
-        List.of("Pod check-disk", "CronJob trefoil-backup", "Job trefoil-restore"),
+        List.of("Pod check-disk", "Job trefoil-restore"),
         manifests().stream().map(it -> it.getKind() + " " + it.getMetadata().getName()).toList());
   }
 
@@ -82,7 +81,6 @@ class DocumentedStepsTest {
     return switch (manifest) {
       case Pod pod -> pod.getSpec();
       case Job job -> job.getSpec().getTemplate().getSpec();
-      case CronJob job -> job.getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
       default -> throw new AssertionError(manifest.getKind());
     };
   }

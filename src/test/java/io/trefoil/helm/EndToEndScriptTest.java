@@ -140,6 +140,7 @@ class EndToEndScriptTest {
         """
         case "$*" in
           *'get namespace '*) exit 1 ;;
+          *' logs '*) echo "Deleting; was read again: the certificate 'CN=e2e-2'" ;;
           *jsonpath*)
             for question; do :; done
             '%s' label --local -f '%s' a=b -o "$question" >/dev/null || exit 1
@@ -169,7 +170,7 @@ class EndToEndScriptTest {
   void helpTellsWhatItNeeds() throws Exception {
     Said said = run("--help");
     assertEquals(0, said.exit());
-    assertTrue(said.text().contains("Needs kubectl and helm"), said.text());
+    assertTrue(said.text().contains("Needs openssl, kubectl and helm"), said.text());
   }
 
   /// What the script said and ended with.
@@ -199,6 +200,9 @@ class EndToEndScriptTest {
         Files.createSymbolicLink(link, found(tool));
       }
     }
+    // No stand-in reads a certificate.
+    Files.deleteIfExists(tools.resolve("openssl"));
+    Files.createSymbolicLink(tools.resolve("openssl"), found("true"));
     Path out = folder.resolve("out");
     ProcessBuilder builder =
         new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(out.toFile());

@@ -35,8 +35,13 @@ class MonitoringTest {
   private static final Pattern RUNBOOK =
       Pattern.compile("(?s)# \\w+\n.*\n## Means\n.*\n## Look at\n.*\n## Do\n.*");
 
-  /// Registered when the first of them happens, so not there in a node that was just started.
-  private static final Set<String> LATE = Set.of("trefoil_packets_rejected_total");
+  /// With their types, those that this node does not have: one is registered when it first happens,
+  /// and TlsTest has a node with the others.
+  private static final Map<String, String> LATE =
+      Map.of(
+          "trefoil_packets_rejected_total", "counter",
+          "trefoil_certificate_expiry_seconds", "gauge",
+          "trefoil_reload_failed", "gauge");
 
   @Test
   void everyMetricOfAnAlertIsOneThatANodeTells() {
@@ -58,9 +63,7 @@ class MonitoringTest {
   void everyMetricIsDescribedAndNoneThatIsNot() throws IOException {
     Map<String, String> described = described();
     Map<String, String> told = types();
-    for (String late : LATE) {
-      told.put(late, "counter");
-    }
+    told.putAll(LATE);
     assertEquals(told, described);
   }
 
@@ -150,7 +153,7 @@ class MonitoringTest {
     RestAssured.given().body("v").put("/v1/kv/monitored");
     String scrape = scrape();
     return names.stream()
-        .filter(name -> !LATE.contains(name))
+        .filter(name -> !LATE.containsKey(name))
         .filter(name -> scrape.lines().noneMatch(line -> line.matches(name + "[ {].*")))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -128,6 +129,15 @@ class RealHelmUpgradeTest {
     assertFalse(said.text().contains("  keys: "), said.text());
     assertTrue(said.text().contains("  token: \"old\""), said.text());
     assertTrue(said.text().contains("release operator " + TokenTable.hash("old")), said.text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewKeyLetsUnsealedPacketsPassOnlyOnRequest(boolean isAsked) throws Exception {
+    Said said = helm.template("sealing: {fromUnsealed: " + isAsked + "}", UPGRADE);
+    String keys = said.text().replaceFirst("(?s).*\n  \"keys\": (\\S+).*", "$1");
+    String list = new String(Base64.getDecoder().decode(keys), StandardCharsets.UTF_8);
+    assertEquals(isAsked, list.startsWith("none,"), list);
   }
 
   private void answer(HttpExchange exchange) throws IOException {
