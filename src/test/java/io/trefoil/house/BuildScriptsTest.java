@@ -55,9 +55,32 @@ class BuildScriptsTest {
   @Test
   void withoutANewEnoughJdkASentenceSaysWhatToInstall() throws Exception {
     jdk("a-17", "17.0.15");
+    packageManager("exit 1");
+
     Found found = find("");
+
     assertEquals(1, found.exit());
     assertTrue(found.said().contains("needs a JDK 25 or newer"), found.said());
+    assertTrue(found.said().matches("(?s).*\n  (sudo apt-get|mkdir -p ~/.jdks) .*"), found.said());
+  }
+
+  @Test
+  void aPackageManagerGetsOneIntoTheCacheOnce() throws Exception {
+    Path lib = jdk("channel/package/lib/jvm", "25.0.2").getParent();
+    Path cached = places.resolve(".cache/trefoil/jdk-25");
+    packageManager("mkdir -p '%1$s' && cp -R '%2$s' '%1$s' && exit 1".formatted(cached, lib));
+    assertEquals(1, find("").exit(), "one that was broken off does not count");
+
+    packageManager("mkdir -p '%1$s' && cp -R '%2$s' '%1$s'".formatted(cached, lib));
+    assertTrue(find("").said().endsWith("\n" + cached + "/lib/jvm"));
+
+    packageManager("exit 1");
+    assertEquals(new Found(0, cached + "/lib/jvm"), find(""));
+  }
+
+  private void packageManager(String script) throws IOException {
+    Path program = Files.writeString(places.resolve("micromamba"), "#!/bin/sh\n" + script + "\n");
+    assertTrue(program.toFile().setExecutable(true));
   }
 
   /// A folder that looks like a JDK of that version.
@@ -76,6 +99,8 @@ class BuildScriptsTest {
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-eu", "-c", ". ./.mvn/jdk.sh; printf %s \"$JAVA_HOME\"");
     shell.environment().remove("HOME");
+    shell.environment().put("XDG_CACHE_HOME", places.resolve(".cache").toString());
+    shell.environment().put("PATH", places + ":" + System.getenv("PATH"));
     shell
         .environment()
         .putAll(Map.of("JAVA_HOME", javaHome, "TREFOIL_JDK_PLACES", places.toString()));

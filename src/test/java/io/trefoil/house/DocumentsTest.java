@@ -62,7 +62,14 @@ class DocumentsTest {
   @Test
   void everyLinkLeadsToAFileAndItsHeading() {
     List<String> broken =
-        Stream.of("README.md", "SECURITY.md", "docs", "helm", "examples")
+        Stream.of(
+                "README.md",
+                "SECURITY.md",
+                "CHANGELOG.md",
+                "CONTRIBUTING.md",
+                "docs",
+                "helm",
+                "examples")
             .flatMap(DocumentsTest::pages)
             .flatMap(
                 page ->
