@@ -51,13 +51,17 @@ class Cluster:
         self.stop()
         shutil.rmtree(self.folder)
 
-    def start(self):
-        """Starts the nodes that do not run, and waits until all are ready."""
+    def launch(self):
+        """Starts the nodes that do not run."""
         for n in set(range(self.size)) - set(self.nodes):
             (self.folder / f"n{n}").mkdir(exist_ok=True)
             with open(self.folder / f"n{n}.log", "ab") as log:
                 self.nodes[n] = subprocess.Popen(self.command(n), cwd=self.folder / f"n{n}",
                                                  stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def start(self):
+        """The same, and waits until all are ready."""
+        self.launch()
         self.wait("ready", lambda: all(map(self.is_ready, self.nodes)), seconds=600)
 
     def stop(self, only=None, by=signal.SIGKILL):

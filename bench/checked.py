@@ -1,0 +1,172 @@
+"""Clients that use a cluster as an application would, and notice what it loses. For roll.py and soak.py."""
+
+import http.client
+import itertools
+import json
+import random
+import socket
+import threading
+import time
+import uuid
+from collections import Counter
+
+PATIENCE = 50  # seconds; less than trefoil.idempotency-time
+
+
+class Clients:
+    """Each method in JOBS runs again and again in a thread of its own. 'faults' lists what was wrong."""
+
+    JOBS = ("registers", "registers", "registers", "counter", "expiry", "redis", "watch")
+
+    def __init__(self, cluster, pause=0.02):
+        self.cluster, self.pause = cluster, pause
+        self.faults, self.counts, self.longest = [], Counter(), 0
+        self.stored, self.seen = {}, {}  # by key: the last acknowledged number, and the last that the watch told
+        self.added = self.incremented = self.unsure = 0
+        self.expiring, self.position = [], None
+        self.numbers, self.is_over, self.own = itertools.count(1), threading.Event(), threading.local()
+        self.threads = [threading.Thread(target=self.repeat, args=(getattr(self, job), n), daemon=True)
+                        for n, job in enumerate(self.JOBS)]
+
+    def __enter__(self):
+        for thread in self.threads:
+            thread.start()
+        return self
+
+    def __exit__(self, kind, *_):
+        self.is_over.set()
+        if kind is None:
+            for thread in self.threads:
+                thread.join()
+            self.check_all()
+
+    def repeat(self, job, n):
+        while not self.is_over.wait(self.pause):
+            try:
+                job(n)
+                self.counts[job.__name__] += 1
+            except Exception as error:  # A client that ended in silence would find no fault.
+                self.faults.append(f"{job.__name__}: {error!r}")
+                return
+
+    def expect(self, is_true, fault):
+        if not is_true:
+            self.faults.append(fault)
+
+    def connect(self, timeout=5):
+        return http.client.HTTPConnection("127.0.0.1", self.cluster.port + random.randrange(3), timeout=timeout)
+
+    def ask(self, method, key, body=None, **headers):
+        """The status and the text of the answer. It is repeated at other nodes until its outcome is known."""
+        headers = {name.replace("_", "-"): value for name, value in headers.items()}
+        if method != "GET":
+            headers["Idempotency-Key"] = str(uuid.uuid4())
+        began = time.monotonic()
+        while time.monotonic() - began < PATIENCE:
+            if not getattr(self.own, "connection", None) or random.random() < 0.01:
+                self.own.connection = self.connect()
+            try:
+                self.own.connection.request(method, f"/v1/kv/{key}", body, headers)
+                answer = self.own.connection.getresponse()
+                text = answer.read().decode()
+                if answer.status < 500 and answer.status != 429:
+                    self.longest = max(self.longest, time.monotonic() - began)
+                    return answer.status, text
+            except (OSError, http.client.HTTPException):
+                pass
+            self.own.connection.close()
+            self.own.connection = None
+            time.sleep(0.05)
+        raise TimeoutError(f"no answer to {method} {key} in {PATIENCE} s")
+
+    def check(self, key):
+        answer = self.ask("GET", key)
+        self.expect(answer == (200, str(self.stored[key])), f"{key} is {answer}, not {self.stored[key]}")
+
+    def registers(self, n):
+        key, number = f"kept/{n}/{random.randrange(300)}", next(self.numbers)
+        if key in self.stored:
+            self.check(key)
+        status, text = self.ask("PUT", key, str(number))
+        self.expect(status == 204, f"PUT {key}: {text}")
+        self.stored[key] = number
+
+    def counter(self, _):
+        self.added += 1
+        answer = self.ask("POST", "counter?add=1")
+        self.expect(answer == (200, str(self.added)), f"addition {self.added} gives {answer}")
+
+    def expiry(self, _):
+        key, began = f"brief/{next(self.numbers)}", time.monotonic()
+        self.ask("PUT", key, "x" * 1000, Trefoil_TTL="10s")
+        self.expect(self.ask("GET", key)[0] == 200 or time.monotonic() - began > 9, f"{key} expires early")
+        self.expiring.append((time.monotonic() + 12, key))
+        while self.expiring[0][0] < time.monotonic():
+            key = self.expiring.pop(0)[1]
+            self.expect(self.ask("GET", key)[0] == 404, f"{key} does not expire")
+
+    def redis(self, _):
+        """Redis has no safe retries: a command without a reply may count or not."""
+        try:
+            with socket.create_connection(("127.0.0.1", self.cluster.resp_port + random.randrange(3)), 10) as link:
+                self.unsure += 1
+                link.sendall(b"HINCRBY hash field 1\r\n")
+                reply = link.makefile("rb").readline()
+        except OSError:
+            return
+        if reply.startswith(b":"):
+            self.unsure -= 1
+            self.incremented += 1
+            self.expect(0 <= int(reply[1:]) - self.incremented <= self.unsure,
+                        f"HINCRBY {self.incremented} gives {reply}, with {self.unsure} unknown")
+
+    def watch(self, _, until=None):
+        """Follows one connection. It goes on where the last one ended."""
+        connection, event = self.connect(timeout=15), ""
+        try:
+            connection.request("GET", "/v1/watch?prefix=kept/&values=true",
+                               headers={"Last-Event-ID": self.position} if self.position else {})
+            for line in connection.getresponse():
+                field, _, text = line.decode().rstrip("\n").partition(":")
+                if not line.endswith(b"\n") or (until or self.is_over.is_set)():
+                    return
+                if field == "event":
+                    event = text
+                elif field == "id":
+                    self.position = text
+                elif field == "data":
+                    self.told(event, json.loads(text))
+        except (OSError, http.client.HTTPException):
+            pass
+        finally:
+            connection.close()
+
+    def told(self, event, data):
+        self.counts["events"] += 1
+        if event == "begin" and not data["resumed"]:
+            self.counts["watches begun anew"] += 1
+            self.seen = dict(self.stored)  # as a listing would show them
+        elif event == "put":
+            key, number = data["key"], int(data["value"])
+            self.seen[key] = max(number, self.seen.get(key, 0))
+
+    def check_all(self):
+        end = time.monotonic() + PATIENCE
+
+        def is_done():
+            return self.seen == self.stored or time.monotonic() > end
+
+        while not is_done():
+            self.watch(0, is_done)
+        self.expect(self.seen == self.stored, "the watch has missed the last state of some keys")
+        for key in self.stored:
+            self.check(key)
+
+    def verdict(self):
+        """Prints the counts, and ends the program if something was wrong."""
+        print(f"{dict(self.counts)}; {self.unsure} Redis commands with an unknown outcome; "
+              f"the longest request took {self.longest:.1f} s")
+        self.expect(self.stored and self.added and self.incremented, "a client has done nothing")
+        if self.faults:
+            raise SystemExit("\n".join(["FAILED:", *self.faults[:20]]))
+        print("Nothing was lost.")
