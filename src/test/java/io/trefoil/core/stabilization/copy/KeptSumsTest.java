@@ -3,8 +3,6 @@ package io.trefoil.core.stabilization.copy;
 import static io.trefoil.core.stabilization.StabilizationNetwork.tombstone;
 import static io.trefoil.core.stabilization.StabilizationNetwork.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
