@@ -44,7 +44,7 @@ trefoil_cached_jdk() {
   trefoil_cache=${XDG_CACHE_HOME:-$HOME/.cache}/trefoil
   if [ ! -f "$trefoil_cache/jdk-25/complete" ]; then
     trefoil_manager=$(command -v micromamba || command -v mamba || command -v conda) || return 0
-    echo "trefoil: no JDK 25 here; ${trefoil_manager##*/} gets one into $trefoil_cache (about 1 GB on disk) ..." >&2
+    echo "trefoil: no JDK 25 here; ${trefoil_manager##*/} gets one into $trefoil_cache (500 MB on disk) ..." >&2
     rm -rf "$trefoil_cache/jdk-25"
     CONDA_PKGS_DIRS=$trefoil_cache/packages MAMBA_ROOT_PREFIX=$trefoil_cache/mamba "$trefoil_manager" create -y -q \
       -p "$trefoil_cache/jdk-25" --override-channels -c conda-forge openjdk=25 >&2 </dev/null || return 0

@@ -68,6 +68,7 @@ backup:
   # -- Size of that volume: it must hold one backup more than `keep`.
   size: 20Gi
   # -- Its storage class. null: the cluster's default. Choose one that does not fail together with the pods' volumes.
+  # If it binds a volume only at its first use, `helm --wait` waits for the first backup: use `existingClaim` then.
   storageClassName: null
 
 access:
