@@ -188,7 +188,7 @@ class RestartsIT {
         .until(() -> cluster.log(1).contains("Forced recovery: an operator made cluster map"));
     Awaitility.await()
         .alias("it is told who asked")
-        .until(() -> cluster.log(1).contains("asks to force the council"));
+        .until(() -> cluster.log(1).contains("giving up [node-2, node-3]. Outcome: done"));
     String[] put = {"put", "alone", "works", "-e", cluster.endpoints(1)};
     Awaitility.await().atMost(SOON).until(() -> captured.run(put) == 0);
   }
