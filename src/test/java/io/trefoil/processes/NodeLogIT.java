@@ -110,7 +110,7 @@ class NodeLogIT {
   @Test
   void ordersAreLoggedWhenNothingElseIs() throws IOException {
     try (var node =
-        new SingleNode(folder, "-Dquarkus.log.level=OFF", "-Dquarkus.log.console.enabled=false")) {
+        new SingleNode(folder, "-Dquarkus.log.level=OFF", "-Dquarkus.log.console.level=WARN")) {
       node.awaitReady();
       RestAssured.given()
           .urlEncodingEnabled(false)

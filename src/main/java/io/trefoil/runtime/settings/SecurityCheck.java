@@ -64,6 +64,12 @@ final class SecurityCheck {
       }
     }
     given().forEach(this::checkName);
+    for (String key : List.of("quarkus.log.console.enabled", "quarkus.log.console.enable")) {
+      refuseIf(
+          !config.getOptionalValue(key, Boolean.class).orElse(true),
+          key,
+          "would also hide the log of orders; for a quiet console, set quarkus.log.console.level");
+    }
     checkTls();
     if (config.getOptionalValue("quarkus.oidc.tenant-enabled", Boolean.class).orElse(false)) {
       checkProvider();

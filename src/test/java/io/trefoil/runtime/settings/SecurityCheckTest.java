@@ -27,6 +27,7 @@ class SecurityCheckTest {
         "quarkus.tls.keystore.pem.a.cert=a | quarkus.tls.keystore.pem.a.cert is not supported",
         "quarkus.http.ssl.certificate.files=a | is not supported; TLS has trefoil.tls.cert",
         "quarkus.http.tls-configuration-name=a | is not supported",
+        "quarkus.log.console.enabled=false | would also hide the log of orders",
         "trefoil.tls.cert= | is empty",
         "trefoil.tls.key=a | there would be no TLS",
         "quarkus.http.insecure-requests=disabled | there would be no TLS",
