@@ -49,6 +49,11 @@ trefoil_cached_jdk() {
     CONDA_PKGS_DIRS=$trefoil_cache/packages MAMBA_ROOT_PREFIX=$trefoil_cache/mamba "$trefoil_manager" create -y -q \
       -p "$trefoil_cache/jdk-25" --override-channels -c conda-forge openjdk=25 >&2 </dev/null || return 0
     rm -rf "$trefoil_cache/packages"
+    # Like the system's own JDKs, it trusts what the system does, such as the proxy of a company.
+    trefoil_trusted=$trefoil_cache/jdk-25/lib/jvm/lib/security/cacerts
+    for trefoil_store in /etc/ssl/certs/java/cacerts /etc/pki/java/cacerts; do
+      [ ! -r "$trefoil_store" ] || [ ! -e "$trefoil_trusted" ] || ln -sf "$trefoil_store" "$trefoil_trusted"
+    done
     : >"$trefoil_cache/jdk-25/complete"
   fi
   [ "$(trefoil_jdk_version "$trefoil_cache/jdk-25/lib/jvm")" -lt 25 ] || echo "$trefoil_cache/jdk-25/lib/jvm"

@@ -46,7 +46,7 @@ def require_admission(cluster):
     cluster.wait("deciding about a new node", lambda: cluster.is_ready(3) or is_refused(), seconds=120)
     if not cluster.is_ready(3):
         names = sorted(member["name"] for member in get(cluster.port, "/v1/cluster")["members"])
-        raise SystemExit(f"The builds have different protocols. The members are still {names}; move the data by a backup.")
+        raise SystemExit(f"The builds have different protocols. The members are still {names}. Stop all nodes to upgrade.")
     subprocess.run([TOP / "trefoil", "decommission", "n3", "--watch", "-e", f"127.0.0.1:{cluster.port}"], check=True)
     cluster.stop(only=[3], by=signal.SIGTERM)
     cluster.path, cluster.size = old, 3
