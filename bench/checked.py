@@ -16,7 +16,7 @@ PATIENCE = 50  # seconds; less than trefoil.idempotency-time
 class Clients:
     """Each method in JOBS runs again and again in a thread of its own. 'faults' lists what was wrong."""
 
-    JOBS = ("registers", "registers", "registers", "counter", "expiry", "redis", "watch")
+    JOBS = ("registers", "registers", "registers", "counter", "expiry", "redis", "watch", "watched")
 
     def __init__(self, cluster, pause=0.02):
         self.cluster, self.pause = cluster, pause
@@ -140,6 +140,17 @@ class Clients:
             pass
         finally:
             connection.close()
+
+    def watched(self, _):
+        """Writes a key only when the watch has told the write before, so that no later write hides a missed one."""
+        number, beginnings = next(self.numbers), self.counts["watches begun anew"]
+        self.ask("PUT", "kept/watched", str(number))
+        self.stored["kept/watched"], end = number, time.monotonic() + PATIENCE
+        while self.seen.get("kept/watched") != number and self.counts["watches begun anew"] == beginnings:
+            if self.is_over.wait(0.02):
+                return
+            if time.monotonic() > end:
+                raise TimeoutError(f"the watch does not tell write {number} in {PATIENCE} s")
 
     def told(self, event, data):
         self.counts["events"] += 1
