@@ -2,6 +2,7 @@ package io.trefoil.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +91,18 @@ class LauncherTest {
     at(NEWER, Files.writeString(home.resolve("target/quarkus-app/app.aot"), ""));
     at(NEWER + 10_000, home.resolve("client/src/main/B.java"));
     assertTrue(run("local").contains("trefoil: building first"));
+  }
+
+  @Test
+  void twoCommandsAtOnceBuildOnce() throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/flock")), "this system has no flock");
+    script("mvnw", "echo built >>builds; sleep 1; touch target/quarkus-app/app.aot");
+    String launcher = home.resolve("trefoil").toString();
+
+    String said = said(List.of("bash", "-c", "\"$0\" local & \"$0\" get a; wait", launcher));
+
+    assertEquals(List.of("built"), Files.readAllLines(home.resolve("builds")));
+    assertEquals(2, said.lines().filter(line -> line.startsWith("java ")).count(), said);
   }
 
   /// `lock` gives these back to its command (LockCommandIT).
