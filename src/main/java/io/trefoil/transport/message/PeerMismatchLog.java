@@ -56,8 +56,8 @@ public final class PeerMismatchLog {
     if (counts.containsKey(PacketCodec.OTHER_VERSION)) {
       return "Packets of peers were rejected because their release has another protocol version: "
           + senders
-          + "; such nodes cannot form one cluster, so move the data with 'trefoil backup' and"
-          + " 'trefoil restore'";
+          + "; such nodes cannot form one cluster, so stop all nodes, and start them with the"
+          + " newer release on their data folders";
     }
     return "Packets of peers were rejected because their keys differ: "
         + senders

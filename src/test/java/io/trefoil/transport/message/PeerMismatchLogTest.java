@@ -39,6 +39,6 @@ class PeerMismatchLogTest {
     unopened.add("version", "10.0.0.7", 0);
 
     assertTrue(
-        log.getFirst().matches(".*protocol version.*10.0.0.7.*backup.*restore.*"), log::toString);
+        log.getFirst().matches(".*protocol version.*10.0.0.7.*stop all nodes.*"), log::toString);
   }
 }
