@@ -101,7 +101,7 @@ class Clients:
         self.ask("PUT", key, "x" * 1000, Trefoil_TTL="10s")
         self.expect(self.ask("GET", key)[0] == 200 or time.monotonic() - began > 9, f"{key} expires early")
         self.expiring.append((time.monotonic() + 12, key))
-        while self.expiring[0][0] < time.monotonic():
+        while self.expiring and self.expiring[0][0] < time.monotonic():
             key = self.expiring.pop(0)[1]
             self.expect(self.ask("GET", key)[0] == 404, f"{key} does not expire")
 

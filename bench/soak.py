@@ -53,7 +53,7 @@ def main():
             for victim in itertools.cycle((1, 2)):
                 time.sleep(max(0, min(options.kill_every * 60, began + options.minutes * 60 - time.monotonic())))
                 minutes = (time.monotonic() - began) / 60
-                print(f"{minutes:3.0f} min: {levels(cluster)}, {len(clients.faults)} faults", flush=True)
+                print(f"{minutes:3.0f} min: {levels(cluster)}, {len(clients.faults)} faults", *clients.faults[:1], flush=True)
                 if minutes >= options.minutes:
                     break
                 cluster.stop(only=[victim])
