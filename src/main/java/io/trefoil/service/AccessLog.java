@@ -11,8 +11,10 @@ import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
@@ -34,22 +36,29 @@ public class AccessLog {
   /// An order that names five members fits.
   private static final int MOST_LOGGED = 1_000;
 
+  /// Of a refused request, whose path anybody can make long.
+  private static final int MOST_OF_REFUSED = 200;
+
+  /// For how many clients the limits are kept.
+  private static final int MOST_CLIENTS = 1_000;
+
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /// A stranger could send many requests.
   private final LogLimit refusals = new LogLimit(INTERVAL);
 
-  /// Clients with a token have their own limit, so that a stranger cannot hide their refusals.
-  private final LogLimit refusalsOfTokens = new LogLimit(INTERVAL);
-
-  /// Attempts of clients with a token to act as an operator.
-  private final LogLimit refusedOrders = new LogLimit(INTERVAL, 50);
+  /// Each client with a token has its own limits, so that nobody else can hide its refusals. The
+  /// one that was refused last comes last.
+  private final SequencedMap<String, ClientLimits> clients = new LinkedHashMap<>();
 
   /// A backup reads each partition.
   private final LogLimit reads = new LogLimit(INTERVAL);
 
   private final Counter unauthenticated = Refusals.counter("unauthenticated");
   private final Counter forbidden = Refusals.counter("forbidden");
+
+  /// @param orders for attempts to act as an operator
+  private record ClientLimits(LogLimit orders, LogLimit others) {}
 
   /// Logs an order when it begins, and how it ends.
   ///
@@ -105,13 +114,26 @@ public class AccessLog {
 
   ProblemException forbidden(Caller caller, Need need, List<String> mistakes) {
     forbidden.increment();
+    ClientLimits limits = limitsOf(caller.name());
     String detail = "The token '%s' does not have the role %s.".formatted(caller.name(), need);
     return refused(
         caller.origin(),
         Problem.of(
             ProblemKind.FORBIDDEN,
             mistakes.isEmpty() ? detail : detail + " " + mistakes.getFirst()),
-        need.role() == Role.OPERATOR ? refusedOrders.next() : refusalsOfTokens.next());
+        (need.role() == Role.OPERATOR ? limits.orders() : limits.others()).next());
+  }
+
+  private synchronized ClientLimits limitsOf(String client) {
+    ClientLimits limits = clients.get(client);
+    if (limits == null) {
+      limits = new ClientLimits(new LogLimit(INTERVAL, 10), new LogLimit(INTERVAL));
+    }
+    clients.putLast(client, limits);
+    if (clients.size() > MOST_CLIENTS) {
+      clients.pollFirstEntry();
+    }
+    return limits;
   }
 
   private static ProblemException refused(
@@ -120,7 +142,7 @@ public class AccessLog {
         more ->
             LOG.warnf(
                 "Refused: %s by %s: %s (%d more since the last such line)",
-                printable(origin.action().get()),
+                printable(origin.action().get(), MOST_OF_REFUSED),
                 origin.address(),
                 printable(reason.detail()),
                 more));
@@ -129,7 +151,11 @@ public class AccessLog {
 
   /// A text by a client, for the log: short, and on one line.
   static String printable(String text) {
+    return printable(text, MOST_LOGGED);
+  }
+
+  private static String printable(String text, int most) {
     String line = CONTROL.matcher(text).replaceAll("?");
-    return line.length() > MOST_LOGGED ? line.substring(0, MOST_LOGGED) + "..." : line;
+    return line.length() > most ? line.substring(0, most) + "..." : line;
   }
 }

@@ -1,6 +1,7 @@
 package io.trefoil.runtime.settings;
 
 import io.smallrye.config.SmallRyeConfig;
+import io.trefoil.runtime.observe.LogQueue;
 import io.vertx.core.http.ClientAuth;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +65,7 @@ final class SecurityCheck {
       }
     }
     given().forEach(this::checkName);
-    for (String key : List.of("quarkus.log.console.enabled", "quarkus.log.console.enable")) {
-      refuseIf(
-          !config.getOptionalValue(key, Boolean.class).orElse(true),
-          key,
-          "would also hide the log of orders; for a quiet console, set quarkus.log.console.level");
-    }
+    given().forEach(this::checkLogOfOrders);
     checkTls();
     if (config.getOptionalValue("quarkus.oidc.tenant-enabled", Boolean.class).orElse(false)) {
       checkProvider();
@@ -81,6 +77,27 @@ final class SecurityCheck {
             "is set, but would be ignored without quarkus.oidc.tenant-enabled=true");
       }
     }
+  }
+
+  /// By the names as they are given: a part of a name can be written with quotes or without.
+  private void checkLogOfOrders(String key) {
+    String name = dotted(key);
+    String ofOrders = "quarkus.log.(category." + LogQueue.ORDERS + "|handler.console.orders).";
+    String allowed;
+    if (name.matches("(quarkus.log.console.|" + ofOrders + ")enabled?")) {
+      allowed = "true|1|yes|y|on";
+    } else if (name.matches(ofOrders + "level")) {
+      allowed = "info|debug|trace|all";
+    } else if (name.matches(ofOrders + "handlers")) {
+      allowed = ".+";
+    } else {
+      return;
+    }
+    String value = config.getConfigValue(key).getRawValue();
+    refuseIf(
+        value != null && !value.strip().toLowerCase(Locale.ROOT).matches(allowed),
+        key,
+        "would hide the log of orders; for a quiet console, set quarkus.log.console.level");
   }
 
   /// The names that the user has given. Defaults have negative ordinals, and the build the highest.

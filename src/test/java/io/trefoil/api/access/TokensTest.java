@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +41,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
@@ -273,6 +275,19 @@ class TokensTest extends ApiTest {
         as("shop").post(order).then().statusCode(403);
         assertTrue(log.has("Refused: POST " + order + " by .*: The token 'shop' .*"));
       }
+    }
+  }
+
+  @Test
+  void aFloodOfOneTokenHidesNoRefusedOrderOfAnother() {
+    String order = "/v1/cluster/members/node-a:decommission";
+    String flood = "/v1/cluster/members/" + "z".repeat(3_000) + ":decommission";
+    try (var log = new LoggedAccess()) {
+      IntStream.range(0, 100).forEach(_ -> as("reader").post(flood).then().statusCode(403));
+      as("shop").post(order).then().statusCode(403);
+
+      assertTrue(log.has("Refused: POST " + order + " by .*: The token 'shop' .*"));
+      assertFalse(log.has(".*z{300}.*"));
     }
   }
 
