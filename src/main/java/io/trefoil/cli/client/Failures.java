@@ -39,7 +39,7 @@ public final class Failures {
       return " A command takes its token from --token-file or TREFOIL_TOKEN_FILE.";
     }
     return problem.sentence().contains("no TLS connection")
-        ? "; --ca or --cert can help. For a node without TLS, begin its address with http://"
+        ? "; check --ca and --cert. For a node without TLS, begin its address with http://"
         : "";
   }
 

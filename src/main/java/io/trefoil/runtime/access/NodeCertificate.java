@@ -31,6 +31,11 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
   /// Of the extended key usages in RFC 5280: for TLS servers, and for anything.
   private static final List<String> FOR_SERVERS = List.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
 
+  /// Of the kinds of alternative names in RFC 5280: DNS names and IP addresses.
+  private static final List<Integer> OF_HOSTS = List.of(2, 7);
+
+  private static final String KINDS = "the kinds of keys are RSA, P-256, P-384 and P-521";
+
   private static final int LEAST_RSA_BITS = 2_048;
 
   /// Reads certificates and a key in the PEM format. It does not judge them.
@@ -48,8 +53,9 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
           chain, (PrivateKey) store.getKey(store.aliases().nextElement(), password));
     } catch (Exception error) {
       throw new IllegalArgumentException(
-          "there is no private key of the certificate's kind without a password; the kinds are RSA,"
-              + " P-256, P-384 and P-521",
+          "there is no private key of the first certificate's kind without a password; the node's"
+              + " own certificate comes first, and "
+              + KINDS,
           error);
     }
   }
@@ -93,9 +99,10 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
     }
     require(hasOwnKey(), "the private key does not belong to " + nameOf(own));
     try {
+      var names = own.getSubjectAlternativeNames();
       require(
-          own.getSubjectAlternativeNames() != null,
-          nameOf(own) + " has no subjectAltName, where clients look for the node's name");
+          names != null && names.stream().anyMatch(name -> OF_HOSTS.contains(name.getFirst())),
+          nameOf(own) + " has no subjectAltName with a DNS name or an IP address of the node");
       List<String> uses = own.getExtendedKeyUsage();
       require(
           (uses == null || FOR_SERVERS.stream().anyMatch(uses::contains))
@@ -118,11 +125,19 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
   }
 
   /// Whether the key belongs to the certificate.
+  ///
+  /// @throws IllegalArgumentException with a sentence, if Java cannot sign with such a key
   public boolean hasOwnKey() {
+    Signature signature;
+    byte[] signed;
     try {
-      Signature signature = Signature.getInstance(signatureAlgorithm());
+      signature = Signature.getInstance(signatureAlgorithm());
       signature.initSign(key);
-      byte[] signed = signature.sign();
+      signed = signature.sign();
+    } catch (GeneralSecurityException error) {
+      throw new IllegalArgumentException("the private key cannot sign; " + KINDS, error);
+    }
+    try {
       signature.initVerify(chain.getFirst().getPublicKey());
       return signature.verify(signed);
     } catch (GeneralSecurityException _) {

@@ -120,7 +120,7 @@ class TlsTest extends ApiTest {
   void theCommandLineTrustsTheCertificateIfTold() {
     String endpoint = address();
     assertEquals(3, captured.run("put", "k", "v", "-e", endpoint), captured.err());
-    assertTrue(captured.err().contains("--ca or --cert can help"), captured.err());
+    assertTrue(captured.err().contains("check --ca and --cert"), captured.err());
     assertEquals(2, captured.run("put", "k", "v", "-e", endpoint, "--ca", "pom.xml"));
     assertTrue(captured.err().contains("pom.xml has no certificate"), captured.err());
     assertEquals(0, run("put", "k", "v"), captured.err());

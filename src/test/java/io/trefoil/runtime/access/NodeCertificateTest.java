@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.access.TestCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeCertificateTest {
 
@@ -37,6 +42,14 @@ class NodeCertificateTest {
     assertRefused("expired at", past.certificate() + past.key());
     var future = TestCertificates.between(NOW.plus(DAY), NOW.plus(DAY).plus(DAY));
     assertRefused("not valid before", future.certificate() + future.key());
+  }
+
+  /// Made by `openssl req -x509`.
+  @ParameterizedTest
+  @CsvSource({"only-email, has no subjectAltName with a DNS name", "secp256k1, the kinds of keys"})
+  void whatOtherToolsMakeIsJudgedToo(String name, String reason) throws IOException {
+    assertRefused(
+        reason, Files.readString(Path.of("src/test/resources/certificates", name + ".pem")));
   }
 
   private static NodeCertificate usable(String pem) {
