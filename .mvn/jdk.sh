@@ -47,7 +47,10 @@ trefoil_cached_jdk() {
     echo "trefoil: no JDK 25 here; ${trefoil_manager##*/} gets one into $trefoil_cache (500 MB on disk) ..." >&2
     rm -rf "$trefoil_cache/jdk-25"
     CONDA_PKGS_DIRS=$trefoil_cache/packages MAMBA_ROOT_PREFIX=$trefoil_cache/mamba "$trefoil_manager" create -y -q \
-      -p "$trefoil_cache/jdk-25" --override-channels -c conda-forge openjdk=25 >&2 </dev/null || return 0
+      -p "$trefoil_cache/jdk-25" --override-channels -c conda-forge openjdk=25 >&2 </dev/null || {
+      echo "trefoil: ${trefoil_manager##*/} could not get it; is conda-forge reachable?" >&2
+      return 0
+    }
     rm -rf "$trefoil_cache/packages"
     # Like the system's own JDKs, it trusts what the system does, such as the proxy of a company.
     trefoil_trusted=$trefoil_cache/jdk-25/lib/jvm/lib/security/cacerts

@@ -20,8 +20,15 @@ else
   rm -f "$stage"/lib/app.aot*
   # Whole seconds: the cache below fits only jars with the times that they had, and tar keeps no more.
   find "$stage/lib" -type f -exec touch -t "$(date +%Y%m%d%H%M)" {} +
-  "$jdk/bin/jlink" --output "$stage/runtime" --no-header-files --no-man-pages --add-modules \
-    java.se,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
+  if [ -d "$jdk/jmods" ] || [[ $("$jdk/bin/jlink" --help) == *"run-time image enabled"* ]]; then
+    "$jdk/bin/jlink" --output "$stage/runtime" --no-header-files --no-man-pages --add-modules \
+      java.se,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
+  else
+    echo "jlink cannot make a small runtime from $jdk, so the archive gets all of its modules." >&2
+    mkdir "$stage/runtime"
+    cp -RL "$jdk"/{bin,conf,legal,lib,release} "$stage/runtime"
+    rm -f "$stage"/runtime/lib/{src.zip,ct.sym,server/classes*.jsa}
+  fi
   # A start-up cache fits only the Java that recorded it. Without machine code, it fits any processor.
   "$stage/runtime/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -XX:Flags="$stage/lib/java.flags" -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
