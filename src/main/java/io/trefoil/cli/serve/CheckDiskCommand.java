@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Reads all data, verifies every checksum, and checks that the data is consistent. The node"
             + " must not be running. Nothing is changed. If anything is wrong, the exit code is 1.",
-    footer = {"  trefoil check-disk /var/lib/trefoil", "  trefoil check-disk data --json"})
+    footer = {"  trefoil check-disk /var/lib/trefoil/data", "  trefoil check-disk data --json"})
 public final class CheckDiskCommand extends ResultCommand {
 
   /// The number of registers is not known in advance; the progress bar extends itself.

@@ -51,15 +51,17 @@ public final class PeerMismatchLog {
   }
 
   private String sentence() {
-    String senders =
-        counts + ", from " + hosts + (hosts.size() < HOSTS ? "" : " and perhaps others");
+    String senders = hosts + (hosts.size() < HOSTS ? "" : " and perhaps others");
     if (counts.containsKey(PacketCodec.OTHER_VERSION)) {
-      return "Packets of peers were rejected because their release has another protocol version: "
+      return "Packets of peers were rejected because their release has another protocol version,"
+          + " from "
           + senders
           + "; such nodes cannot form one cluster, so stop all nodes, and start them with the"
           + " newer release on their data folders";
     }
     return "Packets of peers were rejected because their keys differ: "
+        + counts
+        + ", from "
         + senders
         + "; compare trefoil.peer.keys there with this node's";
   }

@@ -35,7 +35,7 @@ class PeerMismatchLogTest {
   }
 
   @Test
-  void anotherVersionIsToldWithTheWayToMoveTheData() {
+  void anotherVersionIsToldWithTheWayToUpgrade() {
     unopened.add("version", "10.0.0.7", 0);
 
     assertTrue(
