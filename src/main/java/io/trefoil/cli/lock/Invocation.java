@@ -98,11 +98,12 @@ record Invocation(List<String> words, List<String> environment, List<Integer> de
     }
   }
 
-  /// Java does not mark the files with its classes as its own.
+  /// Java does not mark the files with its classes as its own, nor the executable its own file.
   private static boolean belongsToJava(int descriptor) {
     try {
       Path file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor));
-      if (file.endsWith("lib/modules")) {
+      Path program = Files.readSymbolicLink(Path.of("/proc/self/exe"));
+      if (file.endsWith("lib/modules") || (descriptor > 2 && file.equals(program))) {
         return true;
       }
       Path jars = Path.of(System.getProperty("java.class.path", "")).toRealPath();
