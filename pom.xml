@@ -544,7 +544,7 @@
         <version>${cyclonedx-plugin.version}</version>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
