@@ -42,7 +42,10 @@ public final class HeldLock implements AutoCloseable {
     return fencingToken;
   }
 
-  /** Whether nobody else can have acquired the lock. It asks no node. Once false, it stays so. */
+  /**
+   * Whether nobody else can have acquired the lock. It asks no node. Once false, it stays so. A
+   * time in which this machine was suspended counts as soon as its wall clock shows it.
+   */
   public boolean isHeld() {
     return !remaining().isZero();
   }
@@ -90,7 +93,7 @@ public final class HeldLock implements AutoCloseable {
         if (lock.store.transport().isClosed()) {
           lose("the client was closed");
         } else if (!isHeld()) {
-          lose("it was not renewed in time" + lastFailure);
+          lose(lateness());
         } else if (claim.left().minusMillis(STEP_MILLIS).compareTo(lock.ttl.dividedBy(2)) < 0) {
           renew();
         }
@@ -104,12 +107,17 @@ public final class HeldLock implements AutoCloseable {
   private void renew() {
     try {
       if (!claim.renew(lock.store.within(claim.left()))) {
-        lose("its key was deleted or overwritten");
+        lose(isHeld() ? "its key was deleted or overwritten" : lateness());
       }
       lastFailure = "";
     } catch (TrefoilException e) {
       lastFailure = lastFailure.isEmpty() ? " (" + e.getMessage() + ")" : lastFailure;
     }
+  }
+
+  private String lateness() {
+    String suspended = ", because this machine was suspended or its clock was set forward";
+    return "it was not renewed in time" + (claim.wasSuspended() ? suspended : lastFailure);
   }
 
   private void lose(String cause) {

@@ -1,5 +1,6 @@
 package io.trefoil.client;
 
+import io.trefoil.client.http.Stopwatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,16 +17,27 @@ final class LockClaim {
   private final Lock lock;
   private final String mark = UUID.randomUUID().toString();
   private volatile String version;
-  private volatile Deadline safeUntil = Deadline.after(Duration.ZERO);
   private volatile boolean mayBeWritten;
+
+  /** Runs since before the last write that was done; null until there is one. */
+  private volatile Stopwatch renewed;
 
   LockClaim(Lock lock) {
     this.lock = lock;
   }
 
-  /** How long nobody else can have the lock; negative after that. */
+  /**
+   * How long nobody else can have the lock that was taken; negative after that. The time counts
+   * from before the request, and only three quarters of it: the clocks of the nodes may be a tenth
+   * too fast, and that of this machine a tenth too slow.
+   */
   Duration left() {
-    return safeUntil.left();
+    return lock.ttl.dividedBy(4).multipliedBy(3).minus(renewed.elapsed());
+  }
+
+  /** Whether this machine has missed much of the lock's time since the last write. */
+  boolean wasSuspended() {
+    return renewed.missed().compareTo(lock.ttl.dividedBy(4)) > 0;
   }
 
   /** Takes the lock if it is free. It reads first: a refused write costs as much as a renewal. */
@@ -59,18 +71,14 @@ final class LockClaim {
     }
   }
 
-  /**
-   * The time counts from before the request, and only three quarters of it: the clocks of the nodes
-   * may be a tenth too fast, and that of this machine a tenth too slow.
-   */
   private Optional<Written> write(Trefoil store, WriteOptions condition) {
-    Deadline until = Deadline.after(lock.ttl.dividedBy(4).multipliedBy(3));
+    Stopwatch begun = store.transport().stopwatch();
     Value value = Value.of(lock.holder, "text/plain; charset=utf-8; claim=" + mark);
     mayBeWritten = true;
     try {
       Written written = store.put(lock.key, value, condition.ttl(lock.ttl));
       version = written.version();
-      safeUntil = until;
+      renewed = begun;
       return Optional.of(written);
     } catch (RefusedException e) {
       return Optional.empty();

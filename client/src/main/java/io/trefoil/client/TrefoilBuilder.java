@@ -6,6 +6,7 @@ import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class TrefoilBuilder {
   private Duration timeout = Duration.ofSeconds(30);
   private Duration patience = RetryPolicy.FOREVER;
   private boolean isBulk;
+  private InstantSource wallClock = InstantSource.system();
 
   TrefoilBuilder() {}
 
@@ -100,6 +102,12 @@ public final class TrefoilBuilder {
     return this;
   }
 
+  /** For tests that suspend the machine. */
+  TrefoilBuilder wallClock(InstantSource clock) {
+    wallClock = clock;
+    return this;
+  }
+
   /**
    * The client. It connects when it is first used.
    *
@@ -119,6 +127,7 @@ public final class TrefoilBuilder {
                 .toList(),
             credentials,
             tls,
-            new RetryPolicy(timeout, patience, isBulk)));
+            new RetryPolicy(timeout, patience, isBulk),
+            wallClock));
   }
 }

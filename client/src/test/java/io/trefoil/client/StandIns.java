@@ -5,6 +5,7 @@ import io.trefoil.client.http.HttpCall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +16,7 @@ public abstract class StandIns {
   protected static final Reply NO_QUORUM = Reply.problem(503, "quorum-unavailable", "none");
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private volatile Duration wallClockAhead = Duration.ZERO;
 
   protected StandIn node(Reply... replies) {
     try {
@@ -28,7 +30,22 @@ public abstract class StandIns {
 
   /** With a deadline of its own no request is overdue, so a stall of the machine adds none. */
   protected TrefoilBuilder builder(Object... nodes) {
-    return StandIn.client(nodes).header(HttpCall.DEADLINE, "60s");
+    return StandIn.client(nodes)
+        .header(HttpCall.DEADLINE, "60s")
+        .wallClock(() -> Instant.now().plus(wallClockAhead));
+  }
+
+  /** What clients see of a suspended machine: only their wall clock has gone on. */
+  protected void suspend(Duration time) {
+    wallClockAhead = time;
+  }
+
+  /** A reply that is on its way while the client's machine is suspended. */
+  protected Reply after(Duration suspension, Reply reply) {
+    return exchange -> {
+      suspend(suspension);
+      reply.to(exchange);
+    };
   }
 
   protected Trefoil open(TrefoilBuilder builder) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// Runs a command below a [CommandGuard], and tells the guard how long the lock is held. If the
 /// guard dies or hangs, this process ends the command's processes in its place.
@@ -84,8 +85,7 @@ final class GuardedRun {
       return switch (outcome.topic()) {
         case ENDED -> (int) outcome.number();
         case NOT_STARTED -> throw notStarted(program, outcome.number());
-        default ->
-            throw stopped(held.lost().getNow("the lock was lost: it was not renewed in time"));
+        default -> throw stopped(causeOfLoss(held));
       };
     } catch (EOFException _) {
       int code = libc.await(pid);
@@ -140,6 +140,12 @@ final class GuardedRun {
         .without("JAVA_TOOL_OPTIONS")
         .without("JDK_JAVA_OPTIONS")
         .without("_JAVA_OPTIONS");
+  }
+
+  /// The guard may be quicker than the thread that renews the lock, which knows the cause.
+  private static String causeOfLoss(HeldLock held) {
+    String usual = "the lock was lost: it was not renewed in time";
+    return held.lost().completeOnTimeout(usual, 1, TimeUnit.SECONDS).join();
   }
 
   private static LockFailure stopped(String cause) {

@@ -32,6 +32,7 @@ final class Failover {
 
   private final Nodes nodes;
   private final RetryPolicy policy;
+  private final Stopwatch stopwatch;
   private final long deadline;
   private final long lastRoundAt;
   private final Deque<Node> round;
@@ -65,6 +66,7 @@ final class Failover {
   Failover(Nodes nodes, List<Node> firstRound, RetryPolicy policy) {
     this.nodes = nodes;
     this.policy = policy;
+    this.stopwatch = new Stopwatch(nodes.wallClock);
     this.round = new ArrayDeque<>(firstRound);
     this.deadline = System.nanoTime() + policy.timeout().toNanos();
     this.lastRoundAt =
@@ -170,7 +172,7 @@ final class Failover {
           case READ, ALWAYS -> true;
           case NEVER -> false;
           case WHILE_KNOWN ->
-              System.nanoTime() - since.getAsLong()
+              System.nanoTime() - since.getAsLong() + stopwatch.missed().toNanos()
                   < nodes.idempotencyTime.orElse(RetryPolicy.FOREVER).toNanos();
         };
   }

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class Nodes {
 
   final List<Node> all;
   final Credentials credentials;
+  final InstantSource wallClock;
 
   /** Whether the last request ended without reaching any node. */
   volatile boolean areLost;
@@ -56,10 +58,15 @@ final class Nodes {
   private final AtomicInteger turn = new AtomicInteger();
   private volatile Node current;
 
-  Nodes(List<URI> endpoints, Credentials credentials, Optional<SSLContext> tls) {
+  Nodes(
+      List<URI> endpoints,
+      Credentials credentials,
+      Optional<SSLContext> tls,
+      InstantSource wallClock) {
     this.all = endpoints.stream().map(endpoint -> new Node(endpoint, this::probe)).toList();
     this.current = all.get(0);
     this.credentials = credentials;
+    this.wallClock = wallClock;
     var builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)

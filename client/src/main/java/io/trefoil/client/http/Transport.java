@@ -3,6 +3,7 @@ package io.trefoil.client.http;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -28,10 +29,15 @@ public final class Transport implements AutoCloseable {
    *
    * @param endpoints at least one, as {@link Endpoint#parse} gives them
    * @param tls for https; empty for the default of the JVM
+   * @param wallClock for each {@link Stopwatch}
    */
   public Transport(
-      List<URI> endpoints, Credentials credentials, Optional<SSLContext> tls, RetryPolicy policy) {
-    this(new Nodes(endpoints, credentials, tls), policy);
+      List<URI> endpoints,
+      Credentials credentials,
+      Optional<SSLContext> tls,
+      RetryPolicy policy,
+      InstantSource wallClock) {
+    this(new Nodes(endpoints, credentials, tls, wallClock), policy);
   }
 
   private Transport(Nodes nodes, RetryPolicy policy) {
@@ -54,6 +60,11 @@ public final class Transport implements AutoCloseable {
   /** The time for one request with all its repetitions. */
   public Duration timeout() {
     return policy.timeout();
+  }
+
+  /** One that starts now. */
+  public Stopwatch stopwatch() {
+    return new Stopwatch(nodes.wallClock);
   }
 
   /** The nodes, in the order given. */

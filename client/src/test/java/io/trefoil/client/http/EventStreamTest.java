@@ -14,6 +14,7 @@ import io.trefoil.client.Watch;
 import io.trefoil.client.WatchListener;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,8 @@ class EventStreamTest extends StandIns implements WatchListener {
         new Nodes(
             endpoints,
             new Credentials(List.of(), Optional.empty(), Optional.empty()),
-            Optional.empty());
+            Optional.empty(),
+            InstantSource.system());
     var stream = new EventStream(nodes, "/", (name, data) -> !name.equals("put"), silence);
     try {
       assertEquals(

@@ -52,6 +52,19 @@ class FailoverTest extends StandIns {
   }
 
   @Test
+  void aWriteIsNotRepeatedAfterTheMachineWasSuspendedForLongerThanNodesRememberIt() {
+    StandIn node = node(after(Duration.ofHours(1), Reply.BROKEN), Reply.done("2"));
+    assertThrows(UnknownOutcomeException.class, () -> client(node).add("k", 1));
+    assertEquals(1, node.seen.size());
+  }
+
+  @Test
+  void aReadIsRepeatedAfterTheMachineWasSuspended() {
+    StandIn node = node(after(Duration.ofHours(1), NO_QUORUM), Reply.done("2"));
+    assertTrue(client(node).get("k").isPresent());
+  }
+
+  @Test
   void aWriteIsNotRepeatedBeforeANodeHasToldForHowLongThatIsSafe() {
     StandIn node = node(Reply.BROKEN, Reply.done("2"));
     node.probeReply =

@@ -1,0 +1,65 @@
+package io.trefoil.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.client.StandIn.Reply;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A lock while its holder's machine is suspended, and the cluster's time goes on. */
+class HeldLockTest extends StandIns {
+  private static final Duration TTL = Duration.ofHours(1);
+  private static final Reply ABSENT = Reply.problem(404, "not-found", "refused");
+  private static final Reply WRITTEN =
+      Reply.done("").with("ETag", "\"1\"").with("Trefoil-Fencing-Token", "1");
+  private static final String SUSPENDED =
+      "the lock a was lost: it was not renewed in time, because this machine was suspended or its"
+          + " clock was set forward";
+
+  @Test
+  void itIsLostAtOnceAfterALongSuspension() throws Exception {
+    HeldLock held = acquire(node(WRITTEN));
+    suspend(TTL);
+    assertFalse(held.isHeld());
+    assertEquals(SUSPENDED, causeOfLoss(held));
+  }
+
+  @Test
+  void itIsRenewedAtOnceAfterAShortSuspension() {
+    StandIn node = node(WRITTEN);
+    HeldLock held = acquire(node);
+    suspend(TTL.dividedBy(2));
+    StandIn.await(() -> !node.seen.isEmpty());
+    StandIn.await(() -> held.remaining().compareTo(TTL.dividedBy(2)) > 0);
+  }
+
+  @Test
+  void aRenewalThatFindsItExpiredBlamesNobodyElse() throws Exception {
+    Reply refused = Reply.problem(412, "precondition-failed", "refused");
+    HeldLock held = acquire(node(after(TTL.multipliedBy(2), refused), ABSENT));
+    suspend(TTL.dividedBy(2));
+    assertEquals(SUSPENDED, causeOfLoss(held));
+  }
+
+  @Test
+  void aClockThatIsSetBackAddsNoTime() {
+    HeldLock held = acquire(node(WRITTEN));
+    suspend(TTL.negated());
+    assertTrue(held.isHeld() && held.remaining().compareTo(TTL) < 0);
+  }
+
+  /** Takes a lock whose renewals go to this node. */
+  private HeldLock acquire(StandIn node) {
+    Lock lock = client(node).lock("a").ttl(TTL);
+    var claim = new LockClaim(lock);
+    assertTrue(claim.take(client(node(ABSENT, WRITTEN))).isPresent());
+    return HeldLock.keep(lock, claim, 1);
+  }
+
+  private static String causeOfLoss(HeldLock held) throws Exception {
+    return held.lost().get(StandIn.LONG.toSeconds(), TimeUnit.SECONDS);
+  }
+}
