@@ -1,10 +1,12 @@
 package io.trefoil.runtime.settings;
 
+import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.runtime.observe.LogQueue;
 import io.vertx.core.http.ClientAuth;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -82,20 +84,26 @@ final class SecurityCheck {
   /// By the names as they are given: a part of a name can be written with quotes or without.
   private void checkLogOfOrders(String key) {
     String name = dotted(key);
-    String ofOrders = "quarkus.log.(category." + LogQueue.ORDERS + "|handler.console.orders).";
+    String ofOrders =
+        "quarkus.log.((category|filter)." + LogQueue.ORDERS + "|handler.console.orders).";
     String allowed;
     if (name.matches("(quarkus.log.console.|" + ofOrders + ")enabled?")) {
-      allowed = "true|1|yes|y|on";
+      allowed = "(?i)true|1|yes|y|on";
     } else if (name.matches(ofOrders + "level")) {
-      allowed = "info|debug|trace|all";
+      allowed = "(?i)info|debug|trace|all";
     } else if (name.matches(ofOrders + "handlers")) {
-      allowed = ".+";
+      allowed = "(.*,)? *orders *(,.*)?";
+    } else if (name.matches(ofOrders + "format")) {
+      allowed = ".*%[sm].*";
+    } else if (name.matches(ofOrders + "(filter|if.starts.with|async.overflow)")) {
+      allowed = "(?i)|block";
     } else {
       return;
     }
-    String value = config.getConfigValue(key).getRawValue();
+    ConfigValue given = config.getConfigValue(key);
+    String value = Objects.requireNonNullElse(given.getValue(), "");
     refuseIf(
-        value != null && !value.strip().toLowerCase(Locale.ROOT).matches(allowed),
+        given.getRawValue() != null && !value.strip().matches(allowed),
         key,
         "would hide the log of orders; for a quiet console, set quarkus.log.console.level");
   }

@@ -32,6 +32,11 @@ class SecurityCheckTest {
         "quarkus.log.category.\"io.trefoil.orders\".handlers= | would hide the log of orders",
         "quarkus.log.handler.console.orders.level=WARN | would hide the log of orders",
         "quarkus.log.handler.console.\"orders\".enabled=false | would hide the log of orders",
+        "quarkus.log.category.\"io.trefoil.orders\".handlers=order | would hide the log of orders",
+        "quarkus.log.handler.console.orders.filter=none | would hide the log of orders",
+        "quarkus.log.handler.console.orders.format=%n | would hide the log of orders",
+        "quarkus.log.filter.\"io.trefoil.orders\".if-starts-with=O | would hide the log of orders",
+        "quarkus.log.handler.console.orders.level=${a} a=OFF | would hide the log of orders",
         "trefoil.tls.cert= | is empty",
         "trefoil.tls.key=a | there would be no TLS",
         "quarkus.http.insecure-requests=disabled | there would be no TLS",
@@ -53,6 +58,13 @@ class SecurityCheckTest {
   void whatOnlySeemsToProtectStopsTheStart(String settings, String sentence) {
     String said = assertThrows(InvalidSettingException.class, () -> checked(settings)).getMessage();
     assertTrue(said.contains(sentence), said);
+  }
+
+  @Test
+  void ordersMayGoToAFileTooAndHaveALevelFromAnotherSetting() {
+    checked(
+        "quarkus.log.category.\"io.trefoil.orders\".handlers=orders,file"
+            + " quarkus.log.handler.console.orders.level=${a} a=DEBUG");
   }
 
   @Test
@@ -78,6 +90,7 @@ class SecurityCheckTest {
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     SmallRyeConfig config =
         new SmallRyeConfigBuilder()
+            .addDefaultInterceptors()
             .withConverter(Duration.class, 300, new DurationConverter())
             .withMapping(TrefoilSettings.class)
             .withCustomizers(new HttpDefaults())
