@@ -97,7 +97,7 @@ class ReleaseIT {
     String program = Programs.onPath("sha256sum").toString();
     String inside = Commands.run(folder.resolve(NAME), program, "-c", "SHA256SUMS");
     assertTrue(inside.contains("./bin/trefoil: OK") && inside.contains("trefoil.bash: OK"), inside);
-    assertEquals(Files.exists(TARGET.resolve("sbom.json")), inside.contains("sbom.json: OK"));
+    assertTrue(inside.contains("sbom.json: OK"), inside);
     Commands.run(TARGET, program, "-c", archive.orElseThrow() + ".sha256");
   }
 
