@@ -7,13 +7,14 @@ import signal
 import subprocess
 import sys
 import time
+import urllib.request
 from pathlib import Path
 
 from checked import Clients
 from clusters import Trefoil
 
-# Notes the fencing token. Only one process can make the folder.
-HOLD = 'mkdir "$0/held" || exit 1; echo $TREFOIL_LOCK_TOKEN >> "$0/tokens"; sleep 10; rmdir "$0/held"'
+# Notes the fencing token. Only one process can have the file's lock, which ends with it.
+HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_LOCK_TOKEN >&9; sleep 10'
 
 
 class ClientsWithLocks(Clients):
@@ -21,7 +22,7 @@ class ClientsWithLocks(Clients):
 
     def lock(self, _):
         endpoints = ",".join(f"127.0.0.1:{self.cluster.port + n}" for n in range(3))
-        ended = subprocess.run([*self.cluster.launcher(), "lock", "soak", "-e", endpoints, "--",
+        ended = subprocess.run([*self.cluster.launcher(), "lock", "soak", "-e", endpoints, "--wait", "120", "--",
                                 "sh", "-c", HOLD, self.cluster.folder], capture_output=True, text=True)
         self.expect(ended.returncode == 0, f"lock ends with {ended.returncode}: {ended.stderr}")
 
@@ -34,7 +35,13 @@ class ClientsWithLocks(Clients):
 def levels(cluster):
     """Of the node that is never killed."""
     disk = subprocess.run(["du", "-sm", cluster.folder / "n0"], capture_output=True, text=True).stdout.split()[0]
-    return f"{cluster.mib(0, 'VmRSS'):.0f} MiB resident, {disk} MiB on disk, {len(list(cluster.proc(0, 'fd').iterdir()))} descriptors"
+    with urllib.request.urlopen(f"http://127.0.0.1:{cluster.port}/q/metrics") as answer:
+        lines = answer.read().decode().splitlines()
+    heap, store = (sum(float(line.split()[-1]) for line in lines if line.startswith(name)) / 2**20
+                   for name in ('jvm_memory_committed_bytes{area="heap"', "trefoil_storage_memory_bytes"))
+    return (f"{cluster.mib(0, 'VmRSS'):.0f} MiB resident (heap {heap:.0f}, store {store:.0f}, "
+            f"files {cluster.mib(0, 'RssFile'):.0f}), {disk} MiB on disk, "
+            f"{len(list(cluster.proc(0, 'fd').iterdir()))} descriptors")
 
 
 def main():

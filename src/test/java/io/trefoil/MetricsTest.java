@@ -39,6 +39,7 @@ class MetricsTest {
           "trefoil_local_health",
           "trefoil_clock_offset_ms",
           "trefoil_packets_total{dir=\"in\",kind=\"datagram\"}",
+          "trefoil_storage_memory_bytes",
           "trefoil_storage_commit_seconds_count");
 
   @Test

@@ -64,6 +64,11 @@ public interface Store extends AutoCloseable {
   /// @throws IOException if it cannot be measured
   DiskSpace space() throws IOException;
 
+  /// The bytes that its cache and its write buffers take outside the heap; 0 once it is closed.
+  default long memoryBytes() {
+    return 0;
+  }
+
   /// Whether [#commit], [#load] and [#scan] may wait for a disk. If so, they must not be called on
   /// an event loop.
   boolean blocks();

@@ -6,10 +6,11 @@ import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.storage.DiskSpace;
 import io.trefoil.storage.Store;
 import io.vertx.core.Vertx;
+import java.util.concurrent.Callable;
 import org.jboss.logging.Logger;
 
 /// Tells a node, the metrics, the log and the event feed how full the disk is. It measures on
-/// another thread, because the disk may be slow to answer.
+/// another thread, because the disk may be slow to answer. The metrics also get the store's memory.
 ///
 /// Used on the node's event loop.
 final class DiskWatch {
@@ -26,9 +27,13 @@ final class DiskWatch {
 
   /// A watch for the disk of a node's store.
   DiskWatch(Vertx vertx, Store store, NodeHost host, NodeMetrics metrics) {
+    Callable<DiskSpace> measure =
+        () -> {
+          metrics.observeStoreMemory(store.memoryBytes());
+          return store.space();
+        };
     this.measurement =
-        new BlockingTask<>(
-            vertx, store::space, this::tell, "The free space of the disk is unknown");
+        new BlockingTask<>(vertx, measure, this::tell, "The free space of the disk is unknown");
     this.host = host;
     this.metrics = metrics;
     this.publisher = new EventPublisher(vertx.eventBus());

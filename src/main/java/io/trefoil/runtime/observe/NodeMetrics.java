@@ -90,6 +90,7 @@ public final class NodeMetrics implements NodeListener {
   private final AtomicLong copied = new AtomicLong();
   private final Map<String, AtomicLong> partitions = new HashMap<>();
   private final AtomicLong diskFree = new AtomicLong();
+  private final AtomicLong storeMemory = new AtomicLong();
   private final AtomicLong diskUse = new AtomicLong();
   private final AtomicLong localHealth = new AtomicLong();
   private final AtomicLong clockOffset = new AtomicLong();
@@ -147,6 +148,7 @@ public final class NodeMetrics implements NodeListener {
         .description(
             "Used part of the disk of the data directory, without trefoil.storage.reserve-bytes")
         .register(registry);
+    gauge("trefoil.storage.memory.bytes", "The store's cache with its write buffers", storeMemory);
     gauge("trefoil.local.health", "Health score of this node, 0 good, 7 worst", localHealth);
     gauge(
         "trefoil.clock.offset.ms", "This node's clock minus the clocks of most nodes", clockOffset);
@@ -194,6 +196,11 @@ public final class NodeMetrics implements NodeListener {
   public void observe(DiskSpace space) {
     diskFree.set(space.freeBytes());
     diskUse.set(space.usePercent());
+  }
+
+  /// Updates the gauge of the store's memory. To be called on any thread.
+  public void observeStoreMemory(long bytes) {
+    storeMemory.set(bytes);
   }
 
   private void observe(Stability stability) {

@@ -81,6 +81,7 @@ public final class RocksDatabase implements AutoCloseable {
 
   private final List<AutoCloseable> natives;
   private final RocksDB db;
+  private final Cache cache;
   private final ColumnFamilyHandle registers;
   private final ColumnFamilyHandle node;
   private final ColumnFamilyHandle index;
@@ -91,10 +92,12 @@ public final class RocksDatabase implements AutoCloseable {
 
   private RocksDatabase(
       RocksDB db,
+      Cache cache,
       List<ColumnFamilyHandle> families,
       List<AutoCloseable> natives,
       SyncWatermark synced) {
     this.db = db;
+    this.cache = cache;
     this.watermark = synced;
     this.registers = families.get(0);
     this.node = families.get(1);
@@ -179,7 +182,7 @@ public final class RocksDatabase implements AutoCloseable {
     try {
       String path = directory.databaseFolder().toString();
       RocksDB db = within(limit, () -> opener.open(options, path, families, handles));
-      RocksDatabase database = new RocksDatabase(db, handles, natives, synced);
+      RocksDatabase database = new RocksDatabase(db, cache, handles, natives, synced);
       database.checkEnd();
       return database;
     } catch (RocksDBException failure) {
@@ -266,6 +269,11 @@ public final class RocksDatabase implements AutoCloseable {
         db.flush(options, registers);
       }
     }
+  }
+
+  /// The bytes in the cache. The write buffers count against it.
+  long memoryBytes() {
+    return cache.getUsage();
   }
 
   /// Whether no register is stored.

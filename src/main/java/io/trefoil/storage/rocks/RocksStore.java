@@ -209,6 +209,11 @@ public final class RocksStore implements Store {
   }
 
   @Override
+  public synchronized long memoryBytes() {
+    return isClosed ? 0 : database.memoryBytes();
+  }
+
+  @Override
   public boolean blocks() {
     return true;
   }

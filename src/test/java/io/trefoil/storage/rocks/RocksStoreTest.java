@@ -83,6 +83,19 @@ class RocksStoreTest extends StoreContract {
   }
 
   @Test
+  void itTellsTheMemoryOfItsWriteBuffersUntilItIsClosed() throws IOException {
+    long empty = store.memoryBytes();
+    for (int n = 0; n < 10_000; n++) {
+      store.commit(List.of(Samples.write(1, "k".repeat(400) + n, 1)), false);
+    }
+    assertTrue(store.memoryBytes() > empty + (1 << 20), empty + " then " + store.memoryBytes());
+
+    Store closed = store;
+    reopen();
+    assertEquals(0, closed.memoryBytes());
+  }
+
+  @Test
   void whatAStopSavesIsThereForOneStart() throws IOException {
     var saved = new SavedCopies(1, 7, List.of());
     store.commit(List.of(new Write.AtStop(saved)), true);
