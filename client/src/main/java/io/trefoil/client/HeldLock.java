@@ -95,11 +95,20 @@ public final class HeldLock implements AutoCloseable {
         } else if (!isHeld()) {
           lose(lateness());
         } else if (claim.left().minusMillis(STEP_MILLIS).compareTo(lock.ttl.dividedBy(2)) < 0) {
-          renew();
+          awaitRenewal();
         }
       }
-    } catch (InterruptedException | RuntimeException e) {
-      lose("its renewal has failed: " + e);
+    } catch (InterruptedException e) {
+      lose("its renewal was interrupted");
+    }
+  }
+
+  /** A request ends with the lock's time, unless the machine is suspended while it is under way. */
+  private void awaitRenewal() throws InterruptedException {
+    Thread renewal = Transport.newThread(this::renew);
+    renewal.start();
+    while (renewal.isAlive() && (isHeld() || !claim.wasSuspended())) {
+      renewal.join(STEP_MILLIS);
     }
   }
 
@@ -112,6 +121,8 @@ public final class HeldLock implements AutoCloseable {
       lastFailure = "";
     } catch (TrefoilException e) {
       lastFailure = lastFailure.isEmpty() ? " (" + e.getMessage() + ")" : lastFailure;
+    } catch (RuntimeException e) {
+      lose("its renewal has failed: " + e);
     }
   }
 

@@ -45,6 +45,13 @@ class HeldLockTest extends StandIns {
   }
 
   @Test
+  void theLossIsToldWhileARenewalHasNoAnswer() throws Exception {
+    HeldLock held = acquire(node(after(TTL.multipliedBy(2), Reply.NEVER)));
+    suspend(TTL.dividedBy(2));
+    assertEquals(SUSPENDED, causeOfLoss(held), "before the client's timeout");
+  }
+
+  @Test
   void aClockThatIsSetBackAddsNoTime() {
     HeldLock held = acquire(node(WRITTEN));
     suspend(TTL.negated());
@@ -53,7 +60,7 @@ class HeldLockTest extends StandIns {
 
   /** Takes a lock whose renewals go to this node. */
   private HeldLock acquire(StandIn node) {
-    Lock lock = client(node).lock("a").ttl(TTL);
+    Lock lock = open(builder(node).timeout(TTL)).lock("a").ttl(TTL);
     var claim = new LockClaim(lock);
     assertTrue(claim.take(client(node(ABSENT, WRITTEN))).isPresent());
     return HeldLock.keep(lock, claim, 1);

@@ -2,6 +2,7 @@ package io.trefoil.cli.lock;
 
 import io.trefoil.cli.lock.GuardLine.GuardNote;
 import io.trefoil.cli.lock.GuardLine.Topic;
+import io.trefoil.client.http.Stopwatch;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 
 /// The process between `trefoil lock` and its command: a dead man's switch (decision 0067). It lets
 /// the command's processes run only as long as it is told that the lock is held.
@@ -37,6 +39,7 @@ public final class CommandGuard {
   private final Duration patience;
   private final Duration killAfter;
   private long heldUntilNanos = System.nanoTime();
+  private Stopwatch sinceTold = new Stopwatch(InstantSource.system());
   private int pid;
   private int exitCode = -1;
   private long endedNanos;
@@ -111,13 +114,14 @@ public final class CommandGuard {
     for (int wait = millis; line.isReadable(wait); wait = 0) {
       obey(line.note());
     }
-    return System.nanoTime() - heldUntilNanos < 0;
+    return System.nanoTime() + sinceTold.missed().toNanos() - heldUntilNanos < 0;
   }
 
   private void obey(GuardNote note) {
     long number = note.number();
     if (note.topic() == Topic.HELD_UNTIL) {
       heldUntilNanos = number;
+      sinceTold = new Stopwatch(InstantSource.system());
     } else if (pid == 0) {
       exitCode = Libc.SIGNALLED + (int) number;
     } else if (note.topic() == Topic.GROUP_SIGNAL) {

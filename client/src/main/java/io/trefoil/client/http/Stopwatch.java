@@ -13,7 +13,8 @@ public final class Stopwatch {
   private final long startMillis;
   private final long startNanos = System.nanoTime();
 
-  Stopwatch(InstantSource wallClock) {
+  /** Starts it. */
+  public Stopwatch(InstantSource wallClock) {
     this.wallClock = wallClock;
     this.startMillis = wallClock.millis();
   }
