@@ -5,7 +5,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.observe.LogLimit;
-import io.trefoil.runtime.observe.LogQueue;
+import io.trefoil.runtime.observe.OrdersLog;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -27,7 +27,7 @@ import org.jboss.logging.Logger;
 public class AccessLog {
 
   private static final Logger LOG = Logger.getLogger(AccessLog.class);
-  private static final Logger ORDERS = Logger.getLogger(LogQueue.ORDERS);
+  private static final Logger ORDERS = Logger.getLogger(OrdersLog.CATEGORY);
 
   /// Characters that would begin a new line in the log, or control the terminal that shows it.
   private static final Pattern CONTROL =

@@ -51,6 +51,12 @@ class PackagedIT {
   }
 
   @Test
+  void aSettingThatHidesOrdersStopsTheStart() throws Exception {
+    assertEquals(1, run(serve("-D%prod.quarkus.log.handler.console.orders.level=OFF")));
+    assertTrue(err().contains("would hide the log of orders"), err());
+  }
+
+  @Test
   void tooLittleMemoryStopsTheStart() throws Exception {
     assertEquals(1, run(serve("-Dtrefoil.memory=100M")));
     assertEquals("trefoil: trefoil.memory is 100 MiB; a node needs at least 384 MiB.\n", err());

@@ -20,6 +20,7 @@ import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.ReferenceCodec;
 import io.trefoil.runtime.observe.LogQueue;
 import io.trefoil.runtime.observe.OperationLog;
+import io.trefoil.runtime.observe.OrdersLog;
 import io.trefoil.runtime.settings.EnvironmentCheck;
 import io.trefoil.runtime.settings.HttpPort;
 import io.trefoil.runtime.settings.InvalidSettingException;
@@ -98,6 +99,12 @@ public class NodeLauncher {
       EnvironmentCheck.check(System.getenv());
       SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
       configuration = new SettingsReader(config, new LocalHost()).read(http());
+      if (!OrdersLog.unblind(java.util.logging.Logger.getLogger(OrdersLog.CATEGORY))) {
+        throw new ConfigurationException(
+            "A setting under quarkus.log would hide the log of orders (the category "
+                + OrdersLog.CATEGORY
+                + ", with the handler orders); for a quiet console, set quarkus.log.console.level");
+      }
       logMemory(configuration.memory(), MemoryPlan.wanted(config));
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
@@ -138,7 +145,7 @@ public class NodeLauncher {
       status.fail("The node did not start.");
       throw startError(failed.getCause());
     }
-    for (String logger : List.of("", OperationLog.CATEGORY, LogQueue.ORDERS)) {
+    for (String logger : List.of("", OperationLog.CATEGORY, OrdersLog.CATEGORY)) {
       logs.addAll(LogQueue.before(java.util.logging.Logger.getLogger(logger)));
     }
     if (settings.resp().port().isPresent()) {

@@ -18,9 +18,6 @@ import org.jboss.logmanager.ExtLogRecord;
 /// counted, and the log says how many are missing as soon as it is read again.
 public final class LogQueue extends Handler {
 
-  /// The logger of orders. It has a queue of its own, so that no flood of other lines hides them.
-  public static final String ORDERS = "io.trefoil.orders";
-
   static final int CAPACITY = 16_384;
 
   /// How long the last records may take.

@@ -1,12 +1,9 @@
 package io.trefoil.runtime.settings;
 
-import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
-import io.trefoil.runtime.observe.LogQueue;
 import io.vertx.core.http.ClientAuth;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -67,7 +64,6 @@ final class SecurityCheck {
       }
     }
     given().forEach(this::checkName);
-    given().forEach(this::checkLogOfOrders);
     checkTls();
     if (config.getOptionalValue("quarkus.oidc.tenant-enabled", Boolean.class).orElse(false)) {
       checkProvider();
@@ -79,33 +75,6 @@ final class SecurityCheck {
             "is set, but would be ignored without quarkus.oidc.tenant-enabled=true");
       }
     }
-  }
-
-  /// By the names as they are given: a part of a name can be written with quotes or without.
-  private void checkLogOfOrders(String key) {
-    String name = dotted(key);
-    String ofOrders =
-        "quarkus.log.((category|filter)." + LogQueue.ORDERS + "|handler.console.orders).";
-    String allowed;
-    if (name.matches("(quarkus.log.console.|" + ofOrders + ")enabled?")) {
-      allowed = "(?i)true|1|yes|y|on";
-    } else if (name.matches(ofOrders + "level")) {
-      allowed = "(?i)info|debug|trace|all";
-    } else if (name.matches(ofOrders + "handlers")) {
-      allowed = "(.*,)? *orders *(,.*)?";
-    } else if (name.matches(ofOrders + "format")) {
-      allowed = ".*%[sm].*";
-    } else if (name.matches(ofOrders + "(filter|if.starts.with|async.overflow)")) {
-      allowed = "(?i)|block";
-    } else {
-      return;
-    }
-    ConfigValue given = config.getConfigValue(key);
-    String value = Objects.requireNonNullElse(given.getValue(), "");
-    refuseIf(
-        given.getRawValue() != null && !value.strip().matches(allowed),
-        key,
-        "would hide the log of orders; for a quiet console, set quarkus.log.console.level");
   }
 
   /// The names that the user has given. Defaults have negative ordinals, and the build the highest.
@@ -120,8 +89,19 @@ final class SecurityCheck {
     return key.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", ".");
   }
 
-  private void checkName(String key) {
+  /// The same without the profiles before it, if one of them is active.
+  private String inEffect(String key) {
     String name = dotted(key);
+    int start = name.startsWith(".") ? name.indexOf(".quarkus.") + 1 : 0;
+    String profiles = name.substring(0, start);
+    return config.getProfiles().stream()
+            .anyMatch(each -> profiles.contains(dotted("." + each + ".")))
+        ? name.substring(start)
+        : name;
+  }
+
+  private void checkName(String key) {
+    String name = inEffect(key);
     String tokens = "quarkus.oidc.token.";
     refuseIf(
         name.startsWith(tokens)

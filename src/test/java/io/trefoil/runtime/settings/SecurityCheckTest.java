@@ -27,16 +27,9 @@ class SecurityCheckTest {
         "quarkus.tls.keystore.pem.a.cert=a | quarkus.tls.keystore.pem.a.cert is not supported",
         "quarkus.http.ssl.certificate.files=a | is not supported; TLS has trefoil.tls.cert",
         "quarkus.http.tls-configuration-name=a | is not supported",
-        "quarkus.log.console.enabled=false | would hide the log of orders",
-        "quarkus.log.category.\"io.trefoil.orders\".level=OFF | would hide the log of orders",
-        "quarkus.log.category.\"io.trefoil.orders\".handlers= | would hide the log of orders",
-        "quarkus.log.handler.console.orders.level=WARN | would hide the log of orders",
-        "quarkus.log.handler.console.\"orders\".enabled=false | would hide the log of orders",
-        "quarkus.log.category.\"io.trefoil.orders\".handlers=order | would hide the log of orders",
-        "quarkus.log.handler.console.orders.filter=none | would hide the log of orders",
-        "quarkus.log.handler.console.orders.format=%n | would hide the log of orders",
-        "quarkus.log.filter.\"io.trefoil.orders\".if-starts-with=O | would hide the log of orders",
-        "quarkus.log.handler.console.orders.level=${a} a=OFF | would hide the log of orders",
+        "%prod.quarkus.tls.trust-all=true | %prod.quarkus.tls.trust-all is not supported",
+        "%dev,prod.quarkus.http.ssl.client-auth=required | is not supported",
+        "_PROD_QUARKUS_OIDC_TOKEN_ISUER=a | check its spelling",
         "trefoil.tls.cert= | is empty",
         "trefoil.tls.key=a | there would be no TLS",
         "quarkus.http.insecure-requests=disabled | there would be no TLS",
@@ -61,10 +54,8 @@ class SecurityCheckTest {
   }
 
   @Test
-  void ordersMayGoToAFileTooAndHaveALevelFromAnotherSetting() {
-    checked(
-        "quarkus.log.category.\"io.trefoil.orders\".handlers=orders,file"
-            + " quarkus.log.handler.console.orders.level=${a} a=DEBUG");
+  void theSettingsOfAnotherProfileDoNotCount() {
+    checked("%dev.quarkus.tls.trust-all=true");
   }
 
   @Test
@@ -91,6 +82,7 @@ class SecurityCheckTest {
     SmallRyeConfig config =
         new SmallRyeConfigBuilder()
             .addDefaultInterceptors()
+            .withProfile("prod")
             .withConverter(Duration.class, 300, new DurationConverter())
             .withMapping(TrefoilSettings.class)
             .withCustomizers(new HttpDefaults())
