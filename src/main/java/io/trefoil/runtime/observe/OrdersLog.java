@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.jboss.logmanager.ExtHandler;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.Level;
+import org.jboss.logmanager.handlers.ConsoleHandler;
 
 /// The log of orders. Settings can hide it in more ways than could be listed, so the logger itself
 /// is examined, as the settings have left it.
@@ -21,7 +22,7 @@ public final class OrdersLog {
   private OrdersLog() {}
 
   /// Takes the filters off a logger's handlers: what they drop depends on the text, so no trial
-  /// could tell. Then says whether a handler would write a whole order. Nothing is written.
+  /// could tell. Then says whether the console would get a whole order. Nothing is written.
   public static boolean unblind(Logger logger) {
     var trial = new ExtLogRecord(Level.INFO, TRIAL, OrdersLog.class.getName());
     trial.setLoggerName(logger.getName());
@@ -36,7 +37,7 @@ public final class OrdersLog {
             handler ->
                 inner(handler).length > 0
                     ? writes(inner(handler), trial)
-                    : handler.getFormatter() != null
+                    : handler instanceof ConsoleHandler
                         && handler.getFormatter().format(trial).contains(TRIAL));
   }
 

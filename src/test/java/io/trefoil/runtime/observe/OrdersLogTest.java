@@ -11,6 +11,7 @@ import java.util.logging.Logger;
 import org.jboss.logmanager.LogContext;
 import org.jboss.logmanager.formatters.PatternFormatter;
 import org.jboss.logmanager.handlers.AsyncHandler;
+import org.jboss.logmanager.handlers.ConsoleHandler;
 import org.jboss.logmanager.handlers.OutputStreamHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,9 @@ class OrdersLogTest {
   }
 
   @Test
-  void aLoggerNeedsAHandler() {
+  void aLoggerNeedsAHandlerForTheConsole() {
+    assertFalse(OrdersLog.unblind(logger));
+    logger.addHandler(new OutputStreamHandler(written, new PatternFormatter("%s")));
     assertFalse(OrdersLog.unblind(logger));
   }
 
@@ -69,6 +72,8 @@ class OrdersLogTest {
   }
 
   private OutputStreamHandler handler(String format) {
-    return new OutputStreamHandler(written, new PatternFormatter(format));
+    var handler = new ConsoleHandler(new PatternFormatter(format));
+    handler.setOutputStream(written);
+    return handler;
   }
 }
