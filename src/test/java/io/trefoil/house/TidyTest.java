@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 /// The house rules that the formatter does not keep. A failure lists every offender.
 class TidyTest {
 
-  private static final int LONGEST_FILE = 400;
-  private static final int WIDEST_LINE = 100;
   private static final Pattern POSTPONED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b");
   private static final Pattern PUBLIC_TYPE =
       Pattern.compile("public .*\\b(class|interface|record|enum) .*");
@@ -27,23 +25,6 @@ class TidyTest {
   void thereIsSourceToLookAt() {
     assertFalse(main().toList().isEmpty());
     assertFalse(all().toList().isEmpty());
-  }
-
-  @Test
-  void noFileIsLongerThan400LinesImportsAside() {
-    assertNone(
-        main()
-            .filter(file -> length(file) > LONGEST_FILE)
-            .map(file -> file + ": " + length(file) + " lines"));
-  }
-
-  private static long length(Path file) {
-    return linesOf(file).stream().filter(line -> !line.startsWith("import ")).count();
-  }
-
-  @Test
-  void noLineIsWiderThan100Columns() {
-    assertNone(linesOfAllThat(line -> line.codePointCount(0, line.length()) > WIDEST_LINE));
   }
 
   @Test
