@@ -13,7 +13,7 @@ import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.Silence;
+import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class PageMerge {
 
   /// Why some partitions are not covered.
   Outcome.Reason obstacle() {
-    return Silence.reason(uncovered().mapToObj(this::set).toList(), this::isAlive);
+    return TimeoutCause.reason(uncovered().mapToObj(this::set).toList(), this::isAlive);
   }
 
   private IntStream uncovered() {

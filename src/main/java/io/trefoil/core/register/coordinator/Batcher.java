@@ -19,7 +19,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import io.trefoil.core.register.protocol.Silence;
+import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.ring.ReplicaSet;
@@ -273,12 +273,12 @@ public final class Batcher {
     if (batch.sendings == 0 && batch.proposers.size() == 1) {
       return new Outcome.Reason.Late();
     }
-    return own.obstacle(batch.topic.key()).orElseGet(() -> silence(batch));
+    return own.obstacle(batch.topic.key()).orElseGet(() -> timeoutCause(batch));
   }
 
-  private Outcome.Reason silence(KeyBatch batch) {
+  private Outcome.Reason timeoutCause(KeyBatch batch) {
     ReplicaSet voters = trips.voters(batch.topic.partition());
-    return Silence.reason(List.of(voters), trips.live()::contains);
+    return TimeoutCause.reason(List.of(voters), trips.live()::contains);
   }
 
   private void end(KeyBatch batch, int valueBytes, RegisterTurn turn) {

@@ -13,9 +13,9 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import io.trefoil.core.register.quorum.Census;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.QuorumRead;
+import io.trefoil.core.register.quorum.ReadAll;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.quorum.Tally;
@@ -128,7 +128,7 @@ public final class Coordinator {
   private void inspect(OpenOperation operation, RegisterTurn turn) {
     BiConsumer<Tally, RegisterTurn> then =
         (tally, later) -> operation.answer(new Outcome.Inspected(tally.states()), later);
-    new Census(trips, operation.topic, OperationKind.INSPECT, then).ask(turn);
+    new ReadAll(trips, operation.topic, OperationKind.INSPECT, then).ask(turn);
   }
 
   private class LinearizableRead extends QuorumRead {

@@ -267,10 +267,10 @@ final class KeyQueue {
     List<StoredOutcome> rows =
         outcomes.stream().map(each -> context.retention().renewed(each, turn.now())).toList();
     archived = context.rules().contains(Rule.ARCHIVE_BEFORE_DROPPING) ? archived : outcomes;
-    new Poll(
+    new QuorumCall(
             context.trips(),
             topic(Proposer.ownDeadline(turn)),
-            Poll.Audience.LIVE,
+            QuorumCall.Audience.LIVE,
             (id, location) -> new Archive(id, location, rows),
             (_, later) -> archiveEnded(outcomes, later),
             (_, later) -> archiveEnded(List.of(), later))

@@ -260,9 +260,10 @@ final class PaxosRound {
       BiConsumer<Tally, RegisterTurn> granted,
       RegisterTurn turn) {
     boolean isCalm = queue.losses == 0 && voters().all().getFirst().equals(context.self());
-    Poll.Audience forClients = isCalm ? Poll.Audience.NEAREST : Poll.Audience.LIVE;
-    Poll.Audience audience = repair.isPresent() ? Poll.Audience.EVERYONE : forClients;
-    ask(new Poll(trips, topic, audience, question, granted, this::failed), turn);
+    QuorumCall.Audience forClients =
+        isCalm ? QuorumCall.Audience.NEAREST : QuorumCall.Audience.LIVE;
+    QuorumCall.Audience audience = repair.isPresent() ? QuorumCall.Audience.EVERYONE : forClients;
+    ask(new QuorumCall(trips, topic, audience, question, granted, this::failed), turn);
   }
 
   private void ask(RoundTrip next, RegisterTurn turn) {

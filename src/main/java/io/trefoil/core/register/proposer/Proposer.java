@@ -16,8 +16,8 @@ import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import io.trefoil.core.register.quorum.Census;
 import io.trefoil.core.register.quorum.Deadline;
+import io.trefoil.core.register.quorum.ReadAll;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.Tally;
 import java.util.LinkedHashMap;
@@ -171,7 +171,7 @@ public final class Proposer {
       return;
     }
     var topic = new RoundTrip.Topic(key, partition, ownDeadline(turn), OptionalLong.empty());
-    new Census(
+    new ReadAll(
             context.trips(),
             topic,
             OperationKind.REPAIR,

@@ -13,7 +13,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
-import io.trefoil.core.register.protocol.Silence;
+import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.ring.Quorum;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +105,7 @@ public abstract class RoundTrip {
     if (tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())) {
       return tally.isTooFarAhead() ? new Outcome.Reason.ClockOff() : new Outcome.Reason.Contended();
     }
-    return Silence.reason(
+    return TimeoutCause.reason(
         List.of(tally.voters()), voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
   }
 

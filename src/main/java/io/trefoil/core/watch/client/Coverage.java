@@ -4,7 +4,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.Silence;
+import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchPosition;
@@ -168,7 +168,7 @@ final class Coverage {
   /// Why a watch of some keys fails. A silent voter is named only if it is down.
   Outcome.Reason obstacle(WatchedKeys keys, Predicate<Feed> isHeard) {
     List<NodeId> heard = nodes(isHeard);
-    return Silence.reason(
+    return TimeoutCause.reason(
         sets(keys).toList(), voter -> heard.contains(voter) || directory.isReachable(voter));
   }
 

@@ -9,7 +9,7 @@ import io.trefoil.core.register.protocol.RoundId;
 import java.util.function.BiConsumer;
 
 /// Asks every voter what it holds. After a few repetitions, the answers so far must do.
-public final class Census extends RoundTrip {
+public final class ReadAll extends RoundTrip {
 
   private static final int MOST_REPEATS = 3;
 
@@ -18,7 +18,7 @@ public final class Census extends RoundTrip {
 
   /// @param kind [OperationKind#REPAIR] asks only for ballots
   /// @param then takes the answers, once
-  public Census(
+  public ReadAll(
       RoundTrips trips, Topic topic, OperationKind kind, BiConsumer<Tally, RegisterTurn> then) {
     super(trips, topic);
     this.kind = kind;

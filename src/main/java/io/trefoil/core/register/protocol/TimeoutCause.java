@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 
 /// Explains why voters have not answered in time. Silence alone does not show that a node is down:
 /// the time may be short, or the node may wait for others. So membership decides.
-public final class Silence {
-  private Silence() {}
+public final class TimeoutCause {
+  private TimeoutCause() {}
 
   /// No quorum if some partition has too few live voters, else a timeout.
   ///

@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 
 /// A question of a proposer that a quorum must grant. It fails if too many voters refuse, if the
 /// voters change, or at its deadline.
-final class Poll extends RoundTrip {
+final class QuorumCall extends RoundTrip {
 
   /// Which voters are asked and waited for.
   enum Audience {
@@ -31,7 +31,7 @@ final class Poll extends RoundTrip {
   private final BiConsumer<Tally, RegisterTurn> granted;
   private final BiConsumer<Tally, RegisterTurn> failed;
 
-  Poll(
+  QuorumCall(
       RoundTrips trips,
       Topic topic,
       Audience audience,
