@@ -23,8 +23,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// The packaged program as a process: its exit codes, and the files that it leaves.
 @Timeout(900)
@@ -50,21 +48,6 @@ class PackagedIT {
   void aWrongSettingStopsTheStartWithOneSentenceThatNamesIt() throws Exception {
     assertEquals(1, run(serve("-Dtrefoil.peer.port=70000")));
     assertEquals("trefoil: trefoil.peer.port is 70000; it must be between 0 and 65535.\n", err());
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "quarkus.log.console.enabled=false",
-        "quarkus.log.category.\"io.trefoil.orders\".level=OFF",
-        "quarkus.log.category.\"io.trefoil.orders\".handlers=",
-        "quarkus.log.handler.console.orders.level=WARN",
-        "quarkus.log.handler.console.\"orders\".enabled=false",
-        "%prod.quarkus.log.handler.console.orders.level=OFF"
-      })
-  void aSettingThatHidesOrdersStopsTheStart(String setting) throws Exception {
-    assertEquals(1, run(serve("-D" + setting)));
-    assertTrue(err().contains("would hide the log of orders"), err());
   }
 
   @Test

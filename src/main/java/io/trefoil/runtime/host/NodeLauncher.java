@@ -99,12 +99,6 @@ public class NodeLauncher {
       EnvironmentCheck.check(System.getenv());
       SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
       configuration = new SettingsReader(config, new LocalHost()).read(http());
-      if (!OrdersLog.unblind(java.util.logging.Logger.getLogger(OrdersLog.CATEGORY))) {
-        throw new ConfigurationException(
-            "A setting under quarkus.log would hide the log of orders (the category "
-                + OrdersLog.CATEGORY
-                + ", with the handler orders); for a quiet console, set quarkus.log.console.level");
-      }
       logMemory(configuration.memory(), MemoryPlan.wanted(config));
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());

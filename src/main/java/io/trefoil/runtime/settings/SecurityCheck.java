@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jboss.logging.Logger;
 
-/// Refuses settings of TLS and identity providers that would only seem to protect a node. Quarkus
-/// itself takes them, or only warns of a misspelt name.
+/// Rejects security settings that look right but would leave a node unprotected, such as a misspelt
+/// token check. Quarkus itself accepts them, or only logs a warning.
+///
+/// These checks catch honest mistakes. Whoever configures a node is trusted (SECURITY.md), so they
+/// do not try to find every setting that could weaken it.
 final class SecurityCheck {
 
   private static final Logger LOG = Logger.getLogger(SecurityCheck.class);
@@ -65,6 +68,7 @@ final class SecurityCheck {
     }
     given().forEach(this::checkName);
     checkTls();
+    checkAuditLog();
     if (config.getOptionalValue("quarkus.oidc.tenant-enabled", Boolean.class).orElse(false)) {
       checkProvider();
     } else {
@@ -163,6 +167,17 @@ final class SecurityCheck {
         asked == ClientAuth.REQUIRED && isPlainOpen,
         CERTIFICATES,
         "is required, but clients without one can use the port without TLS; leave out " + PLAIN);
+  }
+
+  /// An operator who logs to a file often disables the console, and does not expect that this also
+  /// disables the audit log's handler. Quarkus accepts two spellings of the setting.
+  private void checkAuditLog() {
+    for (String key : List.of("quarkus.log.console.enabled", "quarkus.log.console.enable")) {
+      refuseIf(
+          !config.getOptionalValue(key, Boolean.class).orElse(true),
+          key,
+          "would also disable the audit log; for a quiet console, set quarkus.log.console.level");
+    }
   }
 
   private void checkProvider() {

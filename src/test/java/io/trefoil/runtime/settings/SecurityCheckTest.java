@@ -30,6 +30,7 @@ class SecurityCheckTest {
         "%prod.quarkus.tls.trust-all=true | %prod.quarkus.tls.trust-all is not supported",
         "%dev,prod.quarkus.http.ssl.client-auth=required | is not supported",
         "_PROD_QUARKUS_OIDC_TOKEN_ISUER=a | check its spelling",
+        "quarkus.log.console.enabled=false | would also disable the audit log",
         "trefoil.tls.cert= | is empty",
         "trefoil.tls.key=a | there would be no TLS",
         "quarkus.http.insecure-requests=disabled | there would be no TLS",
