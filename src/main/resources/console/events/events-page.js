@@ -7,7 +7,7 @@ import { View } from "../shared/view.js";
 import { timeline } from "./timeline.js";
 
 const PAGE = 100;
-const MOST_EVENTS = 2000;
+const MAX_EVENTS = 2000;
 const FILTERS = {
   All: () => true,
   Problems: ({ level }) => level !== "info",
@@ -21,7 +21,7 @@ async function loadEvents(signal, known = { events: [] }) {
   const identify = (event) => [`${event.time} ${event.node} ${event.sentence}`, event];
   const events = [...new Map([...known.events, ...news.events].map(identify)).values()];
   events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
-  return { ...news, events: events.slice(-MOST_EVENTS) };
+  return { ...news, events: events.slice(-MAX_EVENTS) };
 }
 
 /** What happened in the cluster, newest first. */

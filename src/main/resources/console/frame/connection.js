@@ -5,7 +5,7 @@ import { notice } from "../shared/parts.js";
 import { session } from "../shared/session.js";
 
 const VERDICTS = { ok: "Healthy", warning: "Warning", critical: "Critical" };
-const MOST_LINKS = 3;
+const MAX_LINKS = 3;
 
 /** The cluster's state as a `level` and a short `text`; nothing if the user cannot know it. */
 export function verdict() {
@@ -43,6 +43,6 @@ function otherConsoles() {
       origin: http.startsWith("https://") ? http : `http://${http}`,
     }))
     .filter(({ origin }) => origin !== location.origin.replace("//localhost:", "//127.0.0.1:"))
-    .slice(0, MOST_LINKS)
+    .slice(0, MAX_LINKS)
     .map(({ name, origin }) => html`<a href="${origin}/console/${location.hash}">${name}</a>`);
 }

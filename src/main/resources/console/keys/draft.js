@@ -1,7 +1,7 @@
 import { fromEditable, fromHex, toEditable, toHex } from "./bytes.js";
 
 /** More bytes than this make a text area of hex digits too slow to type in. */
-const MOST_HEX_BYTES = 65_536;
+const MAX_HEX_BYTES = 65_536;
 
 /** The open edits by key, "" for a new key. They outlive a visit to another key or page. */
 export const drafts = new Map();
@@ -74,7 +74,7 @@ export class Draft {
 }
 
 function inForm(form, bytes) {
-  if (form === "hex") return bytes.length > MOST_HEX_BYTES ? null : { form, text: toHex(bytes) };
+  if (form === "hex") return bytes.length > MAX_HEX_BYTES ? null : { form, text: toHex(bytes) };
   const editable = toEditable(bytes);
   return editable && { form, ...editable };
 }

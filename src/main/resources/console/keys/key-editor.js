@@ -12,7 +12,7 @@ import { read, save } from "./store.js";
 
 const COMMON_TYPES = ["text/plain", "application/json", "application/octet-stream"];
 /** Protects the tab's memory. The node has its own limit, and names it when it refuses. */
-const MOST_FILE_BYTES = 16 * 1024 * 1024;
+const MAX_FILE_BYTES = 16 * 1024 * 1024;
 
 /**
  * The form for a `draft`; with `naming` it also asks for the key. `outdated` says that the key has
@@ -150,7 +150,7 @@ class KeyEditor extends View {
     const { draft } = this;
     const [file] = input.files;
     input.value = "";
-    if (file.size > MOST_FILE_BYTES)
+    if (file.size > MAX_FILE_BYTES)
       throw new Error(`${file.name} has ${bytes(file.size)}, which is too large for a value.`);
     draft.load(new Uint8Array(await file.arrayBuffer()));
     if (!draft.base) draft.chosenType ??= file.type || "application/octet-stream";

@@ -16,9 +16,9 @@ import { compare, toHex, utf8 } from "./bytes.js";
 const PAGE_SIZE = 50;
 const WRITE_ATTEMPTS = 5;
 const WRITE_TIMEOUT_MS = 20_000;
-const LEAST_TTL_MS = 100;
+const MIN_TTL_MS = 100;
 /** The largest number that a node takes before a unit of time. */
-const MOST_UNITS = 99_999_999_999;
+const MAX_UNITS = 99_999_999_999;
 const DOUBT = "The change may or may not have been made. It is safe to try again.";
 const PATIENT = { "Trefoil-Timeout": "10s" };
 
@@ -105,9 +105,9 @@ function saveWithItsExpiry(draft) {
 
 /** Such as "90000ms", in the finest unit that a node takes for so long a time. */
 function timeUntil(when) {
-  const left = Math.max(LEAST_TTL_MS, millisUntil(when));
+  const left = Math.max(MIN_TTL_MS, millisUntil(when));
   const units = Object.entries({ ms: 1, s: 1000, m: 60_000 });
-  const [unit, millis] = units.find(([, each]) => left / each <= MOST_UNITS);
+  const [unit, millis] = units.find(([, each]) => left / each <= MAX_UNITS);
   return Math.round(left / millis) + unit;
 }
 

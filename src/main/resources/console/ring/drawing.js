@@ -12,7 +12,7 @@ const PRIMARY = { inner: 222, outer: 270 };
 const OTHER_COPIES = { inner: 157, outer: 219 };
 const NEW_COPIES = { inner: 133, outer: 151 };
 const LETTER_WIDTH = 11;
-const LONGEST_NAME = 18;
+const MAX_NAME_LENGTH = 18;
 
 /**
  * Draws the ring.
@@ -96,7 +96,7 @@ export function drawNames({ members, copies }, away, picked) {
   const written = [];
   for (const arc of arcs(copies[0]).sort((a, b) => urgency(b) - urgency(a))) {
     const { id, name } = members[arc.value];
-    const short = name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
+    const short = name.length > MAX_NAME_LENGTH ? `…${name.slice(1 - MAX_NAME_LENGTH)}` : name;
     const text = away.has(id) ? `${short} · ${away.get(id)}` : short;
     const width = ((text.length + 2) * LETTER_WIDTH) / (2 * Math.PI * NAMES);
     const turn = middle(arc);

@@ -2,7 +2,7 @@ import { html } from "lit";
 import { byName, bytes, count, plural } from "../shared/format.js";
 import { memberName } from "../shared/parts.js";
 
-const MOST_ROWS = 6;
+const MAX_ROWS = 6;
 
 /** Numbers with their captions, from `{caption: value}`. */
 export const figures = (values) =>
@@ -20,7 +20,7 @@ export const figures = (values) =>
 export function effect(preview) {
   const size = ({ before, after }) => Math.abs(after - before);
   const changed = preview.members.filter(size).sort((a, b) => size(b) - size(a));
-  const shown = changed.slice(0, MOST_ROWS).sort((a, b) => byName(a.name, b.name));
+  const shown = changed.slice(0, MAX_ROWS).sort((a, b) => byName(a.name, b.name));
   const others = changed.length - shown.length;
   return html`${figures({
       "Copies to make": count(preview.copies),

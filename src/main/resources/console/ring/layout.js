@@ -11,7 +11,7 @@ import { byName } from "../shared/format.js";
 /** The value of a place at which nothing is drawn. */
 export const NOTHING = -1;
 
-const MOST_ARCS = 512;
+const MAX_ARCS = 512;
 const SPOKES = 256;
 
 /**
@@ -89,14 +89,14 @@ function groupNumbers({ members, voters }, depth) {
  */
 export function arcs(values, choose = (covered) => covered.find((value) => value !== NOTHING)) {
   const found = [];
-  for (let start = 0, end = 1; start < values.length && found.length <= MOST_ARCS; end++) {
+  for (let start = 0, end = 1; start < values.length && found.length <= MAX_ARCS; end++) {
     if (values[end] === values[start]) continue;
     if (values[start] !== NOTHING) {
       found.push({ value: values[start], from: start / values.length, to: end / values.length });
     }
     start = end;
   }
-  if (found.length <= MOST_ARCS) return found;
+  if (found.length <= MAX_ARCS) return found;
   const width = values.length / SPOKES;
   const spoke = (_, index) => choose(values.slice(index * width, (index + 1) * width)) ?? NOTHING;
   return arcs(Array.from({ length: SPOKES }, spoke));

@@ -5,7 +5,7 @@ import { badge, memberName } from "../shared/parts.js";
 import { View } from "../shared/view.js";
 import { absences } from "./ring.js";
 
-const MOST_ROWS = 8;
+const MAX_ROWS = 8;
 
 /** The ring as a table, absent members first. The event `pick` has a member's name, or null. */
 class RingShares extends View {
@@ -23,11 +23,11 @@ class RingShares extends View {
 
   render() {
     const away = absences();
-    const many = this.members.length > MOST_ROWS;
+    const many = this.members.length > MAX_ROWS;
     const found = this.members
       .filter(({ name }) => !many || name.includes(this.filter))
       .sort((a, b) => away.has(b.id) - away.has(a.id) || byName(a.name, b.name));
-    const shown = found.slice(0, MOST_ROWS);
+    const shown = found.slice(0, MAX_ROWS);
     return html`<section class="card stack" aria-label="Shares">
       <header>
         <h2>Shares</h2>

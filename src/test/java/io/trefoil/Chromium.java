@@ -16,7 +16,7 @@ import java.util.Map;
 /// is skipped. One thread must make all calls.
 public final class Chromium implements AutoCloseable {
 
-  private static final double WAIT_MILLIS = WaitLimit.LONGEST.toMillis();
+  private static final double WAIT_MILLIS = WaitLimit.MAX_WAIT.toMillis();
 
   /// Pages reach only this machine.
   private static final String LOOPBACK =

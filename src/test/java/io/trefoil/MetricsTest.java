@@ -68,7 +68,7 @@ class MetricsTest {
   @Test
   void aClusterOfOneIsCounted() {
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> value("trefoil_stable") == 1 && value("trefoil_map_epoch") == 1);
     assertEquals(4096, value("trefoil_partitions{state=\"fully_replicated\"}"));
     assertEquals(0, value("trefoil_partitions{state=\"unavailable\"}"));
@@ -81,7 +81,7 @@ class MetricsTest {
         .then()
         .statusCode(204);
     String written = "trefoil_operations_seconds_count{op=\"write\",outcome=\"success\"}";
-    await().atMost(WaitLimit.LONGEST).until(() -> value(written) == 1);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> value(written) == 1);
   }
 
   @Test

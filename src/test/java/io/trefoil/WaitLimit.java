@@ -15,7 +15,7 @@ import org.junit.platform.launcher.LauncherSessionListener;
 public final class WaitLimit implements LauncherSessionListener, QuarkusTestBeforeClassCallback {
 
   /// Long enough for a machine that runs several builds at once.
-  public static final Duration LONGEST = Duration.ofMinutes(5);
+  public static final Duration MAX_WAIT = Duration.ofMinutes(5);
 
   /// The header for the deadline of a node. The usual 2 s are too few on a busy machine.
   public static final String HEADER = "Trefoil-Timeout";
@@ -24,7 +24,7 @@ public final class WaitLimit implements LauncherSessionListener, QuarkusTestBefo
   public static final String DEADLINE = "60s";
 
   /// The option that gives `put`, `get` and `delete` this deadline.
-  public static final String OPTION = "--timeout=" + LONGEST.toSeconds();
+  public static final String OPTION = "--timeout=" + MAX_WAIT.toSeconds();
 
   /// The option that gives any command this deadline. It needs a file, which is put into a folder.
   public static String headerOption(Path folder) throws IOException {
@@ -34,12 +34,12 @@ public final class WaitLimit implements LauncherSessionListener, QuarkusTestBefo
 
   @Override
   public void launcherSessionOpened(LauncherSession session) {
-    Awaitility.setDefaultTimeout(LONGEST);
+    Awaitility.setDefaultTimeout(MAX_WAIT);
   }
 
   /// Quarkus loads Awaitility again for its tests, with the usual limit of 10 s.
   @Override
   public void beforeClass(Class<?> testClass) {
-    Awaitility.setDefaultTimeout(LONGEST);
+    Awaitility.setDefaultTimeout(MAX_WAIT);
   }
 }

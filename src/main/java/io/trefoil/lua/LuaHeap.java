@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 final class LuaHeap {
 
   /// How much a script may allocate in all.
-  static final int MOST_BYTES = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
   /// The largest string or table. It bounds the time of one instruction.
   static final int LARGEST_BLOCK = (2 << 20) + 1024;
@@ -24,7 +24,7 @@ final class LuaHeap {
   /// this size, as the stack is, has as many spare bytes, which move with it.
   static final int SPARE = 4096;
 
-  private static final int STAGE = MOST_BYTES + RESERVE;
+  private static final int STAGE = MAX_BYTES + RESERVE;
 
   private final long base;
   private final ByteBuffer memory;
@@ -47,7 +47,7 @@ final class LuaHeap {
 
   /// Stops the script if a block would pass a bound.
   void requireRoom(long size) {
-    if (size > LARGEST_BLOCK || used + size > MOST_BYTES) {
+    if (size > LARGEST_BLOCK || used + size > MAX_BYTES) {
       throw new ScriptStopped(
           "ERR The script passed its limit of memory: 16 MiB in all, 2 MiB for a string or table.");
     }

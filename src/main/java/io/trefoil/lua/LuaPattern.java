@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// can take exponential time and cannot be interrupted. Here each character that is read counts.
 final class LuaPattern {
 
-  private static final int LONGEST = 256;
+  private static final int MAX_LENGTH = 256;
   private static final int STEPS_PER_PATTERN_BYTE = 50;
 
   private final String source;
@@ -27,8 +27,8 @@ final class LuaPattern {
 
   /// @throws LuaError if the pattern is malformed
   LuaPattern(String source, StepMeter meter) {
-    if (source.length() > LONGEST) {
-      throw new LuaError("patterns of more than " + LONGEST + " bytes are not offered");
+    if (source.length() > MAX_LENGTH) {
+      throw new LuaError("patterns of more than " + MAX_LENGTH + " bytes are not offered");
     }
     meter.charge(STEPS_PER_PATTERN_BYTE * (1L + source.length()));
     this.source = source;

@@ -22,13 +22,13 @@ import java.util.function.Supplier;
 public final class Sandbox {
 
   /// How many bytes a script may allocate.
-  public static final int MOST_BYTES = LuaHeap.MOST_BYTES;
+  public static final int MAX_BYTES = LuaHeap.MAX_BYTES;
 
   /// The longest script. The compiler cannot be interrupted, and its time can grow with the square.
-  public static final int MOST_SOURCE_BYTES = 16 * 1024;
+  public static final int MAX_SOURCE_BYTES = 16 * 1024;
 
   private static final int COUNT_MASK = 8;
-  private static final int LONGEST_INTERVAL = 128;
+  private static final int MAX_INTERVAL = 128;
   private static final int STEPS_PER_RUN = 500;
   private static final int STEPS_PER_CALLBACK = 10;
   private static final int STEPS_PER_SOURCE_BYTE = 2;
@@ -81,7 +81,7 @@ public final class Sandbox {
 
   private Sandbox() {}
 
-  /// Runs a script of at most [#MOST_SOURCE_BYTES].
+  /// Runs a script of at most [#MAX_SOURCE_BYTES].
   ///
   /// @param globals a table with the fields `KEYS` and `ARGV`
   /// @throws ScriptStopped if it passes a bound, the host stops it, or Lua cannot be loaded
@@ -121,7 +121,7 @@ public final class Sandbox {
     lua.call(Api.PUSHCCLOSURE, callbacks[2]);
     lua.call(Api.PUSHLIGHTUSERDATA, 0);
     if (!isCompiled || (int) lua.call(Api.PCALL, 2, 1, 0) != 0) {
-      throw new IllegalStateException(lua.popAll(new StepMeter(StepMeter.MOST_STEPS)).toString());
+      throw new IllegalStateException(lua.popAll(new StepMeter(StepMeter.MAX_STEPS)).toString());
     }
     fresh = heap.snapshot();
   }
@@ -131,7 +131,7 @@ public final class Sandbox {
     this.meter = meter;
     heap.restore(fresh);
     stopped = null;
-    hookEvery(LONGEST_INTERVAL);
+    hookEvery(MAX_INTERVAL);
     long locale = CFunctions.call(useLocale, plainLocale, 0, 0, 0);
     try {
       return protectedCall(() -> lua.compile("user_script", source))

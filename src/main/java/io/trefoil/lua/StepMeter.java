@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 public final class StepMeter {
 
   /// The most steps of a script.
-  public static final long MOST_STEPS = 1_000_000;
+  public static final long MAX_STEPS = 1_000_000;
 
-  private static final long MOST_NANOS_PER_STEP = 100;
+  private static final long MAX_NANOS_PER_STEP = 100;
   private static final long SLICE_NANOS = 1_000_000;
 
   /// Less time than this is never counted, so that honest scripts are judged by steps alone.
@@ -32,9 +32,9 @@ public final class StepMeter {
   private long processorNanos = -1;
   private long spentNanos;
 
-  /// A meter for so many steps, and at most [#MOST_STEPS].
+  /// A meter for so many steps, and at most [#MAX_STEPS].
   public StepMeter(long most) {
-    this.most = Math.clamp(most, 0, MOST_STEPS);
+    this.most = Math.clamp(most, 0, MAX_STEPS);
   }
 
   /// Does work whose scripts get almost no free time. It is for a first try, after which an honest
@@ -48,13 +48,13 @@ public final class StepMeter {
     return isHurried ? LuaHeap.LARGEST_BLOCK / 16 : LuaHeap.LARGEST_BLOCK;
   }
 
-  /// The steps so far; or the same share of [#MOST_STEPS] as it has used of its time, if more.
+  /// The steps so far; or the same share of [#MAX_STEPS] as it has used of its time, if more.
   public long steps() {
     return Math.max(
         steps,
         spentNanos <= (isHurried ? HURRIED_NANOS : FREE_NANOS)
             ? 0
-            : spentNanos / MOST_NANOS_PER_STEP);
+            : spentNanos / MAX_NANOS_PER_STEP);
   }
 
   /// Counts steps.

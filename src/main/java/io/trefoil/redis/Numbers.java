@@ -13,8 +13,8 @@ public final class Numbers {
   /// The error for a malformed float.
   public static final String NOT_A_FLOAT = "ERR value is not a valid float";
 
-  private static final int LONGEST_INTEGER = 20;
-  private static final int LONGEST_FLOAT = 5 * 1024 - 1;
+  private static final int MAX_INTEGER_LENGTH = 20;
+  private static final int MAX_FLOAT_LENGTH = 5 * 1024 - 1;
   private static final int DECIMAL_PLACES = 17;
 
   /// The range of C's `long double` on x86.
@@ -34,7 +34,7 @@ public final class Numbers {
 
   /// A whole number of 64 bits in its one spelling: no `+1`, `01`, `-0` or spaces.
   public static OptionalLong parseLong(Bytes bytes) {
-    if (bytes.length() > LONGEST_INTEGER) {
+    if (bytes.length() > MAX_INTEGER_LENGTH) {
       return OptionalLong.empty();
     }
     try {
@@ -72,7 +72,7 @@ public final class Numbers {
     if (isInfinite(bytes)) {
       return OptionalDouble.of(sign * Double.POSITIVE_INFINITY);
     }
-    Matcher decimal = DECIMAL.matcher(bytes.length() > LONGEST_FLOAT ? "" : bytes.text());
+    Matcher decimal = DECIMAL.matcher(bytes.length() > MAX_FLOAT_LENGTH ? "" : bytes.text());
     double number = decimal.matches() ? Double.parseDouble(decimal.group()) : Double.NaN;
     return Double.isFinite(number)
             && (number != 0 || decimal.group(1).chars().allMatch(digit -> digit <= '0'))
@@ -85,7 +85,7 @@ public final class Numbers {
     if (bytes.length() == 0) {
       return OptionalDouble.of(0);
     }
-    return bytes.length() <= LONGEST_FLOAT && DECIMAL.matcher(bytes.text()).matches()
+    return bytes.length() <= MAX_FLOAT_LENGTH && DECIMAL.matcher(bytes.text()).matches()
         ? OptionalDouble.of(Double.parseDouble(bytes.text()))
         : parseDouble(bytes);
   }
@@ -98,8 +98,9 @@ public final class Numbers {
   /// The work for one operand of [#addFloats], as for [Slot#charge]. It grows with the square of
   /// the digits, of which a long exponent stands for thousands.
   public static long floatWork(Bytes number) {
-    boolean isLong = number.length() > LONGEST_FLOAT || LONG_EXPONENT.matcher(number.text()).find();
-    long digits = isLong ? LONGEST_FLOAT : number.length();
+    boolean isLong =
+        number.length() > MAX_FLOAT_LENGTH || LONG_EXPONENT.matcher(number.text()).find();
+    long digits = isLong ? MAX_FLOAT_LENGTH : number.length();
     return 2_000 + 100 * digits + digits * digits / 16;
   }
 
@@ -124,7 +125,7 @@ public final class Numbers {
   }
 
   private static Optional<BigDecimal> parseFinite(Bytes bytes) {
-    String text = bytes.length() > LONGEST_FLOAT ? "" : bytes.upper();
+    String text = bytes.length() > MAX_FLOAT_LENGTH ? "" : bytes.upper();
     if (DECIMAL.matcher(text).matches()) {
       BigDecimal number = new BigDecimal(text);
       return number.signum() == 0

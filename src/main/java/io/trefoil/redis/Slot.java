@@ -28,7 +28,7 @@ public final class Slot {
   /// To decode or to encode a collection.
   private static final long WORK_PER_BYTE = 10;
 
-  private static final long MOST_UNWATCHED_WORK = 20_000;
+  private static final long MAX_UNWATCHED_WORK = 20_000;
 
   private final Context context;
   private final long nowMillis;
@@ -82,7 +82,7 @@ public final class Slot {
   public void charge(long work) {
     workLeft -= work;
     unwatchedWork += work;
-    if (unwatchedWork > MOST_UNWATCHED_WORK) {
+    if (unwatchedWork > MAX_UNWATCHED_WORK) {
       unwatchedWork = 0;
       workLeft = isOverdue.getAsBoolean() ? Math.min(workLeft, -1) : workLeft;
     }

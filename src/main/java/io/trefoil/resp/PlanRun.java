@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class PlanRun {
 
   /// How many keys of one connection are under way at once.
-  public static final int MOST_KEYS = 16;
+  public static final int MAX_KEYS = 16;
 
   /// About the memory of a part, beside its words and its reply.
   private static final int PART_BYTES = 300;
@@ -51,7 +51,7 @@ public final class PlanRun {
     return run.ending(
         Uni.createFrom()
             .item(() -> run.add(plan))
-            .call(() -> run.parts(0, run.size(), new Condition.Always(), MOST_KEYS))
+            .call(() -> run.parts(0, run.size(), new Condition.Always(), MAX_KEYS))
             .map(Supplier::get));
   }
 

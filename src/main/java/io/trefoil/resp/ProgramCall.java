@@ -82,7 +82,7 @@ public final class ProgramCall {
     // EVALSHA has become much longer than what its client sent, and has memory for.
     if (hasScript
         && words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum()
-            > Operation.Call.MOST_BYTES) {
+            > Operation.Call.MAX_BYTES) {
       throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
     }
     Program program = program(words.size());

@@ -132,7 +132,7 @@ final class TransactionRun {
     partsBegun = end;
     Condition condition = watched.values().stream().findAny().orElseGet(Condition.Always::new);
     boolean overlap = session.settings().resp().order() == RespSettings.Order.PER_KEY;
-    return run.parts(from, end, condition, overlap ? PlanRun.MOST_KEYS : 1);
+    return run.parts(from, end, condition, overlap ? PlanRun.MAX_KEYS : 1);
   }
 
   private static <T> Uni<Void> inOrder(Iterable<T> items, Function<T, Uni<?>> step) {

@@ -58,7 +58,7 @@ public class NodeFacade {
   public static final String ADDRESS = "trefoil.node";
 
   /// How many listings a node works on at once.
-  public static final int MOST_LISTINGS = Command.ListKeys.MOST_AT_ONCE;
+  public static final int MAX_LISTINGS = Command.ListKeys.MAX_CONCURRENT;
 
   /// How much longer than its own timeout an operation's answer may take. After that the loop is
   /// considered stuck, and the answer is [Unknown].

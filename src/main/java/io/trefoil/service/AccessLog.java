@@ -34,13 +34,13 @@ public class AccessLog {
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\x80-\\x9f\\u2028\\u2029]");
 
   /// An order that names five members fits.
-  private static final int MOST_LOGGED = 1_000;
+  private static final int MAX_LOGGED = 1_000;
 
   /// Of a refused request, whose path anybody can make long.
-  private static final int MOST_OF_REFUSED = 200;
+  private static final int MAX_REFUSED_LENGTH = 200;
 
   /// For how many clients the limits are kept.
-  private static final int MOST_CLIENTS = 1_000;
+  private static final int MAX_CLIENTS = 1_000;
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -130,7 +130,7 @@ public class AccessLog {
       limits = new ClientLimits(new LogLimit(INTERVAL, 10), new LogLimit(INTERVAL));
     }
     clients.putLast(client, limits);
-    if (clients.size() > MOST_CLIENTS) {
+    if (clients.size() > MAX_CLIENTS) {
       clients.pollFirstEntry();
     }
     return limits;
@@ -142,7 +142,7 @@ public class AccessLog {
         more ->
             LOG.warnf(
                 "Refused: %s by %s: %s (%d more since the last such line)",
-                printable(origin.action().get(), MOST_OF_REFUSED),
+                printable(origin.action().get(), MAX_REFUSED_LENGTH),
                 origin.address(),
                 printable(reason.detail()),
                 more));
@@ -151,7 +151,7 @@ public class AccessLog {
 
   /// A text by a client, for the log: short, and on one line.
   static String printable(String text) {
-    return printable(text, MOST_LOGGED);
+    return printable(text, MAX_LOGGED);
   }
 
   private static String printable(String text, int most) {

@@ -43,7 +43,7 @@ final class Admission {
 
   /// An operation that takes longer than this, plus the transfer time of its value, is waiting for
   /// other nodes. It no longer counts against the limit.
-  static final Duration LONGEST = Duration.ofMillis(250);
+  static final Duration MAX_SLOT_TIME = Duration.ofMillis(250);
 
   private static final long CHECK_MILLIS = 50;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -55,7 +55,7 @@ final class Admission {
   private static final long PATIENCE_MILLIS = 1_000;
 
   /// More are not remembered. The one that asked longest ago then counts as a new one.
-  static final int MOST_CLIENTS = 10_000;
+  static final int MAX_CLIENTS = 10_000;
 
   private final Vertx vertx;
   private final int limit;
@@ -136,7 +136,7 @@ final class Admission {
       this.client = client;
       this.weight = demand.weight();
       this.countsUntilNanos =
-          System.nanoTime() + LONGEST.toNanos() + demand.transferMillis() * NANOS_PER_MILLI;
+          System.nanoTime() + MAX_SLOT_TIME.toNanos() + demand.transferMillis() * NANOS_PER_MILLI;
     }
 
     boolean isSlow(long nowNanos) {
@@ -179,7 +179,7 @@ final class Admission {
 
   synchronized Client client(String name) {
     Client client = clients.computeIfAbsent(name, Client::new);
-    if (clients.size() > MOST_CLIENTS) {
+    if (clients.size() > MAX_CLIENTS) {
       clients.pollFirstEntry();
     }
     return client;

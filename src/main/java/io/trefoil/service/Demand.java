@@ -12,14 +12,14 @@ record Demand(int operations, long valueBytes) {
 
   /// The values of one request count as at most this many operations, because the size of a batch
   /// of reads is only an estimate.
-  private static final int MOST_FOR_VALUES = 128;
+  private static final int MAX_FOR_VALUES = 128;
 
   boolean isLarge() {
     return valueBytes >= OPERATION_BYTES;
   }
 
   int weight() {
-    return operations + (int) Math.min(valueBytes / OPERATION_BYTES, MOST_FOR_VALUES);
+    return operations + (int) Math.min(valueBytes / OPERATION_BYTES, MAX_FOR_VALUES);
   }
 
   long transferMillis() {

@@ -50,7 +50,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public class KeyService {
 
   /// How many keys this node explains at the same time. Each question goes to several nodes.
-  public static final int MOST_EXPLAINED = 64;
+  public static final int MAX_EXPLAINED = 64;
 
   private static final Outcome OVERLOADED = new Outcome.NotDone(new Outcome.Reason.Overloaded());
   private static final Problem TIME_IS_OVER =
@@ -71,8 +71,8 @@ public class KeyService {
   private final int valueBytes;
 
   private final Budget watches;
-  private final Budget listings = Budget.ofCount("listings", NodeFacade.MOST_LISTINGS);
-  private final Budget explanations = Budget.ofCount("explanations", MOST_EXPLAINED);
+  private final Budget listings = Budget.ofCount("listings", NodeFacade.MAX_LISTINGS);
+  private final Budget explanations = Budget.ofCount("explanations", MAX_EXPLAINED);
 
   @Inject
   KeyService(NodeFacade node, Vertx vertx, ClientMemory memory, TrefoilSettings settings) {

@@ -17,7 +17,7 @@ import java.util.function.Function;
 final class ReadMemory {
 
   /// How many values a request reads at the same time. More are not faster.
-  private static final int MOST_VALUES = 64;
+  private static final int MAX_VALUES = 64;
 
   private final Budget budget;
   private final long largestValue;
@@ -100,7 +100,7 @@ final class ReadMemory {
     int reserve(int wanted) {
       synchronized (ReadMemory.this) {
         long room = (held + hold.room() / 2 - read) / largestValue;
-        int values = Math.clamp(room, 1, Math.min(wanted, MOST_VALUES));
+        int values = Math.clamp(room, 1, Math.min(wanted, MAX_VALUES));
         long most = budget.capacity();
         boolean fits = read < most && resize(Math.min(read + values * largestValue, most));
         admit();

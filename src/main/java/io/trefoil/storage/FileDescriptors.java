@@ -27,7 +27,7 @@ public record FileDescriptors(int limit) {
   private static final int OWN = 256;
 
   /// What is shared out if the limit is too low for a node.
-  private static final int LEAST = 64;
+  private static final int MIN_SHARED = 64;
 
   /// What is assumed where the limit cannot be read.
   private static final int USUAL = 10_240;
@@ -71,7 +71,7 @@ public record FileDescriptors(int limit) {
   }
 
   private int shared() {
-    return Math.max(LEAST, limit - OWN);
+    return Math.max(MIN_SHARED, limit - OWN);
   }
 
   /// Whether an operator should raise the limit.

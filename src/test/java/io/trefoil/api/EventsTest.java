@@ -57,7 +57,7 @@ class EventsTest {
       announcer.mapAdopted(EPOCH);
       announcer.draining();
 
-      HttpHeaders headers = reading.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS).headers();
+      HttpHeaders headers = reading.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS).headers();
       assertEquals("text/event-stream", headers.firstValue("Content-Type").get());
       assertEquals("node-a", headers.firstValue("Trefoil-Coordinator").get());
       assertEquals("no", headers.firstValue("X-Accel-Buffering").get());
@@ -82,7 +82,7 @@ class EventsTest {
     int told = 100_000;
     try (Socket socket = new Socket();
         HttpClient client = HttpClient.newHttpClient()) {
-      socket.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+      socket.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
       socket.connect(new InetSocketAddress("localhost", RestAssured.port));
       String request = "GET /v1/cluster/events HTTP/1.1\r\nHost: localhost\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -96,7 +96,7 @@ class EventsTest {
         announcer.mapAdopted(epoch);
       }
       announcer.draining();
-      ending.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+      ending.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
       long lost = 0;
       int heard = 0;
       String line = reader.readLine();
@@ -121,7 +121,7 @@ class EventsTest {
             .sendAsync(request, BodyHandlers.ofLines())
             .whenCompleteAsync(
                 (response, _) -> response.body().forEach(lines::add), Thread::startVirtualThread);
-    await().atMost(WaitLimit.LONGEST).until(() -> lines.contains(":alive"));
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> lines.contains(":alive"));
     return reading;
   }
 

@@ -26,7 +26,7 @@ class HealthPortTest {
               .toCompletableFuture()
               .join();
       try (var client = new Socket("127.0.0.1", server.actualPort())) {
-        client.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+        client.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
         assertEquals(-1, client.getInputStream().read());
       }
     } finally {

@@ -59,7 +59,7 @@ class JavaClientTest {
   private static Trefoil client() {
     return Trefoil.builder()
         .endpoints("localhost:" + RestAssured.port)
-        .timeout(WaitLimit.LONGEST)
+        .timeout(WaitLimit.MAX_WAIT)
         .build();
   }
 
@@ -115,7 +115,7 @@ class JavaClientTest {
       store.put(key, key);
       Change change;
       do {
-        change = changes.poll(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+        change = changes.poll(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
       } while (!change.key().equals(key));
       assertEquals(Optional.of(Value.of(key)), change.value());
       assertEquals(key, store.get(key).orElseThrow().text());

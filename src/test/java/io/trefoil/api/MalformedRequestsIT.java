@@ -42,14 +42,14 @@ class MalformedRequestsIT {
 
   @BeforeEach
   void theNodeIsReady() {
-    await().atMost(WaitLimit.LONGEST).until(() -> get("/q/health/ready").statusCode() == 200);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> get("/q/health/ready").statusCode() == 200);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "GET /v1/kv/k HTTP/1.1\r\nHost:"})
   void aConnectionWithoutUseIsClosed(String begun) throws IOException {
     try (var client = new Socket("localhost", RestAssured.port)) {
-      client.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+      client.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
       client.getOutputStream().write(begun.getBytes(StandardCharsets.US_ASCII));
       assertEquals(-1, client.getInputStream().read());
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// normalise them first.
 public final class RawHttp implements AutoCloseable {
 
-  private static final int PATIENCE_MILLIS = (int) WaitLimit.LONGEST.toMillis();
+  private static final int PATIENCE_MILLIS = (int) WaitLimit.MAX_WAIT.toMillis();
 
   private final Socket socket;
   private final InputStream in;

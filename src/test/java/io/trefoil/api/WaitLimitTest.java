@@ -21,6 +21,6 @@ class WaitLimitTest {
         .conditionEvaluationListener(
             check -> limitMillis.set(check.getElapsedTimeInMS() + check.getRemainingTimeInMS()))
         .until(() -> true);
-    assertEquals(WaitLimit.LONGEST.toMillis(), limitMillis.get());
+    assertEquals(WaitLimit.MAX_WAIT.toMillis(), limitMillis.get());
   }
 }

@@ -42,8 +42,8 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
   /// The wall clock at the beginning, in milliseconds since 1970.
   public static final long WALL_MILLIS = 1_700_000_000_000L;
 
-  private static final long LEAST_DISK_NANOS = 10_000;
-  private static final long MOST_DISK_NANOS = 2_000_000;
+  private static final long MIN_DISK_NANOS = 10_000;
+  private static final long MAX_DISK_NANOS = 2_000_000;
 
   /// A message on its way.
   ///
@@ -372,7 +372,7 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
         return;
       }
       long run = runs;
-      long takes = random.nextLong(LEAST_DISK_NANOS, MOST_DISK_NANOS);
+      long takes = random.nextLong(MIN_DISK_NANOS, MAX_DISK_NANOS);
       diskBusyUntil = Math.max(diskBusyUntil, nanos + takes);
       add(diskBusyUntil, number, () -> machine.isPresent() && run == runs && whenAwake(0, work));
     }

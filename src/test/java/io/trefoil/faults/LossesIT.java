@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LossesIT {
 
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final int PARTITIONS = 256;
 
   @TempDir private static Path folder;

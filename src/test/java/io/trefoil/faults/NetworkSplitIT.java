@@ -64,7 +64,7 @@ class NetworkSplitIT {
 
   private static final int KEYS_OF_EACH = 20;
   private static final int CONTESTED = 20;
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final Duration EVICTION = Duration.ofSeconds(5);
   private static final Duration SPLIT = Duration.ofSeconds(20);
   private static final Duration SILENCE = Duration.ofSeconds(15);
@@ -219,7 +219,7 @@ class NetworkSplitIT {
     if (!isActive || !List.of("alive", "suspect").contains(member.path("state").asText())) {
       observer.view(of); // Waits until the node runs again.
       pauses.assertPaused(
-          isActive ? PauseLog.SHORTEST : EVICTION.minus(PauseLog.SHORTEST),
+          isActive ? PauseLog.MIN_PAUSE : EVICTION.minus(PauseLog.MIN_PAUSE),
           "node-%d says of node-%d: %s".formatted(asked, of, member));
     }
   }

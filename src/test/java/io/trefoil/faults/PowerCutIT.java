@@ -29,7 +29,7 @@ class PowerCutIT {
   private static final int NODES = 4;
   private static final int RECORDS = 8_000;
   private static final int ROUNDS = Integer.getInteger("trefoil.rounds", 1);
-  private static final Duration AGAIN = WaitLimit.LONGEST;
+  private static final Duration AGAIN = WaitLimit.MAX_WAIT;
   private static final List<Integer> ALL = List.of(1, 2, 3, 4);
 
   @TempDir private static Path folder;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RestartsIT {
 
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final List<Integer> ALL = List.of(1, 2, 3);
 
   /// Long enough for a node to be declared dead, and too short for its eviction.
@@ -119,7 +119,7 @@ class RestartsIT {
         .alias("node-2 says that its lease has ended")
         .atMost(SOON)
         .until(() -> leasesLost(2) > before);
-    frozen.assertPaused(FREEZE.minus(PauseLog.SHORTEST), "node-2 was frozen");
+    frozen.assertPaused(FREEZE.minus(PauseLog.MIN_PAUSE), "node-2 was frozen");
     observer.awaitStable(ALL);
     clients.awaitProgress();
     assertEquals(List.of(), clients.stop());
@@ -216,7 +216,7 @@ class RestartsIT {
     if (!List.of("alive", "suspect").contains(state)) {
       observer.view(of); // Waits until the node runs again.
       pauses.assertPaused(
-          PauseLog.SHORTEST, "node-%d says that node-%d is %s".formatted(asked, of, state));
+          PauseLog.MIN_PAUSE, "node-%d says that node-%d is %s".formatted(asked, of, state));
     }
   }
 

@@ -177,7 +177,7 @@ class ChartScriptsTest {
         new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().merge("PATH", folder + ":", (old, ours) -> ours + old);
     Process process = builder.start();
-    boolean hasEnded = process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+    boolean hasEnded = process.waitFor(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
     String printed = Files.readString(output);
     assertTrue(hasEnded, "it does not end: " + printed);
     assertEquals(code, process.exitValue(), printed);

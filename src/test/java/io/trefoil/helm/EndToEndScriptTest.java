@@ -208,7 +208,8 @@ class EndToEndScriptTest {
         new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(out.toFile());
     builder.environment().put("PATH", folder.resolve("bin") + ":" + tools);
     Process process = builder.start();
-    assertTrue(process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS), "it does not end");
+    assertTrue(
+        process.waitFor(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS), "it does not end");
     return new Said(process.exitValue(), Files.readString(out));
   }
 

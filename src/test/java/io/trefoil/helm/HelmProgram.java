@@ -51,7 +51,7 @@ record HelmProgram(Path folder, Path cluster) {
     builder.environment().put("KUBECONFIG", cluster.toString());
     Process process = builder.start();
     assertTrue(
-        process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS), "helm does not end");
+        process.waitFor(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS), "helm does not end");
     return new Said(process.exitValue(), Files.readString(out));
   }
 

@@ -160,7 +160,7 @@ class ImageIT {
     try (HttpClient client = HttpClient.newHttpClient()) {
       URI started = URI.create("http://localhost:" + http + "/q/health/started");
       Awaitility.await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .ignoreExceptions()
           .until(() -> !node.isAlive() || status(client, started) == 200);
       assertTrue(node.isAlive(), node.log());

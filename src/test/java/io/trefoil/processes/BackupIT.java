@@ -43,7 +43,7 @@ class BackupIT {
 
   /// A restore repeats a write only while the nodes remember it, whatever its patience.
   private static final String REPEATS =
-      "trefoil.idempotency-time=" + WaitLimit.LONGEST.toSeconds() + "s";
+      "trefoil.idempotency-time=" + WaitLimit.MAX_WAIT.toSeconds() + "s";
 
   @TempDir private Path folder;
 
@@ -118,7 +118,7 @@ class BackupIT {
     try {
       Awaitility.await()
           .pollInterval(Duration.ofMillis(10))
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(() -> !backup.isAlive() || times(saved).size() >= 2);
       assertTrue(backup.isAlive(), () -> "it ended before it was killed");
     } finally {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalClusterIT {
 
   private static final int RECORDS = 3_000;
-  private static final Duration AGAIN = WaitLimit.LONGEST;
+  private static final Duration AGAIN = WaitLimit.MAX_WAIT;
 
   @TempDir private static Path folder;
 

@@ -51,7 +51,7 @@ class NodeLogIT {
   @Test
   void withoutItNoLineIsAndNothingIsWarnedOf() throws Exception {
     // On a busy machine Vert.x would warn of a slow event loop.
-    String slowLoop = "-Dquarkus.vertx.max-event-loop-execute-time=" + WaitLimit.LONGEST;
+    String slowLoop = "-Dquarkus.vertx.max-event-loop-execute-time=" + WaitLimit.MAX_WAIT;
     List<String> lines = serve(IN_MEMORY, "-Dquarkus.log.level=INFO", slowLoop);
     List<String> odd = lines.stream().filter(l -> l.startsWith("{") || l.contains("WARN")).toList();
     assertEquals(List.of(), odd);

@@ -125,7 +125,7 @@ class PackagedIT {
     try (RunningCluster cluster = RunningCluster.start(1, folder)) {
       ProcessHandle node = cluster.process(1);
       cluster.local().destroyForcibly();
-      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> !node.isAlive());
+      Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> !node.isAlive());
     }
   }
 
@@ -148,7 +148,7 @@ class PackagedIT {
   private int runIn(String shell, String... arguments) throws IOException, InterruptedException {
     Process process =
         Packaged.startIn(shell, folder.resolve("out"), folder.resolve("err"), List.of(arguments));
-    if (!process.waitFor(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
     }
     return process.exitValue();

@@ -94,14 +94,14 @@ class RotationIT {
   private void replaceEverywhere(Path file, String text) throws IOException {
     long before = readings();
     replace(file, text);
-    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> readings() == before + NODES);
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> readings() == before + NODES);
     awaitWrites();
   }
 
   /// Waits until a write through each node has ended.
   private void awaitWrites() {
     int goal = written.get() + NODES;
-    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> written.get() >= goal);
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> written.get() >= goal);
   }
 
   private long readings() throws IOException {

@@ -105,7 +105,7 @@ class StartIT {
   }
 
   private static int exitCode(SingleNode node) {
-    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> !node.process().isAlive());
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> !node.process().isAlive());
     return node.process().exitValue();
   }
 

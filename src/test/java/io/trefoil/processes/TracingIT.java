@@ -54,7 +54,7 @@ class TracingIT {
             "-Dquarkus.otel.bsp.schedule.delay=100ms")) {
       node.awaitReady();
       put("http://" + node.endpoint());
-      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> ofCaller().size() == 3);
+      Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> ofCaller().size() == 3);
     } finally {
       vertx.close();
     }

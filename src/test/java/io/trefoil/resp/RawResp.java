@@ -30,7 +30,7 @@ public final class RawResp implements AutoCloseable {
   /// Uses a connection.
   public RawResp(Socket socket) throws IOException {
     this.socket = socket;
-    socket.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+    socket.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
     this.in = new BufferedInputStream(socket.getInputStream());
   }
 

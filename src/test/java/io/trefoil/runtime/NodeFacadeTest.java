@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class NodeFacadeTest {
 
   private static final String NODE = "scripted";
-  private static final long TIMEOUT_MILLIS = WaitLimit.LONGEST.toMillis();
+  private static final long TIMEOUT_MILLIS = WaitLimit.MAX_WAIT.toMillis();
   private static final long READ_MILLIS = 20;
 
   private final Vertx vertx = Vertx.vertx();
@@ -47,7 +47,7 @@ class NodeFacadeTest {
         facade
             .keys(new KeyScope.WithPrefix(""), Optional.empty(), 40, TIMEOUT_MILLIS, false)
             .await()
-            .atMost(WaitLimit.LONGEST);
+            .atMost(WaitLimit.MAX_WAIT);
 
     assertEquals(List.of(), page.keys());
     assertEquals(3, timeouts.size());
@@ -68,7 +68,7 @@ class NodeFacadeTest {
 
   private Outcome execute() {
     Request request = Request.of(new Operation.Inspect(new Key("a"))).within(1);
-    return facade.execute(request).await().atMost(WaitLimit.LONGEST);
+    return facade.execute(request).await().atMost(WaitLimit.MAX_WAIT);
   }
 
   private void answer(Message<NodeCall> call) {

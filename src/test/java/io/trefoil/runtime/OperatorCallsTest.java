@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 class OperatorCallsTest {
 
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final int PATIENCE_MILLIS = 120_000;
 
   @TempDir Path folder;

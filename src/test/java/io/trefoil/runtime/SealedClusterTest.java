@@ -94,7 +94,7 @@ class SealedClusterTest {
       cluster.sealWith("c", L);
       cluster.start("c");
       await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(
               () ->
                   rejected(cluster, "a", "unknown-key") > 10
@@ -128,7 +128,7 @@ class SealedClusterTest {
       try (var attacker = new DatagramSocket()) {
         write.setSocketAddress(c);
         await()
-            .atMost(WaitLimit.LONGEST)
+            .atMost(WaitLimit.MAX_WAIT)
             .until(
                 () -> {
                   attacker.send(write);
@@ -153,8 +153,8 @@ class SealedClusterTest {
     var opener = new PacketOpener(() -> ClusterKeys.parse(List.of(K)));
     Operation put = new Operation.Put(APPLE, Value.of(new byte[1]), new Condition.Always());
     try (var listener = new DatagramSocket(at)) {
-      listener.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
-      long end = System.nanoTime() + WaitLimit.LONGEST.toNanos();
+      listener.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
+      long end = System.nanoTime() + WaitLimit.MAX_WAIT.toNanos();
       Request request = new Request(put, Request.Ack.ALL, 0, 2_000);
       CompletableFuture<?> write = CompletableFuture.completedFuture(null);
       while (System.nanoTime() - end < 0) {

@@ -126,13 +126,13 @@ public final class TestCluster implements AutoCloseable {
   ///
   /// @return whether it leaves for good
   boolean announceDeparture(String name) {
-    var options = ReferenceCodec.options(WaitLimit.LONGEST.toMillis());
+    var options = ReferenceCodec.options(WaitLimit.MAX_WAIT.toMillis());
     var call = new NodeCall.AnnounceDeparture();
     return wait(vertx.eventBus().<Boolean>request(address(name), call, options)).body();
   }
 
   public void awaitReady(String name) {
-    await().atMost(WaitLimit.LONGEST).until(() -> statuses.get(name).readiness().ready());
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> statuses.get(name).readiness().ready());
   }
 
   public NodeFacade facade(String name) {
@@ -153,12 +153,12 @@ public final class TestCluster implements AutoCloseable {
   public Outcome insist(String name, Operation operation) {
     return await()
         .pollDelay(Duration.ZERO)
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> ask(name, operation), outcome -> !(outcome instanceof Outcome.NotDone));
   }
 
   public <T> T get(Uni<T> answer) {
-    return answer.await().atMost(WaitLimit.LONGEST);
+    return answer.await().atMost(WaitLimit.MAX_WAIT);
   }
 
   public Address peer(String name) {
@@ -214,7 +214,7 @@ public final class TestCluster implements AutoCloseable {
     return future
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(WaitLimit.LONGEST.toSeconds(), SECONDS)
+        .orTimeout(WaitLimit.MAX_WAIT.toSeconds(), SECONDS)
         .join();
   }
 }

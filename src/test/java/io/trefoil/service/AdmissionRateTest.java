@@ -41,7 +41,7 @@ class AdmissionRateTest {
 
   @Test
   void onlySoManyClientsAreRemembered() {
-    for (int client = 0; client <= Admission.MOST_CLIENTS; client++) {
+    for (int client = 0; client <= Admission.MAX_CLIENTS; client++) {
       rates.count(rates.client("client " + client), 50, start);
     }
     assertEquals(REFUSED, waitMillis("client 1", 0));

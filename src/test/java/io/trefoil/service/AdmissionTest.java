@@ -25,7 +25,7 @@ class AdmissionTest {
   private static final Demand ONE = new Demand(1, 0);
 
   private static final int LIMIT = 8;
-  private static final long PATIENCE_MILLIS = WaitLimit.LONGEST.toMillis();
+  private static final long PATIENCE_MILLIS = WaitLimit.MAX_WAIT.toMillis();
 
   /// Its bytes would need ten minutes, so it counts for longer than a test waits.
   private static final Demand HUGE = new Demand(1, 600 << 20);
@@ -99,7 +99,7 @@ class AdmissionTest {
     ask("few", PATIENCE_MILLIS);
     assertEquals(LIMIT, clients.indexOf("few"), "the first one need not wait");
     List.copyOf(begun.subList(0, 3)).forEach(first -> first.complete("done"));
-    await().atMost(WaitLimit.LONGEST).until(() -> clients.size() == LIMIT + 3);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> clients.size() == LIMIT + 3);
 
     assertEquals(LIMIT + 2, clients.lastIndexOf("few"));
   }
@@ -108,7 +108,7 @@ class AdmissionTest {
   void besideManySlowOperationsAClientWithFewNeedNotWait() {
     IntStream.range(0, LIMIT).forEach(_ -> ask("slow", PATIENCE_MILLIS));
     IntStream.range(0, 2).forEach(_ -> ask("slow", new Demand(LIMIT, 0), PATIENCE_MILLIS));
-    await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == LIMIT + 2);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == LIMIT + 2);
 
     IntStream.range(0, 3).forEach(_ -> ask("few", PATIENCE_MILLIS));
 
@@ -118,8 +118,8 @@ class AdmissionTest {
   @Test
   void aLargeValueCountsAsManyOperations() {
     ask("a", HUGE, PATIENCE_MILLIS);
-    ask("a", 2 * Admission.LONGEST.toMillis());
-    await().atMost(WaitLimit.LONGEST).until(() -> answers.equals(List.of("late")));
+    ask("a", 2 * Admission.MAX_SLOT_TIME.toMillis());
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> answers.equals(List.of("late")));
 
     assertEquals(1, begun.size());
   }
@@ -143,7 +143,7 @@ class AdmissionTest {
           .subscribe()
           .with(answers::add);
     }
-    await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == 3);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == 3);
   }
 
   @Test
@@ -151,7 +151,7 @@ class AdmissionTest {
     for (int i = 0; i < 2 * LIMIT; i++) {
       ask("a", PATIENCE_MILLIS);
     }
-    await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == 2 * LIMIT);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == 2 * LIMIT);
   }
 
   /// Under load the queue is empty again and again. One timer is enough for all that waits.
@@ -167,7 +167,7 @@ class AdmissionTest {
       if (i > 1) {
         begun.get(i - 2).complete("done");
       }
-      await().atMost(WaitLimit.LONGEST).until(() -> begun.size() == expected);
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == expected);
     }
     assertTrue(timers.millis.size() <= 1, timers.millis.size() + " timers");
   }
@@ -210,7 +210,7 @@ class AdmissionTest {
     for (int i = 0; i < 1 + LIMIT; i++) {
       ask("a", 1);
     }
-    await().atMost(WaitLimit.LONGEST).until(() -> answers.equals(List.of("late")));
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> answers.equals(List.of("late")));
     assertFalse(begun.isEmpty());
   }
 }

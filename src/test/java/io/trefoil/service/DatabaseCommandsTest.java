@@ -160,7 +160,7 @@ class DatabaseCommandsTest {
           case PortCommand.Planned planned ->
               planned.function().apply(session, words).chain(plan -> PlanRun.of(session, plan));
         };
-    return reply.await().atMost(WaitLimit.LONGEST);
+    return reply.await().atMost(WaitLimit.MAX_WAIT);
   }
 
   private Outcome delete(Key key) {

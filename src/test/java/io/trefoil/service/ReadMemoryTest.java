@@ -27,7 +27,7 @@ class ReadMemoryTest {
   private final List<UniEmitter<? super String>> work = new ArrayList<>();
   private final Budget budget = Budget.ofBytes("reads", 100, () -> 0);
   private int clients;
-  private ReadMemory memory = new ReadMemory(budget, 10, WaitLimit.LONGEST);
+  private ReadMemory memory = new ReadMemory(budget, 10, WaitLimit.MAX_WAIT);
 
   private void ask() {
     ask("client " + clients++);
@@ -92,7 +92,7 @@ class ReadMemoryTest {
 
   @Test
   void aValueLargerThanTheMemoryIsReadAlone() {
-    memory = new ReadMemory(budget, MANY, WaitLimit.LONGEST);
+    memory = new ReadMemory(budget, MANY, WaitLimit.MAX_WAIT);
     ask();
     ask();
     assertEquals(1, served.size());
@@ -107,7 +107,7 @@ class ReadMemoryTest {
     ReadMemory.Share all = memory.begin("all");
     all.keep(100);
     ask();
-    await().atMost(WaitLimit.LONGEST).until(() -> refused.size() == 1);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> refused.size() == 1);
     all.close();
     assertEquals(List.of(), served);
     assertDoesNotThrow(() -> memory.begin("all").keep(100), "the refused one holds nothing");
@@ -124,7 +124,7 @@ class ReadMemoryTest {
 
   @Test
   void whatFailsOrIsGivenUpHoldsNothing() {
-    memory = new ReadMemory(budget, MANY, WaitLimit.LONGEST);
+    memory = new ReadMemory(budget, MANY, WaitLimit.MAX_WAIT);
     memory
         .use(
             "a",

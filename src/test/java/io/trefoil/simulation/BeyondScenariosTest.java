@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BeyondScenariosTest {
 
   private static final Key KEY = new Key("key");
-  private static final int MOST_VALUE_BYTES = 1 << 20;
+  private static final int MAX_VALUE_BYTES = 1 << 20;
 
   static LongStream seeds() {
     return Seeds.scenario();
@@ -78,7 +78,7 @@ class BeyondScenariosTest {
   @Test
   void anyKeyAndAnyValueComeBackAsTheyWere() {
     Cluster cluster = Cluster.ready(0);
-    var large = new byte[MOST_VALUE_BYTES];
+    var large = new byte[MAX_VALUE_BYTES];
     new Random(1).nextBytes(large);
     List<Value> values = new ArrayList<>(List.of(Value.of(large)));
     for (String text : List.of("", "::", ":", "%", "\0", "ä€🍀", "a\nb", "\"")) {

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// An event loop that the test runs on its own thread.
 public final class ManualEventLoop implements Executor {
 
-  private static final long PATIENCE_SECONDS = WaitLimit.LONGEST.toSeconds();
+  private static final long PATIENCE_SECONDS = WaitLimit.MAX_WAIT.toSeconds();
 
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 

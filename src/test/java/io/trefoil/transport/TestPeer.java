@@ -116,7 +116,7 @@ final class TestPeer implements PacketListener {
     return future
         .toCompletionStage()
         .toCompletableFuture()
-        .orTimeout(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS)
+        .orTimeout(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS)
         .join();
   }
 
@@ -173,6 +173,6 @@ final class TestPeer implements PacketListener {
   }
 
   static void eventually(Callable<Boolean> holds) {
-    await().atMost(WaitLimit.LONGEST).pollInterval(Duration.ofMillis(5)).until(holds);
+    await().atMost(WaitLimit.MAX_WAIT).pollInterval(Duration.ofMillis(5)).until(holds);
   }
 }

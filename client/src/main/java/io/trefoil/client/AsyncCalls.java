@@ -15,17 +15,17 @@ import java.util.function.Supplier;
 
 /**
  * Runs blocking calls in the background. HTTP/1.1 takes a connection for each, so only {@link
- * #MOST_AT_ONCE} run and the others wait.
+ * #MAX_CONCURRENT} run and the others wait.
  */
 final class AsyncCalls {
-  static final int MOST_AT_ONCE = 64;
+  static final int MAX_CONCURRENT = 64;
   private static final int IDLE_SECONDS = 2;
 
   // Idle threads end by themselves, so nothing has to be shut down, and every future is completed.
   private final ThreadPoolExecutor workers =
       new ThreadPoolExecutor(
-          MOST_AT_ONCE,
-          MOST_AT_ONCE,
+          MAX_CONCURRENT,
+          MAX_CONCURRENT,
           IDLE_SECONDS,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
@@ -64,7 +64,7 @@ final class AsyncCalls {
                     store.notDone(
                         "timeout",
                         "the time was over while "
-                            + MOST_AT_ONCE
+                            + MAX_CONCURRENT
                             + " earlier calls were under way"));
               }
             },

@@ -40,8 +40,8 @@ final class Batches {
       Operation<?> operation = operations.get(i);
       int at = earliest.getOrDefault(operation.key(), 0);
       while (at < requests.size()
-          && (requests.get(at).size() == Transport.MOST_OPERATIONS
-              || bytes.get(at) + operation.size() > Transport.MOST_BYTES)) {
+          && (requests.get(at).size() == Transport.MAX_OPERATIONS
+              || bytes.get(at) + operation.size() > Transport.MAX_BYTES)) {
         at++;
       }
       if (at == requests.size()) {

@@ -32,7 +32,7 @@ public final class Lock {
   static final String QUEUE = "/.queue/";
 
   /** A waiter's key has 30 bytes more. */
-  private static final int LONGEST_NAME = 480;
+  private static final int MAX_NAME_LENGTH = 480;
 
   final Trefoil store;
   final String key;
@@ -50,9 +50,9 @@ public final class Lock {
   }
 
   static Lock named(Trefoil store, String name) {
-    if (name.isEmpty() || KeyPath.utf8(name).length > LONGEST_NAME) {
+    if (name.isEmpty() || KeyPath.utf8(name).length > MAX_NAME_LENGTH) {
       throw new IllegalArgumentException(
-          "the name of a lock must have 1 to " + LONGEST_NAME + " bytes");
+          "the name of a lock must have 1 to " + MAX_NAME_LENGTH + " bytes");
     }
     if ((name + "/").contains(QUEUE)) {
       throw new IllegalArgumentException("'/.queue' in the name of a lock is kept for its waiters");

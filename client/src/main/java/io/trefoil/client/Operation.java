@@ -23,7 +23,7 @@ import java.util.function.Function;
  * @param <T> its result
  */
 public final class Operation<T> {
-  private static final int MOST_KEY_BYTES = 512;
+  private static final int MAX_KEY_BYTES = 512;
 
   /** What a node says about an operation that was done, alone or in a batch. */
   private record Reply(Entry entry, long fencingToken) {
@@ -69,9 +69,9 @@ public final class Operation<T> {
 
   static String checked(String key) {
     int bytes = KeyPath.utf8(key).length;
-    if (bytes == 0 || bytes > MOST_KEY_BYTES) {
+    if (bytes == 0 || bytes > MAX_KEY_BYTES) {
       throw new IllegalArgumentException(
-          "a key has 1 to " + MOST_KEY_BYTES + " bytes of UTF-8; this one has " + bytes);
+          "a key has 1 to " + MAX_KEY_BYTES + " bytes of UTF-8; this one has " + bytes);
     }
     return key;
   }

@@ -46,8 +46,7 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
     ListOptions counting = options.with("count", "true");
     long seconds =
         Math.max(
-            1,
-            Math.min(store.transport().timeout().toSeconds(), HttpCall.LONGEST_DEADLINE_SECONDS));
+            1, Math.min(store.transport().timeout().toSeconds(), HttpCall.MAX_DEADLINE_SECONDS));
     Pages pages =
         prefix.isEmpty() && Set.of("partial").containsAll(options.parameters.keySet())
             ? new Pages(

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * spoil each other's attempts. Between clients, an {@link UpdatePace} shares the key.
  */
 final class Updates {
-  private static final int MOST_PACES = 1024;
+  private static final int MAX_PACES = 1024;
 
   /** The rests of all waiting threads take about this part of the timeout at most. */
   private static final int RESTS_PER_TIMEOUT = 10;
@@ -66,7 +66,7 @@ final class Updates {
   }
 
   private synchronized UpdatePace pace(String key) {
-    if (paces.size() > MOST_PACES) {
+    if (paces.size() > MAX_PACES) {
       paces.remove(paces.keySet().iterator().next());
     }
     return paces.computeIfAbsent(key, any -> new UpdatePace(System.nanoTime()));

@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class WriteOptions {
 
   /** A node reads ten digits, so longer times are written in seconds. */
-  private static final long MOST_MILLIS = 9_999_999_999L;
+  private static final long MAX_MILLIS = 9_999_999_999L;
 
   /** By their names in a batch. */
   final Map<String, String> fields;
@@ -79,7 +79,7 @@ public final class WriteOptions {
   }
 
   static String text(Duration ttl) {
-    return positive("time to live", ttl).toSeconds() > MOST_MILLIS / 1000
+    return positive("time to live", ttl).toSeconds() > MAX_MILLIS / 1000
         ? ttl.toSeconds() + "s"
         : ttl.toMillis() + "ms";
   }

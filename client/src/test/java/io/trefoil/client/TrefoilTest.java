@@ -104,7 +104,7 @@ class TrefoilTest extends StandIns {
     StandIn node = node(Reply.NEVER);
     Trefoil store = client(node);
     var running =
-        IntStream.range(0, AsyncCalls.MOST_AT_ONCE)
+        IntStream.range(0, AsyncCalls.MAX_CONCURRENT)
             .mapToObj(i -> store.async().put("k", "v"))
             .toList();
     StandIn.await(() -> node.seen.size() == running.size());
@@ -175,7 +175,7 @@ class TrefoilTest extends StandIns {
                 }));
     var end = new CompletableFuture<Void>();
     var blocked = new AtomicInteger();
-    for (int i = 0; i <= AsyncCalls.MOST_AT_ONCE; i++) {
+    for (int i = 0; i <= AsyncCalls.MAX_CONCURRENT; i++) {
       store
           .async()
           .get("k")
@@ -187,7 +187,7 @@ class TrefoilTest extends StandIns {
     }
     attached.countDown();
     try {
-      StandIn.await(() -> blocked.get() > AsyncCalls.MOST_AT_ONCE);
+      StandIn.await(() -> blocked.get() > AsyncCalls.MAX_CONCURRENT);
     } finally {
       end.complete(null);
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param advice what to do; null if all is well
 public record ClusterSummary(String level, String sentence, String reason, String advice) {
 
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
   private static final int FULL_PERCENT = 100;
   private static final String WAIT = "Nothing; 'trefoil await-stable' waits for the end.";
 
@@ -166,7 +166,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
   /// The members as the subject of a sentence, with its verb.
   private static String are(List<String> names) {
     String subject =
-        names.size() > MOST_NAMES
+        names.size() > MAX_NAMES
             ? names.size() + " members"
             : String.join(" and ", names.stream().sorted().toList());
     return subject + (names.size() == 1 ? " is" : " are");

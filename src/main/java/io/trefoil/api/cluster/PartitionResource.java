@@ -29,7 +29,7 @@ public class PartitionResource {
   static final String ROOT = ClusterResource.ROOT + "/partitions";
 
   private static final String AFTER = "after";
-  private static final int LONGEST_NUMBER = 7;
+  private static final int MAX_NUMBER_LENGTH = 7;
   private static final int PAGE = 1_000;
   private static final long TIMEOUT_MILLIS = 5_000;
 
@@ -56,7 +56,7 @@ public class PartitionResource {
   }
 
   private static int number(String text) {
-    if (text.length() > LONGEST_NUMBER || !text.matches("[0-9]+")) {
+    if (text.length() > MAX_NUMBER_LENGTH || !text.matches("[0-9]+")) {
       throw ProblemException.badRequest(
           "'" + text + "' is not a partition; partitions are numbered from 0.");
     }

@@ -32,11 +32,11 @@ public class PreviewResource {
   private static final int MAX_WEIGHT = 100;
 
   /// How many previews this node computes at the same time, each with a processor of its own.
-  static final int MOST = 4;
+  static final int MAX_CONCURRENT = 4;
 
   private final NodeFacade node;
   private final KeyService service;
-  private final Budget previews = Budget.ofCount("previews", MOST);
+  private final Budget previews = Budget.ofCount("previews", MAX_CONCURRENT);
 
   /// Previews from this node's map.
   @Inject

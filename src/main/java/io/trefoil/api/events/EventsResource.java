@@ -23,12 +23,12 @@ import jakarta.ws.rs.sse.Sse;
 public class EventsResource {
 
   /// How many readers may follow the events of this node.
-  public static final int MOST = 200;
+  public static final int MAX_READERS = 200;
 
   private final NodeFacade node;
   private final Vertx vertx;
 
-  private final Budget streams = Budget.ofCount("event-streams", MOST);
+  private final Budget streams = Budget.ofCount("event-streams", MAX_READERS);
 
   /// The events that this node publishes.
   @Inject

@@ -21,7 +21,7 @@ public record EntityTags(boolean any, List<String> tags) {
   private static final Pattern COMPRESSED = Pattern.compile("[-;]+(gzip|br|zstd|deflate)$");
 
   /// No tag of this store is longer, with what a proxy adds to it.
-  private static final int LONGEST = 100;
+  private static final int MAX_LENGTH = 100;
 
   /// A version that no value has. It stands for well-formed tags that this store did not make.
   private static final Version OF_NO_WRITE = new Version(Ballot.ZERO);
@@ -87,7 +87,7 @@ public record EntityTags(boolean any, List<String> tags) {
   /// The version with this tag, which is written without quotes. If this store did not make it, it
   /// becomes a version that no value has.
   public static Version versionOf(String tag) {
-    if (tag.length() > LONGEST) {
+    if (tag.length() > MAX_LENGTH) {
       return OF_NO_WRITE;
     }
     try {

@@ -33,7 +33,7 @@ public record RequestOptions(
   private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL);
   private static final String PREFIX = "trefoil-";
   private static final long BATCH_TIMEOUT_MILLIS = 8_000;
-  private static final int LONGEST_IDEMPOTENCY_KEY = 64;
+  private static final int MAX_IDEMPOTENCY_KEY_LENGTH = 64;
 
   /// Headers whose effect is not supported. If they were ignored, the operation would do something
   /// other than requested.
@@ -125,10 +125,10 @@ public record RequestOptions(
   /// @throws ProblemException if the text is no Idempotency-Key
   public static long idempotencyOf(String text) {
     boolean printable = text.chars().allMatch(c -> c >= ' ' && c < 0x7f);
-    if (text.isEmpty() || text.length() > LONGEST_IDEMPOTENCY_KEY || !printable) {
+    if (text.isEmpty() || text.length() > MAX_IDEMPOTENCY_KEY_LENGTH || !printable) {
       throw ProblemException.badRequest(
           "The header %s has %d characters; it must have 1 to %d printable ASCII characters."
-              .formatted(IDEMPOTENCY_KEY, text.length(), LONGEST_IDEMPOTENCY_KEY));
+              .formatted(IDEMPOTENCY_KEY, text.length(), MAX_IDEMPOTENCY_KEY_LENGTH));
     }
     return IdempotencyKeys.hash(text);
   }

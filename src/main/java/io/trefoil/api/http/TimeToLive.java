@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class TimeToLive {
 
   /// The shortest: the clocks of two nodes may differ by a few milliseconds.
-  static final Duration LEAST = Duration.ofMillis(100);
+  static final Duration MIN_TTL = Duration.ofMillis(100);
 
   /// Eleven digits cannot overflow in any unit.
   private static final Pattern FORM = Pattern.compile("([0-9]{1,11})(ms|s|m|h|d)");
@@ -24,11 +24,11 @@ public final class TimeToLive {
   /// @throws ProblemException if the text is malformed, or the time too short or too long
   public static long parseMillis(String name, String text, Duration most) {
     long millis = millisOrZero(text);
-    if (millis < LEAST.toMillis() || millis > most.toMillis()) {
+    if (millis < MIN_TTL.toMillis() || millis > most.toMillis()) {
       throw ProblemException.badRequest(
           ("%s is '%s'; it must be %d ms to %d s (trefoil.limits.ttl), as a whole number with ms,"
                   + " s, m, h or d.")
-              .formatted(name, text, LEAST.toMillis(), most.toSeconds()));
+              .formatted(name, text, MIN_TTL.toMillis(), most.toSeconds()));
     }
     return millis;
   }
@@ -36,11 +36,11 @@ public final class TimeToLive {
   /// The same, up to the longest time that nodes can tell each other.
   public static long parseMillis(String name, String text) {
     long millis = millisOrZero(text);
-    if (millis < LEAST.toMillis() || millis > HybridTimestamp.LAST_MILLIS) {
+    if (millis < MIN_TTL.toMillis() || millis > HybridTimestamp.LAST_MILLIS) {
       throw ProblemException.badRequest(
           "%s is '%s'; it must be %d ms to %d d, as up to 11 digits with ms, s, m, h or d."
               .formatted(
-                  name, text, LEAST.toMillis(), HybridTimestamp.LAST_MILLIS / unitMillis("d")));
+                  name, text, MIN_TTL.toMillis(), HybridTimestamp.LAST_MILLIS / unitMillis("d")));
     }
     return millis;
   }

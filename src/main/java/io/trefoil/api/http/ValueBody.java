@@ -29,7 +29,7 @@ import java.util.function.Function;
 /// connection can be used again.
 public final class ValueBody {
 
-  private static final int LONGEST_CONTENT_TYPE = 255;
+  private static final int MAX_CONTENT_TYPE_LENGTH = 255;
 
   /// The memory of a value that has begun to arrive. It also stands for the memory of the request
   /// itself.
@@ -207,10 +207,10 @@ public final class ValueBody {
                 + " write a parameter as name*=UTF-8''%C3%A9 (RFC 8187).");
       }
     }
-    if (type.length() > LONGEST_CONTENT_TYPE) {
+    if (type.length() > MAX_CONTENT_TYPE_LENGTH) {
       throw ProblemException.badRequest(
           "%s has %d characters; it can have %d at most."
-              .formatted(source, type.length(), LONGEST_CONTENT_TYPE));
+              .formatted(source, type.length(), MAX_CONTENT_TYPE_LENGTH));
     }
     return type;
   }

@@ -53,7 +53,7 @@ public class BatchResource {
   private static final String OUTCOMES = "outcomes";
 
   /// More than the names and values of an operation.
-  private static final int MOST_PARTS = 50;
+  private static final int MAX_PARTS = 50;
 
   private final KeyService service;
   private final ProblemAnswers answers;
@@ -66,7 +66,7 @@ public class BatchResource {
     this.service = service;
     this.answers = answers;
     this.limits = settings.limits();
-    this.json = new BoundedJson((limits.batchRequests() + 1L) * MOST_PARTS);
+    this.json = new BoundedJson((limits.batchRequests() + 1L) * MAX_PARTS);
   }
 
   /// Carries out the operations in the body: one JSON document, or one a line.

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
 final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   /// How long a head may take, from its first byte.
-  static final Duration MOST_TIME = Duration.ofSeconds(30);
+  static final Duration MAX_TIME = Duration.ofSeconds(30);
 
   private final HttpServerOptions options;
   private final LongSupplier clock;
@@ -77,7 +77,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
       isHead = true;
       sinceNanos = clock.getAsLong();
       if (look == null) {
-        lookAfter(MOST_TIME.toNanos(), context);
+        lookAfter(MAX_TIME.toNanos(), context);
       }
     }
     context.fireChannelRead(message);
@@ -93,13 +93,13 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     look = null;
     ChannelPipeline pipeline = context.pipeline();
     Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
-    long left = MOST_TIME.toNanos() - (clock.getAsLong() - sinceNanos);
+    long left = MAX_TIME.toNanos() - (clock.getAsLong() - sinceNanos);
     if (http2 != null) {
       lookAt(http2.connection(), context);
     } else if (isHead && left > 0) {
       lookAfter(left, context);
     } else if (isHead && RequestsAhead.isAnswering(context.channel())) {
-      lookAfter(MOST_TIME.toNanos(), context);
+      lookAfter(MAX_TIME.toNanos(), context);
     } else if (isHead && pipeline.get(HttpRequestDecoder.class) != null) {
       context.close();
     }
@@ -112,7 +112,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     if (lastStream >= 0 && lastStream == before) {
       context.channel().close();
     } else {
-      lookAfter(MOST_TIME.toNanos(), context);
+      lookAfter(MAX_TIME.toNanos(), context);
     }
   }
 

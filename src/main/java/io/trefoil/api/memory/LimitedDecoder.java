@@ -17,7 +17,7 @@ import io.vertx.core.http.impl.VertxHttpRequestDecoder;
 final class LimitedDecoder extends VertxHttpRequestDecoder {
 
   /// As with Apache and Tomcat.
-  private static final int MOST_HEADERS = 100;
+  private static final int MAX_HEADERS = 100;
 
   private int headers;
 
@@ -67,7 +67,7 @@ final class LimitedDecoder extends VertxHttpRequestDecoder {
   @Override
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     headers++;
-    if (headers > MOST_HEADERS) {
+    if (headers > MAX_HEADERS) {
       throw new TooLongHttpHeaderException("The request has too many headers.");
     }
     if (length == 0) {

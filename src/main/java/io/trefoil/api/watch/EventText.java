@@ -17,7 +17,7 @@ final class EventText {
 
   /// A text of changes without values ends when it has more bytes. With values there are few
   /// changes already.
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private volatile Last last = new Last(null, new Part(Buffer.buffer(), 0));
 
@@ -52,7 +52,7 @@ final class EventText {
     }
     Buffer text = Buffer.buffer();
     List<KeyChange> changes = changed.changes();
-    int most = changed.records().isEmpty() ? MOST_BYTES : Integer.MAX_VALUE;
+    int most = changed.records().isEmpty() ? MAX_BYTES : Integer.MAX_VALUE;
     int i = 0;
     for (; i < changes.size() && text.length() < most; i++) {
       KeyChange change = changes.get(i);

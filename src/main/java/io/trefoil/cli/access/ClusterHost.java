@@ -12,7 +12,7 @@ import org.bouncycastle.util.IPAddress;
 record ClusterHost(String name, String address) {
 
   private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
-  private static final int LONGEST_NAME = 128;
+  private static final int MAX_NAME_LENGTH = 128;
 
   /// Reads `NAME=ADDRESS`, or one text that is both.
   ///
@@ -37,7 +37,7 @@ record ClusterHost(String name, String address) {
   }
 
   private static boolean isName(String text) {
-    return text.length() <= LONGEST_NAME && text.matches(LABEL + "(\\." + LABEL + ")*");
+    return text.length() <= MAX_NAME_LENGTH && text.matches(LABEL + "(\\." + LABEL + ")*");
   }
 
   /// Whether a text can be a name in DNS. A mistyped IPv4 address cannot.

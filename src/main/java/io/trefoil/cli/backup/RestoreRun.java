@@ -218,10 +218,10 @@ final class RestoreRun {
   }
 
   private List<SavedRecord> next(RecordsReader reader) throws IOException {
-    long soon = System.currentTimeMillis() + TimeLeft.LEAST_MILLIS;
+    long soon = System.currentTimeMillis() + TimeLeft.MIN_MILLIS;
     List<SavedRecord> group = new ArrayList<>();
     long bytes = 0;
-    while (group.size() < Transport.MOST_OPERATIONS && bytes < Transport.MOST_BYTES) {
+    while (group.size() < Transport.MAX_OPERATIONS && bytes < Transport.MAX_BYTES) {
       Optional<SavedRecord> saved = reader.next();
       if (saved.isEmpty()) {
         return group;

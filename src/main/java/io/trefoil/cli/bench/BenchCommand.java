@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 public final class BenchCommand extends ResultCommand {
 
   /// No event loop sends more requests than this.
-  private static final int MOST_PER_SECOND = 1_000_000;
+  private static final int MAX_PER_SECOND = 1_000_000;
 
   @Mixin private EndpointOptions nodes;
 
@@ -131,7 +131,7 @@ public final class BenchCommand extends ResultCommand {
     OptionCheck.atLeast("--seconds", seconds, 1);
     clients.forEach(count -> OptionCheck.atLeast("--clients", count, 1));
     if (rate != null) {
-      OptionCheck.between("--rate", rate, 1, MOST_PER_SECOND);
+      OptionCheck.between("--rate", rate, 1, MAX_PER_SECOND);
       if (fill) {
         throw new CommandFailedException(ExitCode.USAGE, "--fill and --rate exclude each other");
       }

@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
 /// the same machine.
 public final class BenchRun {
 
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   private final BenchPlan plan;
   private final LongSupplier clock;
@@ -25,8 +25,8 @@ public final class BenchRun {
   private final TrefoilClient store;
   private final Buffer value;
   private final Random random = new Random(1);
-  private final Histogram reads = new Histogram(LONGEST_MICROS, 3);
-  private final Histogram writes = new Histogram(LONGEST_MICROS, 3);
+  private final Histogram reads = new Histogram(MAX_MICROS, 3);
+  private final Histogram writes = new Histogram(MAX_MICROS, 3);
   private final CompletableFuture<BenchResult> ended = new CompletableFuture<>();
   private long startNanos;
   private long measureFromNanos;
@@ -160,7 +160,7 @@ public final class BenchRun {
     }
     if (isDone) {
       long micros = (clock.getAsLong() - dueNanos) / 1_000;
-      (read ? reads : writes).recordValue(Math.min(LONGEST_MICROS, micros));
+      (read ? reads : writes).recordValue(Math.min(MAX_MICROS, micros));
     } else {
       failures++;
     }

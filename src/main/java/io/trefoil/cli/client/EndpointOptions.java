@@ -223,7 +223,7 @@ public final class EndpointOptions {
   /// unless the header file sets one.
   public <T> Outcome.Done<T> run(Operation<T> operation) {
     TrefoilBuilder builder = builder().patience(Duration.ZERO);
-    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.LONGEST_DEADLINE_SECONDS);
+    long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.MAX_DEADLINE_SECONDS);
     if (seconds * 1_000 > Request.DEFAULT_TIMEOUT_MILLIS
         && ofHeaderFile().stream().noneMatch(HttpCall.DEADLINE::equalsIgnoreCase)) {
       builder.header(HttpCall.DEADLINE, seconds + "s");

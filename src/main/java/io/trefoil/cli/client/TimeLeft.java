@@ -6,7 +6,7 @@ import java.time.Duration;
 public final class TimeLeft {
 
   /// A store takes no shorter time.
-  public static final long LEAST_MILLIS = 100;
+  public static final long MIN_MILLIS = 100;
 
   /// The largest number that a node takes before a unit.
   private static final long LARGEST = 99_999_999_999L;
@@ -17,7 +17,7 @@ public final class TimeLeft {
   ///
   /// @param millis the moment, in milliseconds since 1970
   public static String until(long millis) {
-    long left = Math.max(LEAST_MILLIS, millis - System.currentTimeMillis());
+    long left = Math.max(MIN_MILLIS, millis - System.currentTimeMillis());
     if (left <= LARGEST) {
       return left + "ms";
     }

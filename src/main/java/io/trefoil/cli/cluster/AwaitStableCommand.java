@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     })
 public final class AwaitStableCommand extends ResultCommand {
 
-  private static final int LONGEST_WAIT = 86_400;
+  private static final int MAX_WAIT = 86_400;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
@@ -43,7 +43,7 @@ public final class AwaitStableCommand extends ResultCommand {
 
   @Override
   protected void run() throws InterruptedException {
-    OptionCheck.between("--wait", waitSeconds, 0, LONGEST_WAIT);
+    OptionCheck.between("--wait", waitSeconds, 0, MAX_WAIT);
     JsonNode view = await();
     printResult(view, "stable, with cluster map " + view.path("epoch").asLong());
   }

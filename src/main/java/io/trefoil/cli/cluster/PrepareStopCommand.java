@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
 public final class PrepareStopCommand extends ResultCommand {
 
   /// The longest time that a node waits before it answers.
-  private static final int LONGEST_REQUEST = 60;
+  private static final int MAX_REQUEST_SECONDS = 60;
 
-  private static final int LONGEST_WAIT = 3_600;
+  private static final int MAX_WAIT = 3_600;
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
@@ -56,7 +56,7 @@ public final class PrepareStopCommand extends ResultCommand {
 
   @Override
   protected void run() throws InterruptedException {
-    OptionCheck.between("--wait", waitSeconds, 1, LONGEST_WAIT);
+    OptionCheck.between("--wait", waitSeconds, 1, MAX_WAIT);
     if (name.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "no member is named: give NAME, or set TREFOIL_NODE_NAME");
@@ -70,10 +70,10 @@ public final class PrepareStopCommand extends ResultCommand {
   /// Repeats the request until the member can stop, the request is refused, or the time is over.
   private void await(HttpCall order) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
-    try (Trefoil client = nodes.client(Duration.ofSeconds(LONGEST_REQUEST))) {
+    try (Trefoil client = nodes.client(Duration.ofSeconds(MAX_REQUEST_SECONDS))) {
       while (true) {
         long left = Math.ceilDiv(Math.max(1, end - System.nanoTime()), 1_000_000_000L);
-        long seconds = Math.min(LONGEST_REQUEST, left);
+        long seconds = Math.min(MAX_REQUEST_SECONDS, left);
         try {
           client.send(HttpCall.post(order.path() + "?timeout=" + seconds + "s", ""));
           return;

@@ -104,8 +104,8 @@ public final class BatchCommand extends Subcommand {
       JsonNode operation = operation(line);
       // A request with a key twice could not be repeated in its order.
       // A node refuses a request that is too large as a whole, so a long line is sent alone.
-      if (operations.size() == Transport.MOST_OPERATIONS
-          || bytes + line.length() > Transport.MOST_BYTES
+      if (operations.size() == Transport.MAX_OPERATIONS
+          || bytes + line.length() > Transport.MAX_BYTES
           || operations.stream().anyMatch(each -> each.path("key").equals(operation.get("key")))) {
         worst = worse(worst, send(operations, client));
         operations.clear();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 public final class CountCommand extends ResultCommand {
 
   /// How long a node may need to count all keys.
-  private static final Duration LONGEST = Duration.ofSeconds(HttpCall.LONGEST_DEADLINE_SECONDS);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(HttpCall.MAX_DEADLINE_SECONDS);
 
   @Mixin private EndpointOptions nodes;
   @Mixin private KeyScopeOptions scope;
@@ -28,7 +28,7 @@ public final class CountCommand extends ResultCommand {
   protected void run() throws InterruptedException {
     long count;
     boolean isOfAll = scope.prefix().isEmpty();
-    try (Trefoil client = nodes.client(isOfAll ? LONGEST : Duration.ZERO)) {
+    try (Trefoil client = nodes.client(isOfAll ? MAX_WAIT : Duration.ZERO)) {
       count = client.count(scope.prefix(), partial.addTo(scope.options(), console));
     }
 

@@ -42,7 +42,7 @@ final class PrefixDeletion {
       store
           .list(prefix)
           .<String>mapMulti(this::unlessLock)
-          .gather(Gatherers.windowFixed(Transport.MOST_OPERATIONS))
+          .gather(Gatherers.windowFixed(Transport.MAX_OPERATIONS))
           .forEach(isDry ? this::show : this::delete);
     } catch (TrefoilException e) {
       CommandFailedException cause = Failures.of(e.problem());

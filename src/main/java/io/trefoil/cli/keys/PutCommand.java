@@ -40,7 +40,7 @@ public final class PutCommand extends ResultCommand {
   private static final int CREATED = 201;
 
   /// The most that is read into memory. Nodes take less, and say how much.
-  private static final int MOST_BYTES = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
 
   @Mixin private EndpointOptions nodes;
   @Mixin private ChangeOptions change;
@@ -141,10 +141,10 @@ public final class PutCommand extends ResultCommand {
   }
 
   private static byte[] content(InputStream in) throws IOException {
-    byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-    if (bytes.length > MOST_BYTES) {
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
       throw new CommandFailedException(
-          ExitCode.USAGE, "the value is too large: it has more than " + MOST_BYTES + " bytes");
+          ExitCode.USAGE, "the value is too large: it has more than " + MAX_BYTES + " bytes");
     }
     return bytes;
   }

@@ -37,7 +37,7 @@ public final class ExportReader implements RecordSource {
   private static final Set<String> OF_A_PAGE = Set.of("header", "kvs", "more", "count");
 
   /// How many fields of another document an error shows.
-  private static final int MOST_QUOTED = 3;
+  private static final int MAX_QUOTED = 3;
 
   /// The values, as JSON, of a field that is not in use.
   private static final Set<String> UNSET = Set.of("null", "0", "\"0\"", "\"\"", "\"default\"");
@@ -187,7 +187,7 @@ public final class ExportReader implements RecordSource {
         return true;
       }
       noteMore();
-      if (!OF_A_PAGE.contains(name) && foreign.size() < MOST_QUOTED) {
+      if (!OF_A_PAGE.contains(name) && foreign.size() < MAX_QUOTED) {
         foreign.add(OneLine.of("%.200s".formatted(name + ": " + parser.getText())));
       }
       parser.skipChildren();

@@ -84,7 +84,7 @@ public final class LoadCommand extends ResultCommand {
   @Option(
       names = "--batch",
       paramLabel = "N",
-      defaultValue = "" + Transport.MOST_OPERATIONS,
+      defaultValue = "" + Transport.MAX_OPERATIONS,
       description = "The number of records in one request, 1 to 1000. Default: ${DEFAULT-VALUE}.")
   private int batch;
 

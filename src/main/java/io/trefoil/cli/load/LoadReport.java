@@ -17,7 +17,7 @@ public final class LoadReport {
   /// How many examples are kept of each outcome.
   public static final int EXAMPLES = 5;
 
-  private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(1);
   private static final double MICROS_PER_MILLI = 1000;
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -25,7 +25,7 @@ public final class LoadReport {
   private final Map<LineOutcome, Long> counts = new EnumMap<>(LineOutcome.class);
   private final Map<LineOutcome, List<String>> examples = new EnumMap<>(LineOutcome.class);
   private final Map<String, Long> lost = new TreeMap<>();
-  private final Histogram micros = new Histogram(LONGEST_MICROS, 3);
+  private final Histogram micros = new Histogram(MAX_MICROS, 3);
   private final long started = System.nanoTime();
   private long nanos;
   private long repetitions;
@@ -44,7 +44,7 @@ public final class LoadReport {
     counts.merge(result.outcome(), 1L, Long::sum);
     repetitions += result.repetitions();
     if (result.outcome() == LineOutcome.DONE) {
-      micros.recordValue(Math.min(result.micros(), LONGEST_MICROS));
+      micros.recordValue(Math.min(result.micros(), MAX_MICROS));
       return;
     }
     List<String> kept = examples.computeIfAbsent(result.outcome(), _ -> new ArrayList<>());

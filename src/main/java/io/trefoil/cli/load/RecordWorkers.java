@@ -62,7 +62,7 @@ public final class RecordWorkers {
           case RecordLine.Entry entry when !selected.test(entry.key()) -> {}
           case RecordLine.Entry entry -> {
             bytes += entry.value().length;
-            if (group.size() == groupSize || bytes > Transport.MOST_BYTES) {
+            if (group.size() == groupSize || bytes > Transport.MAX_BYTES) {
               submit(group, sending);
               group = new ArrayList<>();
               bytes = entry.value().length;

@@ -52,7 +52,7 @@ public final class LockCommand extends ResultCommand {
   static final String TOKEN = "TREFOIL_LOCK_TOKEN";
 
   /// How long a process that is told to stop while it waits tries to leave the queue.
-  private static final Duration LONGEST_LEAVING = Duration.ofSeconds(5);
+  private static final Duration MAX_LEAVE_TIME = Duration.ofSeconds(5);
 
   @Mixin private EndpointOptions nodes;
 
@@ -155,7 +155,7 @@ public final class LockCommand extends ResultCommand {
         () -> {
           if (!left.isDone()) {
             waiter.interrupt();
-            left.completeOnTimeout(null, LONGEST_LEAVING.toMillis(), TimeUnit.MILLISECONDS).join();
+            left.completeOnTimeout(null, MAX_LEAVE_TIME.toMillis(), TimeUnit.MILLISECONDS).join();
           }
         };
     Runtime.getRuntime().addShutdownHook(new Thread(leave));

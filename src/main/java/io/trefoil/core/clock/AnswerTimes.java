@@ -11,13 +11,13 @@ import java.util.Map;
 public final class AnswerTimes {
 
   /// The shortest timeout.
-  public static final long LEAST_NANOS = 20_000_000;
+  public static final long MIN_NANOS = 20_000_000;
 
   /// The timeout of a peer that has not answered yet.
   static final long FIRST_NANOS = 100_000_000;
 
-  private static final long MOST_NANOS = 500_000_000;
-  private static final int MOST_PEERS = 10_000;
+  private static final long MAX_NANOS = 500_000_000;
+  private static final int MAX_PEERS = 10_000;
 
   /// By peer; the one that answered first is forgotten first.
   private final Map<NodeId, Estimate> estimates =
@@ -26,7 +26,7 @@ public final class AnswerTimes {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<NodeId, Estimate> eldest) {
-          return size() > MOST_PEERS;
+          return size() > MAX_PEERS;
         }
       };
 
@@ -46,14 +46,14 @@ public final class AnswerTimes {
   public void lost(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     if (estimate != null) {
-      estimate.leastNanos = Math.min(2 * estimate.timeoutNanos(), MOST_NANOS);
+      estimate.leastNanos = Math.min(2 * estimate.timeoutNanos(), MAX_NANOS);
     }
   }
 
   /// Whether a question to this peer was lost, and it has not answered in time since.
   public boolean isLate(NodeId peer) {
     Estimate estimate = estimates.get(peer);
-    return estimate != null && estimate.leastNanos > LEAST_NANOS;
+    return estimate != null && estimate.leastNanos > MIN_NANOS;
   }
 
   /// After how many nanoseconds a question to this peer is asked again.
@@ -62,9 +62,9 @@ public final class AnswerTimes {
     return estimate == null ? FIRST_NANOS : estimate.timeoutNanos();
   }
 
-  /// The shortest timeout of these peers, in nanoseconds; [#LEAST_NANOS] if there are none.
+  /// The shortest timeout of these peers, in nanoseconds; [#MIN_NANOS] if there are none.
   public long shortestTimeoutNanos(List<NodeId> peers) {
-    long shortest = peers.isEmpty() ? LEAST_NANOS : MOST_NANOS;
+    long shortest = peers.isEmpty() ? MIN_NANOS : MAX_NANOS;
     for (NodeId peer : peers) {
       shortest = Math.min(shortest, timeoutNanos(peer));
     }
@@ -75,7 +75,7 @@ public final class AnswerTimes {
 
     private long smoothed;
     private long variation;
-    private long leastNanos = LEAST_NANOS;
+    private long leastNanos = MIN_NANOS;
 
     Estimate(long first) {
       smoothed = first;
@@ -85,11 +85,11 @@ public final class AnswerTimes {
     void add(long nanos) {
       variation += (Math.abs(nanos - smoothed) - variation) / 4;
       smoothed += (nanos - smoothed) / 8;
-      leastNanos = LEAST_NANOS;
+      leastNanos = MIN_NANOS;
     }
 
     long timeoutNanos() {
-      return Math.clamp(smoothed + 4 * variation, leastNanos, MOST_NANOS);
+      return Math.clamp(smoothed + 4 * variation, leastNanos, MAX_NANOS);
     }
   }
 }

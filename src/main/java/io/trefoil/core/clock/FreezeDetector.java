@@ -25,7 +25,7 @@ public final class FreezeDetector {
   private static final long BUSY_NANOS = 10_000_000;
 
   /// After this time a process counts as busy, not as behind.
-  private static final long LONGEST_AFTERMATH_MILLIS = 10_000;
+  private static final long MAX_AFTERMATH_MILLIS = 10_000;
 
   private boolean isWorking;
   private Now last = new Now(0, 0);
@@ -54,7 +54,7 @@ public final class FreezeDetector {
     boolean isBehind =
         last.millis() < aftermathUntil
             && lateNanos > BUSY_NANOS
-            && last.millis() < thawedMillis + LONGEST_AFTERMATH_MILLIS;
+            && last.millis() < thawedMillis + MAX_AFTERMATH_MILLIS;
     if (isBehind) {
       aftermathUntil = last.millis() + AFTERMATH_MILLIS;
     }

@@ -74,7 +74,7 @@ public sealed interface Command {
     }
 
     /// How many of these a node works on at once. It refuses further ones.
-    public static final int MOST_AT_ONCE = 256;
+    public static final int MAX_CONCURRENT = 256;
   }
 
   /// Asks to be told when keys change, until [Unwatch] or [Event.WatchFailed].

@@ -23,7 +23,7 @@ public record Ledger(
   public static final int SHORT_REPLY_BYTES = 64;
 
   /// A longer reply waits until the receipts hold no more than this with it. So they fit a packet.
-  public static final int MOST_REPLY_BYTES = 3 << 19;
+  public static final int MAX_REPLY_BYTES = 3 << 19;
 
   /// About what a result takes beside its reply: on disk and on the wire, and in memory.
   private static final int RESULT_BYTES = 48;

@@ -13,7 +13,7 @@ public record Value(byte[] bytes, String contentType) {
   public static final String OCTETS = "application/octet-stream";
 
   /// The longest value of a key, in bytes.
-  public static final int MOST_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   private static final int BYTES_PER_MILLI = 1_024;
 

@@ -30,7 +30,7 @@ final class PacketFilter {
   static final Message CHALLENGE = new Message.OfMembership(new MembershipMessage.Nack(0));
 
   /// How many senders are remembered. For a further one, the one unheard for longest is forgotten.
-  static final int MOST = 16_384;
+  static final int MAX_SENDERS = 16_384;
 
   /// How long the packets of an earlier run are accepted after it has proven that it is a real
   /// process.
@@ -102,7 +102,7 @@ final class PacketFilter {
 
   private void remember(NodeId sender, long latest, long nanos) {
     senders.put(sender, new Runs(latest, latest, nanos));
-    if (senders.size() > MOST) {
+    if (senders.size() > MAX_SENDERS) {
       senders.pollFirstEntry();
     }
   }

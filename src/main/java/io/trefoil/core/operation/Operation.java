@@ -107,7 +107,7 @@ public sealed interface Operation {
   record Call(Key key, byte[] program, Condition condition, int client) implements Change {
 
     /// The longest program and the longest reply: the longest value, and room around it.
-    public static final int MOST_BYTES = Value.MOST_BYTES + (64 << 10);
+    public static final int MAX_BYTES = Value.MAX_BYTES + (64 << 10);
 
     /// A call of client 0.
     public Call(Key key, byte[] program, Condition condition) {
@@ -167,7 +167,7 @@ public sealed interface Operation {
   record Add(Key key, long amount, int maxBytes, Condition condition) implements BuiltIn {
 
     /// With spaces around it.
-    private static final int LONGEST_NUMBER = 100;
+    private static final int MAX_NUMBER_LENGTH = 100;
 
     @Override
     public Update apply(Optional<Record> current, long expiresAtMillis) {
@@ -193,7 +193,7 @@ public sealed interface Operation {
     ///
     /// @throws NumberFormatException if it is no whole number of 64 bits
     public static long number(Value value) {
-      if (value.bytes().length > LONGEST_NUMBER) {
+      if (value.bytes().length > MAX_NUMBER_LENGTH) {
         throw new NumberFormatException("it has too many characters");
       }
       return Long.parseLong(new String(value.bytes(), StandardCharsets.US_ASCII).strip());

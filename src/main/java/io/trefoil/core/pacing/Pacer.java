@@ -21,10 +21,10 @@ public final class Pacer {
   private static final long AHEAD_NANOS = Duration.ofMillis(100).toNanos();
 
   /// What seems to have taken longer has waited for something, or the process stood still.
-  private static final long LONGEST_WORK_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_WORK_NANOS = Duration.ofSeconds(1).toNanos();
 
   /// No kind pauses for longer, or other nodes would give up on their questions.
-  private static final long LONGEST_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /// Before all times, with room for arithmetic.
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -62,12 +62,12 @@ public final class Pacer {
       return;
     }
     Account own = accounts.get(kind);
-    long took = Math.min(now.nanos() - Math.max(beganNanos, own.countedNanos), LONGEST_WORK_NANOS);
+    long took = Math.min(now.nanos() - Math.max(beganNanos, own.countedNanos), MAX_WORK_NANOS);
     long from = now.nanos() - took;
     long withPause = took * 100 * weightsAtWork(kind, from) / (percent * kind.weight);
     own.countedNanos = now.nanos();
     own.paidNanos =
-        Math.min(Math.max(own.paidNanos, from) + withPause, now.nanos() + LONGEST_PAUSE_NANOS);
+        Math.min(Math.max(own.paidNanos, from) + withPause, now.nanos() + MAX_PAUSE_NANOS);
   }
 
   private int weightsAtWork(WorkKind own, long nanos) {

@@ -246,7 +246,7 @@ public final class RegisterMachine
 
   @Override
   public BitSet overdue() {
-    return pending.overdue(PendingRepair.LONGEST, turn.now());
+    return pending.overdue(PendingRepair.MAX_DELAY, turn.now());
   }
 
   @Override

@@ -18,7 +18,7 @@ record RandomDraw(long count, boolean isPaired) {
   /// One entry.
   static final RandomDraw ONE = new RandomDraw(1, false);
 
-  private static final int MOST_REPEATS = 100_000;
+  private static final int MAX_REPEATS = 100_000;
 
   /// Reads `count [option]`.
   static RandomDraw read(Arguments arguments, String option) {
@@ -35,9 +35,9 @@ record RandomDraw(long count, boolean isPaired) {
     if (entries.isEmpty()) {
       return List.of();
     }
-    if (count < -MOST_REPEATS) {
+    if (count < -MAX_REPEATS) {
       throw new CommandException(
-          "ERR value is out of range, a count must not be below " + -MOST_REPEATS);
+          "ERR value is out of range, a count must not be below " + -MAX_REPEATS);
     }
     slot.charge(StoredCollection.ELEMENT_WORK * Math.max(entries.size(), -count));
     List<T> pool = new ArrayList<>(entries);

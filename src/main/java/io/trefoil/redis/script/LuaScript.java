@@ -25,9 +25,9 @@ public record LuaScript(Bytes body, boolean mayWrite) {
   ///
   /// @throws CommandException if that line is wrong, or the script is too long
   public static LuaScript of(Bytes body) {
-    if (body.length() > Sandbox.MOST_SOURCE_BYTES) {
+    if (body.length() > Sandbox.MAX_SOURCE_BYTES) {
       throw new CommandException(
-          "ERR A script has at most " + Sandbox.MOST_SOURCE_BYTES + " bytes.");
+          "ERR A script has at most " + Sandbox.MAX_SOURCE_BYTES + " bytes.");
     }
     String text = LuaReplies.string(body);
     return new LuaScript(body, !text.startsWith("#!") || !flags(text).contains(NO_WRITES));
@@ -64,7 +64,7 @@ public record LuaScript(Bytes body, boolean mayWrite) {
   /// Throws a [CommandException] unless it can be compiled.
   public void requireWellFormed() {
     try {
-      if (Sandbox.compile(source(), new StepMeter(StepMeter.MOST_STEPS))
+      if (Sandbox.compile(source(), new StepMeter(StepMeter.MAX_STEPS))
           instanceof Sandbox.Malformed wrong) {
         throw refusal(wrong);
       }

@@ -27,13 +27,13 @@ public final class CommandDecoder {
   private static final int WORD_BYTES = 48;
 
   /// These are the limits of Redis. Beyond them, it ends the connection too.
-  private static final int LONGEST_LINE = 64 << 10;
+  private static final int MAX_LINE_BYTES = 64 << 10;
 
-  private static final int LONGEST_BULK = 512 << 20;
+  private static final int MAX_BULK_BYTES = 512 << 20;
   private static final int STRANGER_WORDS = 10;
   private static final int STRANGER_BULK = 16 << 10;
 
-  private static final int LONGEST_COUNT = 32;
+  private static final int MAX_COUNT_LENGTH = 32;
   private static final byte[] NOTHING = {};
 
   /// What a client may send.
@@ -131,11 +131,11 @@ public final class CommandDecoder {
   }
 
   private void checkLine() throws FramingException {
-    if (line.length() > LONGEST_COUNT && !isInline()) {
+    if (line.length() > MAX_COUNT_LENGTH && !isInline()) {
       throw new FramingException(
           "too big " + (missingWords == 0 ? "mbulk" : "bulk") + " count string");
     }
-    if (line.length() > (allowed.isStranger ? STRANGER_BULK : LONGEST_LINE)) {
+    if (line.length() > (allowed.isStranger ? STRANGER_BULK : MAX_LINE_BYTES)) {
       throw new FramingException("too big inline request");
     }
     if (line.length() == 2 && line.charAt(0) == 0x16 && line.charAt(1) == 3) {
@@ -149,7 +149,7 @@ public final class CommandDecoder {
     } else if (missingWords == 0) {
       missingWords = count("multibulk", Long.MIN_VALUE, Integer.MAX_VALUE, STRANGER_WORDS);
     } else {
-      wordLength = count("bulk", 0, LONGEST_BULK, STRANGER_BULK);
+      wordLength = count("bulk", 0, MAX_BULK_BYTES, STRANGER_BULK);
       if (wordLength > allowed.wordBytes) {
         skip(
             tooLarge(

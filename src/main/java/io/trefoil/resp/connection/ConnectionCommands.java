@@ -27,7 +27,7 @@ public final class ConnectionCommands {
   public static final Set<String> OPEN = Set.of("AUTH", "HELLO", "QUIT", "RESET");
 
   /// An idle connection keeps its name, and no budget counts it.
-  private static final int LONGEST_NAME = 1024;
+  private static final int MAX_NAME_LENGTH = 1024;
 
   private static final Reply PONG = new Reply.Status("PONG");
 
@@ -177,9 +177,9 @@ public final class ConnectionCommands {
   }
 
   private static Optional<Bytes> name(Bytes word, String what) {
-    if (word.length() > LONGEST_NAME) {
+    if (word.length() > MAX_NAME_LENGTH) {
       throw new CommandException(
-          "ERR %s cannot have more than %d bytes.".formatted(what, LONGEST_NAME));
+          "ERR %s cannot have more than %d bytes.".formatted(what, MAX_NAME_LENGTH));
     }
     if (word.text().chars().anyMatch(letter -> letter <= ' ' || letter > '~')) {
       throw new CommandException(

@@ -71,7 +71,7 @@ final class ScriptStore {
   }
 
   private static Map<String, LuaScript> scripts(Outcome.Found found) {
-    var context = new Slot.Context(LIST, 2, 0, Value.MOST_BYTES, Program.COMMANDS);
+    var context = new Slot.Context(LIST, 2, 0, Value.MAX_BYTES, Program.COMMANDS);
     var slot = new Slot(context, found.record(), found.wallMillis(), Long.MAX_VALUE);
     List<Bytes> range = List.of(Bytes.of("LRANGE"), LIST, Bytes.of(0), Bytes.of(-1));
     var bodies =
@@ -89,7 +89,7 @@ final class ScriptStore {
             List.of(Bytes.of("LREM"), LIST, Bytes.of(0), script.body()),
             List.of(Bytes.of("LTRIM"), LIST, Bytes.of(0), Bytes.of(PER_LIST - 2)),
             List.of(Bytes.of("LPUSH"), LIST, script.body()));
-    var program = new Program(LIST, commands, 2, 0, Value.MOST_BYTES);
+    var program = new Program(LIST, commands, 2, 0, Value.MAX_BYTES);
     return session
         .compute(
             script.body().length(),
@@ -110,7 +110,7 @@ final class ScriptStore {
             key ->
                 execute(session, new Operation.Delete(key, new Condition.Present()))
                     .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
-        .merge(PlanRun.MOST_KEYS)
+        .merge(PlanRun.MAX_KEYS)
         .onItem()
         .ignoreAsUni();
   }

@@ -20,7 +20,7 @@ final class CommandInbox {
   private static final int PIECE_BYTES = 96;
 
   /// Keys, tokens and scripts need room, even if values must be tiny.
-  private static final int LEAST_WORD = 64 << 10;
+  private static final int MIN_WORD = 64 << 10;
 
   private final Session session;
   private final Executor loop;
@@ -75,8 +75,8 @@ final class CommandInbox {
   /// Strangers use the budget for what needs no token, so that they take nothing from clients.
   private CommandDecoder newDecoder() {
     LimitSettings limits = session.settings().limits();
-    int word = Math.max(LEAST_WORD, limits.valueBytes());
-    int command = Math.max(limits.batchBytes(), word + LEAST_WORD);
+    int word = Math.max(MIN_WORD, limits.valueBytes());
+    int command = Math.max(limits.batchBytes(), word + MIN_WORD);
     Budget budget = session.isStranger() ? session.memory().files() : session.memory().uploads();
     return new CommandDecoder(
         new CommandDecoder.Allowance(word, command, session.isStranger()),

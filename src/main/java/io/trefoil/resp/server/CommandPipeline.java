@@ -137,7 +137,7 @@ final class CommandPipeline {
       return;
     }
     for (Entry entry : open) {
-      if (running.size() >= (isPerKey && !wasReplyLarge ? PlanRun.MOST_KEYS : 1)
+      if (running.size() >= (isPerKey && !wasReplyLarge ? PlanRun.MAX_KEYS : 1)
           || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES)) {
         return;
       }

@@ -36,9 +36,9 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
 
   /// After so many rounds, other connections of the event loop have their turn.
-  private static final int MOST_ROUNDS = 16;
+  private static final int MAX_ROUNDS = 16;
 
-  private static final int MOST_ROUNDS_OF_STRANGER = 2;
+  private static final int MAX_ROUNDS_OF_STRANGER = 2;
 
   /// How long a reply waits for later ones, to be sent with them.
   private static final long FLUSH_MILLIS = 1;
@@ -178,7 +178,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       }
       if (!hasNews) {
         send();
-      } else if (round >= (session.isStranger() ? MOST_ROUNDS_OF_STRANGER : MOST_ROUNDS)) {
+      } else if (round >= (session.isStranger() ? MAX_ROUNDS_OF_STRANGER : MAX_ROUNDS)) {
         isYielding = true;
         after(0, () -> isYielding = false);
       }

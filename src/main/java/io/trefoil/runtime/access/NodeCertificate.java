@@ -36,7 +36,7 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   private static final String KINDS = "the kinds of keys are RSA, P-256, P-384 and P-521";
 
-  private static final int LEAST_RSA_BITS = 2_048;
+  private static final int MIN_RSA_BITS = 2_048;
 
   /// Reads certificates and a key in the PEM format. It does not judge them.
   ///
@@ -113,8 +113,8 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
           nameOf(own) + " is malformed: " + error.getMessage(), error);
     }
     require(
-        !(key instanceof RSAKey rsa) || rsa.getModulus().bitLength() >= LEAST_RSA_BITS,
-        "the RSA key has fewer than " + LEAST_RSA_BITS + " bits");
+        !(key instanceof RSAKey rsa) || rsa.getModulus().bitLength() >= MIN_RSA_BITS,
+        "the RSA key has fewer than " + MIN_RSA_BITS + " bits");
     require(
         !own.getSigAlgName().matches("(MD[25]|SHA1)with.*"),
         nameOf(own) + " is signed by " + own.getSigAlgName() + ", which clients refuse");

@@ -39,7 +39,7 @@ import org.HdrHistogram.Histogram;
 /// difference is the store's own cost.
 public final class StoreBench {
 
-  private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(1);
   private static final int KEYS = 100_000;
 
   /// The result of one measurement.
@@ -85,7 +85,7 @@ public final class StoreBench {
 
     private final int writers;
     private final List<Integer> groups;
-    private final Histogram micros = new Histogram(LONGEST_MICROS, 3);
+    private final Histogram micros = new Histogram(MAX_MICROS, 3);
     private final long[] begun;
     private final CompletableFuture<Long> done = new CompletableFuture<>();
     private final long start = System.nanoTime();
@@ -130,7 +130,7 @@ public final class StoreBench {
     public void persisted(long ticket) {
       int writer = (int) (ticket % writers);
       long now = System.nanoTime();
-      micros.recordValue(Math.min(LONGEST_MICROS, (now - begun[writer]) / 1_000));
+      micros.recordValue(Math.min(MAX_MICROS, (now - begun[writer]) / 1_000));
       open--;
       if (now - start < duration.toNanos()) {
         begin(writer);
@@ -177,7 +177,7 @@ public final class StoreBench {
 
   /// Appends groups of the same sizes to a file, each with one sync, until the time is over.
   private Row appended(int writers, List<Integer> groups) throws IOException {
-    Histogram micros = new Histogram(LONGEST_MICROS, 3);
+    Histogram micros = new Histogram(MAX_MICROS, 3);
     int writeBytes = WireStoreCodecs.create().registers().encode().apply(sample()).length;
     long start = System.nanoTime();
     int syncs = 0;
@@ -190,7 +190,7 @@ public final class StoreBench {
         log.write(ByteBuffer.allocate(group * writeBytes));
         log.force(false);
         long took = (System.nanoTime() - begun) / 1_000;
-        micros.recordValueWithCount(Math.min(LONGEST_MICROS, took), group);
+        micros.recordValueWithCount(Math.min(MAX_MICROS, took), group);
       }
     } finally {
       Files.deleteIfExists(file);

@@ -35,9 +35,9 @@ final class AlarmClock<A> {
   private static final long LOGGED_PAUSE_NANOS = 1_000_000_000;
 
   /// How many times reading may delay a late alarm, and for how long in all.
-  private static final int MOST_DEFERRALS = 50;
+  private static final int MAX_DEFERRALS = 50;
 
-  static final long MOST_DEFERRED_NANOS = 250_000_000;
+  static final long MAX_DEFERRED_NANOS = 250_000_000;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -145,8 +145,8 @@ final class AlarmClock<A> {
     deferredSince = deferrals == 0 ? now : deferredSince;
     return isLate
         && hasRead
-        && now - deferredSince < MOST_DEFERRED_NANOS
-        && deferrals++ < MOST_DEFERRALS;
+        && now - deferredSince < MAX_DEFERRED_NANOS
+        && deferrals++ < MAX_DEFERRALS;
   }
 
   /// Fires the alarms that were due when this began. Alarms set meanwhile wait for the next call.

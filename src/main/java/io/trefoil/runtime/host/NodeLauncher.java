@@ -151,7 +151,7 @@ public class NodeLauncher {
   private static void loadLua() {
     List<Bytes> words =
         Stream.of("EVAL", "return redis.call('INCR', KEYS[1])", "1", "key").map(Bytes::of).toList();
-    var program = new Program(words.getLast(), List.of(words), 2, 0, Value.MOST_BYTES);
+    var program = new Program(words.getLast(), List.of(words), 2, 0, Value.MAX_BYTES);
     Reply.Encoded reply = program.run(Optional.empty(), 1).replies().getFirst();
     if (reply.isError()) {
       LOG.warnf("A trial script failed: %s", reply.line());

@@ -65,7 +65,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private static final long WAIT_STEP_MILLIS = 50;
 
   /// The most connections that other nodes may open.
-  private static final int MOST_STREAMS = 4_096;
+  private static final int MAX_STREAMS = 4_096;
 
   private final NodeConfiguration configuration;
   private final NodeServices services;
@@ -160,7 +160,7 @@ public final class NodeVerticle extends AbstractVerticle {
             configuration.keys(),
             configuration.cipher(),
             configuration.memory().peers(),
-            Math.min(MOST_STREAMS, FileDescriptors.ofThisProcess().forPeers()));
+            Math.min(MAX_STREAMS, FileDescriptors.ofThisProcess().forPeers()));
     return Transport.open(context, sockets)
         .map(
             bound -> {

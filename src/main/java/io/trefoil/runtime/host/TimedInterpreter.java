@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 final class TimedInterpreter implements Interpreter {
 
   private static final long MILLI = 1_000_000;
-  private static final long MOST_CREDIT = 500 * MILLI;
+  private static final long MAX_CREDIT = 500 * MILLI;
 
   /// The credit grows by this part of the time that passes.
   private static final int CREDIT_DIVISOR = 50;
@@ -24,16 +24,16 @@ final class TimedInterpreter implements Interpreter {
   private static final long QUICK_NANOS = MILLI;
 
   /// Any other run is stopped after this time.
-  private static final long MOST_NANOS = 250 * MILLI;
+  private static final long MAX_NANOS = 250 * MILLI;
 
   /// No more counts between two looks at the clock, such as when Lua is loaded.
-  private static final long LONGEST_STEP = 100 * MILLI;
+  private static final long MAX_STEP = 100 * MILLI;
 
   private final Interpreter programs = new ProgramInterpreter(this::isOverdue);
   private final LongSupplier clock;
   private final LongSupplier processor;
 
-  private long credit = MOST_CREDIT;
+  private long credit = MAX_CREDIT;
   private long began;
   private long lastLook;
   private long spent;
@@ -51,13 +51,13 @@ final class TimedInterpreter implements Interpreter {
   public Execution run(byte[] program, Optional<Record> current, long wallMillis, long mostWork) {
     boolean isFirstTry = mostWork < Long.MAX_VALUE;
     long now = clock.getAsLong();
-    credit = Math.min(MOST_CREDIT, credit + (now - began) / CREDIT_DIVISOR);
+    credit = Math.min(MAX_CREDIT, credit + (now - began) / CREDIT_DIVISOR);
     began = now;
     lastLook = processor.getAsLong();
     spent = 0;
-    allowed = credit + (isFirstTry ? QUICK_NANOS : MOST_NANOS);
+    allowed = credit + (isFirstTry ? QUICK_NANOS : MAX_NANOS);
     Execution run =
-        isFirstTry && credit < LONGEST_STEP
+        isFirstTry && credit < MAX_STEP
             ? StepMeter.hurried(() -> programs.run(program, current, wallMillis, mostWork))
             : programs.run(program, current, wallMillis, mostWork);
     long excess = spent() < QUICK_NANOS ? 0 : Math.max(0, spent - run.work());
@@ -74,7 +74,7 @@ final class TimedInterpreter implements Interpreter {
   private long spent() {
     if (clock.getAsLong() - began >= QUICK_NANOS) {
       long now = processor.getAsLong();
-      spent += Math.min(now - lastLook, LONGEST_STEP);
+      spent += Math.min(now - lastLook, MAX_STEP);
       lastLook = now;
     }
     return spent;

@@ -30,7 +30,7 @@ final class ReportExchange {
 
   private static final long SECOND = 1_000_000_000;
   private static final int QUESTIONS_PER_SECOND = 100;
-  private static final int MOST_LINES = 500;
+  private static final int MAX_LINES = 500;
 
   /// How often a new process is asked for its release, if it does not answer.
   private static final int GREETINGS = 3;
@@ -39,7 +39,7 @@ final class ReportExchange {
   private final BiConsumer<Peer, ReportMessage> network;
   private final LongSupplier nonces;
   private final OperationHistory ownOperations = new OperationHistory();
-  private final Timeline ownEntries = new Timeline(NodeReport.MOST_ENTRIES, 0);
+  private final Timeline ownEntries = new Timeline(NodeReport.MAX_ENTRIES, 0);
   private final Timeline timeline;
   private OperationHistory operations = new OperationHistory();
   private Map<NodeId, Source> sources = new HashMap<>();
@@ -72,7 +72,7 @@ final class ReportExchange {
     this.self = self;
     this.network = network;
     this.nonces = nonces;
-    this.timeline = new Timeline(MOST_LINES, lastId);
+    this.timeline = new Timeline(MAX_LINES, lastId);
   }
 
   /// Takes the operations that this node reports.

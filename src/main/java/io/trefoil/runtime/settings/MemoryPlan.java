@@ -31,8 +31,8 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   public static final String USUAL = "512M";
 
   private static final long MIB = 1 << 20;
-  private static final long LEAST = 384 * MIB;
-  private static final long LEAST_HEAP = 96 * MIB;
+  private static final long MIN_BYTES = 384 * MIB;
+  private static final long MIN_HEAP = 96 * MIB;
   private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,7}) ?([MG])i?B?");
 
   /// The plan of a process that has yet to get its heap.
@@ -63,29 +63,29 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   /// @param isDataInHeap whether the store is not RocksDB, so that its part goes to the heap
   public static MemoryPlan of(long total, boolean isNative, boolean isDataInHeap) {
     long program = (isNative ? 48 : 112) * MIB + total / 8;
-    long rest = total - program - Sandbox.MOST_BYTES;
+    long rest = total - program - Sandbox.MAX_BYTES;
     long heap = Math.min(rest * 3 / 5, 112 * MIB + rest / 4) / MIB * MIB;
     long network = heap / 4;
     long store = isDataInHeap ? 0 : rest - heap - network;
-    return new MemoryPlan(program, Sandbox.MOST_BYTES, rest - network - store, network, store);
+    return new MemoryPlan(program, Sandbox.MAX_BYTES, rest - network - store, network, store);
   }
 
   MemoryPlan withHeap(long bytes) {
-    if (bytes < LEAST_HEAP) {
+    if (bytes < MIN_HEAP) {
       throw new InvalidSettingException(
           "The heap",
           "has %d MiB, and a node needs %d; leave out -Xmx, and set %s"
-              .formatted(bytes / MIB, LEAST_HEAP / MIB, KEY));
+              .formatted(bytes / MIB, MIN_HEAP / MIB, KEY));
     }
     return new MemoryPlan(program, scripts, bytes, network, store);
   }
 
   static long size(Optional<String> given, OptionalLong limit) {
     long bytes = given.map(MemoryPlan::parse).orElse(limit.orElse(parse(USUAL)));
-    if (bytes < LEAST) {
+    if (bytes < MIN_BYTES) {
       throw new InvalidSettingException(
           given.isPresent() ? KEY : "The container's limit of memory",
-          "is %d MiB; a node needs at least %d MiB".formatted(bytes / MIB, LEAST / MIB));
+          "is %d MiB; a node needs at least %d MiB".formatted(bytes / MIB, MIN_BYTES / MIB));
     }
     if (bytes > limit.orElse(bytes)) {
       throw new InvalidSettingException(

@@ -48,12 +48,12 @@ public final class OutcomeProblems {
           unchanged(
               ProblemKind.VALUE_TOO_LARGE,
               "The commands and their arguments have more than %d bytes."
-                  .formatted(Operation.Call.MOST_BYTES));
+                  .formatted(Operation.Call.MAX_BYTES));
       case REPLY_TOO_LARGE ->
           unchanged(
               ProblemKind.VALUE_TOO_LARGE,
               "The reply to a change would have more than %d bytes; ask for less at once."
-                  .formatted(Operation.Call.MOST_BYTES));
+                  .formatted(Operation.Call.MAX_BYTES));
       case PROGRAM_FAILED ->
           unchanged(
               ProblemKind.INTERNAL_ERROR,

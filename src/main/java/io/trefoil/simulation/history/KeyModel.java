@@ -25,7 +25,7 @@ record KeyModel(long clockErrorMillis) {
   static final String SUM_TYPE = "text/plain";
 
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
-  private static final int LONGEST_NUMBER = 100;
+  private static final int MAX_NUMBER_LENGTH = 100;
 
   /// What a function does.
   private sealed interface Result {}
@@ -151,7 +151,7 @@ record KeyModel(long clockErrorMillis) {
 
   private static Optional<BigInteger> number(Value value) {
     return Optional.of(new String(value.bytes(), StandardCharsets.US_ASCII).strip())
-        .filter(text -> value.bytes().length <= LONGEST_NUMBER && NUMBER.matcher(text).matches())
+        .filter(text -> value.bytes().length <= MAX_NUMBER_LENGTH && NUMBER.matcher(text).matches())
         .map(BigInteger::new)
         .filter(number -> number.bitLength() < Long.SIZE);
   }

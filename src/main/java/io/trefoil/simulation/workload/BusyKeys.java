@@ -20,7 +20,7 @@ public final class BusyKeys implements Workload {
   private static final int ONE_MORE_ADD_IN = 3;
 
   /// After so many unknown outcomes the crowd takes a new key: each can double the checker's work.
-  private static final int MOST_UNKNOWN = 4;
+  private static final int MAX_UNKNOWN = 4;
 
   private final RegisterMix mix;
   private final int crowd;
@@ -94,7 +94,7 @@ public final class BusyKeys implements Workload {
   }
 
   private Operation next(RandomGenerator random) {
-    if (++operations > OPERATIONS_PER_KEY || unknown >= MOST_UNKNOWN) {
+    if (++operations > OPERATIONS_PER_KEY || unknown >= MAX_UNKNOWN) {
       key = mix.newKey();
       operations = 1;
       unknown = 0;

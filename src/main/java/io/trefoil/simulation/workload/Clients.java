@@ -31,7 +31,7 @@ public final class Clients {
   /// A client that knows the outcome repeats every third operation all the same, up to twice.
   private static final int ONE_IN = 3;
 
-  private static final int MOST_REPEATS = 2;
+  private static final int MAX_REPEATS = 2;
   private static final long GRACE = Duration.ofMillis(50).toNanos();
 
   private final World world;
@@ -328,7 +328,7 @@ public final class Clients {
       Optional<Outcome> known = history.call(call).outcome();
       if (known.isPresent()) {
         end(known);
-        doubt(MOST_REPEATS);
+        doubt(MAX_REPEATS);
       } else if (isRemembered() && !stopped) {
         world.after(RETRY, this::repeat);
       } else {

@@ -24,7 +24,7 @@ public final class Locks implements Workload {
   /// A holder relies on its lock only for a part of the time, because clocks may be wrong.
   private static final long RELIED_NANOS = Duration.ofMillis(TTL_MILLIS / 2).toNanos();
 
-  private static final Duration LONGEST_HOLD = Duration.ofMillis(300);
+  private static final Duration MAX_HOLD = Duration.ofMillis(300);
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int ONE_FREEZES_IN = 4;
 
@@ -118,7 +118,7 @@ public final class Locks implements Workload {
       users.after(Duration.ofMillis(2 * TTL_MILLIS), next);
     } else {
       users.after(
-          Duration.ofNanos(users.random().nextLong(LONGEST_HOLD.toNanos())),
+          Duration.ofNanos(users.random().nextLong(MAX_HOLD.toNanos())),
           () -> {
             holder = holder.filter(one -> one.client != client);
             release(users, client, version, next);

@@ -35,7 +35,7 @@ import java.util.random.RandomGenerator;
 public final class Mirror {
 
   private static final Duration RETRY = Duration.ofMillis(200);
-  private static final Duration LONGEST_STAY = Duration.ofSeconds(20);
+  private static final Duration MAX_STAY = Duration.ofSeconds(20);
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final int PAGE = 20;
   private static final int QUIET = 3;
@@ -122,7 +122,7 @@ public final class Mirror {
             });
     leave = () -> world.unwatch(host, number);
     world.after(
-        Duration.ofNanos(random.nextLong(LONGEST_STAY.toNanos())),
+        Duration.ofNanos(random.nextLong(MAX_STAY.toNanos())),
         () -> {
           if (own == connection) {
             move();

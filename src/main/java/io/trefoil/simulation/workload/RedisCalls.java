@@ -85,7 +85,7 @@ public final class RedisCalls {
   }
 
   private static Operation.Call call(Key key, Condition condition, List<List<Bytes>> commands) {
-    var program = new Program(Bytes.of(key.text()), commands, 2, 0, Value.MOST_BYTES);
+    var program = new Program(Bytes.of(key.text()), commands, 2, 0, Value.MAX_BYTES);
     return new Operation.Call(key, program.encode(), condition);
   }
 }

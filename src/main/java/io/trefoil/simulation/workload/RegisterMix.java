@@ -25,11 +25,11 @@ import java.util.random.RandomGenerator;
 public final class RegisterMix implements Workload {
 
   private static final int FINAL_CLIENT = 1_000;
-  private static final int MOST_LISTED = 30;
-  private static final int MOST_ADDED = 1_000;
+  private static final int MAX_LISTED = 30;
+  private static final int MAX_ADDED = 1_000;
   private static final int ANY_DIGITS = 20;
   private static final int FEW_DIGITS = 3;
-  private static final long MOST_TTL_MILLIS = 3_000;
+  private static final long MAX_TTL_MILLIS = 3_000;
 
   private final Shape shape;
   private final Map<Key, Integer> used = new LinkedHashMap<>();
@@ -161,7 +161,7 @@ public final class RegisterMix implements Workload {
   private PendingListing.Range range(RandomGenerator random) {
     List<Key> keys = List.copyOf(used.keySet());
     if (keys.isEmpty()) {
-      return new PendingListing.Range("", Optional.empty(), MOST_LISTED);
+      return new PendingListing.Range("", Optional.empty(), MAX_LISTED);
     }
     String like = keys.get(random.nextInt(keys.size())).text();
     String prefix = like.substring(0, random.nextInt(like.length() + 1));
@@ -169,7 +169,7 @@ public final class RegisterMix implements Workload {
         random.nextBoolean()
             ? Optional.empty()
             : Optional.of(keys.get(random.nextInt(keys.size())));
-    return new PendingListing.Range(prefix, after, random.nextInt(1, MOST_LISTED + 1));
+    return new PendingListing.Range(prefix, after, random.nextInt(1, MAX_LISTED + 1));
   }
 
   private void operate(Clients clients, int client) {
@@ -222,7 +222,7 @@ public final class RegisterMix implements Workload {
           case Operation.Expire _ -> shape.expiring() > 0 && random.nextBoolean();
           case Operation.Get _, Operation.Inspect _, Operation.Call _, Operation.Delete _ -> false;
         };
-    return expires ? random.nextLong(1, MOST_TTL_MILLIS) : 0;
+    return expires ? random.nextLong(1, MAX_TTL_MILLIS) : 0;
   }
 
   private Duration pause(RandomGenerator random) {
@@ -250,7 +250,7 @@ public final class RegisterMix implements Workload {
   /// An operation of any kind.
   Operation operation(Key key, RandomGenerator random) {
     if (key.text().hashCode() % 3 == 0 && random.nextInt(3) > 0) {
-      long ttlMillis = shape.expiring() > 0 ? random.nextLong(1, MOST_TTL_MILLIS) : 0;
+      long ttlMillis = shape.expiring() > 0 ? random.nextLong(1, MAX_TTL_MILLIS) : 0;
       return RedisCalls.any(key, lastSeen(key), ttlMillis, random);
     }
     return switch (random.nextInt(16)) {
@@ -272,7 +272,7 @@ public final class RegisterMix implements Workload {
   /// Amounts differ, so that a sum shows which adds it includes.
   static Operation add(Key key, RandomGenerator random) {
     return new Operation.Add(
-        key, random.nextInt(-MOST_ADDED, MOST_ADDED), ANY_DIGITS, new Condition.Always());
+        key, random.nextInt(-MAX_ADDED, MAX_ADDED), ANY_DIGITS, new Condition.Always());
   }
 
   /// An add that is likely to overflow, to be too large, or to be refused.

@@ -61,7 +61,7 @@ public final class RocksDatabase implements AutoCloseable {
   private static final long MAX_LOG_BYTES = 128L << 20;
 
   /// Reading [#MAX_LOG_BYTES] of log takes seconds, so this is ample.
-  private static final Duration LONGEST_OPENING = Duration.ofMinutes(2);
+  private static final Duration MAX_OPEN_TIME = Duration.ofMinutes(2);
 
   private static final double BLOOM_BITS_PER_KEY = 10;
 
@@ -112,7 +112,7 @@ public final class RocksDatabase implements AutoCloseable {
   public static RocksDatabase open(DataDirectory directory, long memoryBytes)
       throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
-    return open(directory, synced, RocksDB::open, LONGEST_OPENING, memoryBytes);
+    return open(directory, synced, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
   }
 
   /// Opens the database of a directory for reading. Nothing is changed: not even the log is
@@ -121,8 +121,7 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException as [#open]
   static RocksDatabase openReadOnly(DataDirectory directory) throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.readOnly(directory.watermarkFile());
-    return open(
-        directory, synced, RocksDB::openReadOnly, LONGEST_OPENING, StoreSettings.TOOL_BYTES);
+    return open(directory, synced, RocksDB::openReadOnly, MAX_OPEN_TIME, StoreSettings.TOOL_BYTES);
   }
 
   /// A way to open a database.

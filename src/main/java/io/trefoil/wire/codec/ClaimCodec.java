@@ -17,7 +17,7 @@ import java.util.List;
 /// takes more bytes than [Claim#encodedBytes].
 final class ClaimCodec {
 
-  private static final Duration LONGEST = Duration.ofDays(30);
+  private static final Duration MAX_DURATION = Duration.ofDays(30);
 
   private ClaimCodec() {}
 
@@ -67,7 +67,7 @@ final class ClaimCodec {
   }
 
   static Duration duration(long millis) throws UndecodableException {
-    unless(millis >= 0 && millis <= LONGEST.toMillis(), "duration");
+    unless(millis >= 0 && millis <= MAX_DURATION.toMillis(), "duration");
     return Duration.ofMillis(millis);
   }
 

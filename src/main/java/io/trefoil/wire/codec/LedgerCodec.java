@@ -172,7 +172,7 @@ final class LedgerCodec {
   }
 
   private static Value reply(ModelProto.ChangeResult wire) throws UndecodableException {
-    return ModelCodec.decode(wire.getReply(), Operation.Call.MOST_BYTES);
+    return ModelCodec.decode(wire.getReply(), Operation.Call.MAX_BYTES);
   }
 
   private static Optional<Version> version(ModelProto.ChangeResult wire, Ballot ballot)

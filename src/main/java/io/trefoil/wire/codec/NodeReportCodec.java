@@ -16,8 +16,8 @@ import java.util.List;
 /// Encodes and decodes the reports of nodes, and limits their size.
 public final class NodeReportCodec {
 
-  private static final int LONGEST_RELEASE = 64;
-  private static final int MOST_FIELDS = 8;
+  private static final int MAX_RELEASE_LENGTH = 64;
+  private static final int MAX_FIELDS = 8;
 
   private NodeReportCodec() {}
 
@@ -81,9 +81,9 @@ public final class NodeReportCodec {
   }
 
   private static NodeReport decode(ReportProto.NodeReport wire) throws UndecodableException {
-    unless(wire.getRelease().length() <= LONGEST_RELEASE, "release");
+    unless(wire.getRelease().length() <= MAX_RELEASE_LENGTH, "release");
     unless(wire.getIntervalsCount() <= IntervalCounts.KEPT, "intervals");
-    unless(wire.getEntriesCount() <= NodeReport.MOST_ENTRIES, "entries");
+    unless(wire.getEntriesCount() <= NodeReport.MAX_ENTRIES, "entries");
     var intervals = new ArrayList<IntervalCounts>();
     for (var each : wire.getIntervalsList()) {
       intervals.add(decode(each));
@@ -114,7 +114,7 @@ public final class NodeReportCodec {
 
   private static TimelineEntry decode(ReportProto.TimelineEntry wire) throws UndecodableException {
     unless(wire.getMillis() >= 0 && wire.getMillis() <= HybridTimestamp.LAST_MILLIS, "time");
-    unless(wire.getFieldsCount() <= MOST_FIELDS, "fields");
+    unless(wire.getFieldsCount() <= MAX_FIELDS, "fields");
     Severity severity =
         switch (wire.getSeverity()) {
           case INFO, UNRECOGNIZED -> Severity.INFO;

@@ -226,7 +226,7 @@ public final class StabilizationCodec {
   }
 
   private static List<Key> fewKeys(List<String> wire) throws UndecodableException {
-    unless(wire.size() <= StabilizationMessage.MOST_KEYS, "keys");
+    unless(wire.size() <= StabilizationMessage.MAX_KEYS, "keys");
     return keys(wire);
   }
 

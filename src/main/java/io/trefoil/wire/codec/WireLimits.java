@@ -12,7 +12,7 @@ public final class WireLimits {
   public static final int SEAL_BYTES = 44;
 
   /// The longest value, in bytes.
-  public static final int VALUE_BYTES = Value.MOST_BYTES;
+  public static final int VALUE_BYTES = Value.MAX_BYTES;
 
   /// The longest packet: a value, the replies in its ledger, and room for all else.
   public static final int PACKET_BYTES = 4 << 20;

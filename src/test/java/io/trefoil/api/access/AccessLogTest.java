@@ -39,7 +39,7 @@ class AccessLogTest extends ApiTest {
     String page = "/v1/cluster/partitions/0/keys";
     try (var log = new LoggedAccess()) {
       await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(
               () -> {
                 request().get(page);

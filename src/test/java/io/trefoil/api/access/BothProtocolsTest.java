@@ -122,6 +122,6 @@ class BothProtocolsTest extends ApiTest {
   }
 
   private static void await(Callable<Boolean> condition) {
-    Awaitility.await().atMost(WaitLimit.LONGEST).until(condition);
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(condition);
   }
 }

@@ -34,9 +34,9 @@ class CallersTest {
       RoutingContext http;
       try (var client = new Socket("localhost", server.actualPort())) {
         client.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(US_ASCII));
-        http = request.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+        http = request.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
       }
-      await().atMost(WaitLimit.LONGEST).until(http.response()::closed);
+      await().atMost(WaitLimit.MAX_WAIT).until(http.response()::closed);
       assertThrows(ProblemException.class, () -> Callers.count(http, limit));
       assertEquals(0, limit.used());
     } finally {

@@ -190,7 +190,7 @@ class GreedyClientIT {
                           TimeUnit.MILLISECONDS))
               .toList();
       Awaitility.await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(
               () -> {
                 ask("GET", "/v1/kv/small", 0);
@@ -202,7 +202,7 @@ class GreedyClientIT {
               });
     }
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> cluster.log(1).contains("at the limit '" + limit + "'"));
   }
 

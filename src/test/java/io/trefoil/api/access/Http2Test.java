@@ -56,7 +56,7 @@ class Http2Test extends ApiTest {
         .close()
         .toCompletionStage()
         .toCompletableFuture()
-        .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+        .get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -103,6 +103,6 @@ class Http2Test extends ApiTest {
     return answer
         .toCompletionStage()
         .toCompletableFuture()
-        .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+        .get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -129,7 +129,7 @@ class IdentityProviderTest extends ApiTest {
   @Test
   void aTokenExpiresOnAnOpenConnection() throws Exception {
     try (var client = new RawResp(ClientProtocol.respPort())) {
-      var patiently = Awaitility.await().atMost(WaitLimit.LONGEST);
+      var patiently = Awaitility.await().atMost(WaitLimit.MAX_WAIT);
       patiently.until(
           () ->
               client
@@ -218,7 +218,7 @@ class IdentityProviderTest extends ApiTest {
       var lasting = http.sendAsync(watch(Duration.ofHours(1)), BodyHandlers.ofString());
       String brief =
           await()
-              .atMost(WaitLimit.LONGEST)
+              .atMost(WaitLimit.MAX_WAIT)
               .until(
                   () -> http.send(watch(Duration.ofSeconds(3)), BodyHandlers.ofString()),
                   answer -> answer.statusCode() == 200)

@@ -157,9 +157,9 @@ class TlsTest extends ApiTest {
     Path old = FOLDER.resolve("old.pem");
     Files.copy(IDENTITY, old, StandardCopyOption.REPLACE_EXISTING);
     WithTls.makeCertificate();
-    await().atMost(WaitLimit.LONGEST).until(() -> run("get", "k") == 0);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> run("get", "k") == 0);
     assertEquals(3, runAs(old, "get", "k"), captured.err());
-    await().atMost(WaitLimit.LONGEST).until(() -> resp(IDENTITY, "GET k").equals("v"));
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> resp(IDENTITY, "GET k").equals("v"));
     assertEquals(RawResp.CLOSED, resp(old, "GET k"));
   }
 
@@ -187,12 +187,12 @@ class TlsTest extends ApiTest {
     Gauge failed = meters.get("trefoil.reload.failed").tag("setting", "trefoil.tls.cert").gauge();
     try {
       Files.writeString(KEY, TestCertificates.valid().key());
-      await().atMost(WaitLimit.LONGEST).until(() -> failed.value() == 1);
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> failed.value() == 1);
       assertEquals(0, run("put", "k", "v"), captured.err());
     } finally {
       Files.writeString(KEY, key);
     }
-    await().atMost(WaitLimit.LONGEST).until(() -> failed.value() == 0);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> failed.value() == 0);
     assertEquals(
         NodeCertificate.read(Files.readString(IDENTITY)).end().getEpochSecond(),
         meters.get("trefoil.certificate.expiry").gauge().value());

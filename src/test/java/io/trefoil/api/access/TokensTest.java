@@ -84,7 +84,7 @@ class TokensTest extends ApiTest {
   /// Waits until the node has read the file again.
   private static void await(String added) {
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> as(added).get("/v1/kv/k").statusCode() == 404);
   }
 
@@ -296,7 +296,7 @@ class TokensTest extends ApiTest {
     String batch = "{\"operations\": [{\"method\": \"PUT\", \"key\": \"k\", \"value\": \"x\"}]}";
     try (var log = new LoggedAccess()) {
       Awaitility.await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(
               () -> {
                 as("shop").body(batch).post("/v1/kv:batch").then().statusCode(200);
@@ -353,7 +353,7 @@ class TokensTest extends ApiTest {
       Files.writeString(FILE, others + "anyone reader:public/ -\n");
       Awaitility.await().until(() -> request().get("/v1/kv/k").statusCode() != 404);
       boolean isInTime = System.nanoTime() - begun < TimeUnit.SECONDS.toNanos(seconds);
-      int status = answer.get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS).statusCode();
+      int status = answer.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS).statusCode();
       if (isInTime) {
         assertEquals(401, status);
       }
@@ -367,7 +367,7 @@ class TokensTest extends ApiTest {
     HttpRequest scrape = HttpRequest.newBuilder(metrics).build();
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       Awaitility.await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(
               () -> {
                 var answers =

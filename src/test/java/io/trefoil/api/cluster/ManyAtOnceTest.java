@@ -42,12 +42,13 @@ class ManyAtOnceTest extends ApiTest {
 
   @Test
   void questionsAboutKeysAreLimited() throws IOException {
-    assertLimited("GET", "/v1/cluster/keys/a", "", KeyService.MOST_EXPLAINED / 2);
+    assertLimited("GET", "/v1/cluster/keys/a", "", KeyService.MAX_EXPLAINED / 2);
   }
 
   @Test
   void previewsAreLimited() throws IOException {
-    assertLimited("POST", PreviewResource.ROOT, "{\"leave\":\"b\"}", PreviewResource.MOST / 2);
+    assertLimited(
+        "POST", PreviewResource.ROOT, "{\"leave\":\"b\"}", PreviewResource.MAX_CONCURRENT / 2);
   }
 
   private void assertLimited(String method, String path, String body, int most) throws IOException {
@@ -55,13 +56,13 @@ class ManyAtOnceTest extends ApiTest {
     for (int i = 0; i < most; i++) {
       send(method, path, body);
     }
-    await().atMost(WaitLimit.LONGEST).until(() -> node.commands().size() == most);
+    await().atMost(WaitLimit.MAX_WAIT).until(() -> node.commands().size() == most);
 
     assertEquals("overloaded", send(method, path, body).receive().problem());
 
     close();
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(
             () -> {
               send(method, path, body);
@@ -71,7 +72,7 @@ class ManyAtOnceTest extends ApiTest {
 
   @Test
   void readersOfEventsAreLimited() throws IOException {
-    for (int i = 0; i < EventsResource.MOST / 2; i++) {
+    for (int i = 0; i < EventsResource.MAX_READERS / 2; i++) {
       assertEquals(200, send("GET", ClusterResource.EVENTS, "").receive().status());
     }
 
@@ -79,7 +80,7 @@ class ManyAtOnceTest extends ApiTest {
 
     close();
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> send("GET", ClusterResource.EVENTS, "").receive().status() == 200);
   }
 }

@@ -115,7 +115,7 @@ final class ConsoleFixture implements AutoCloseable {
   /// Writes a key as another client would.
   void put(String key, String type, String value) {
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(
             () ->
                 api()
@@ -134,7 +134,7 @@ final class ConsoleFixture implements AutoCloseable {
   /// Waits until node-1 says that the cluster is stable.
   void awaitStable() {
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .ignoreExceptions()
         .until(() -> api().get("/v1/cluster").<Boolean>path("stable"));
   }

@@ -59,7 +59,7 @@ class EventFeedTest {
 
   private List<OutboundSseEvent> beyondCapacity() {
     publish("draining", 1);
-    reader.request(Long.MAX_VALUE).awaitCompletion(WaitLimit.LONGEST);
+    reader.request(Long.MAX_VALUE).awaitCompletion(WaitLimit.MAX_WAIT);
     return reader.getItems().stream().skip(EventFeed.CAPACITY).toList();
   }
 

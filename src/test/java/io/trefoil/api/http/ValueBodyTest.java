@@ -47,7 +47,7 @@ class ValueBodyTest {
             .listen(0, "localhost")
             .toCompletionStage()
             .toCompletableFuture()
-            .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+            .get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @AfterEach
@@ -118,7 +118,7 @@ class ValueBodyTest {
   private Socket send(int announced, int sent) throws IOException {
     Socket client = new Socket("localhost", server.actualPort());
     clients.add(client);
-    client.setSoTimeout((int) WaitLimit.LONGEST.toMillis());
+    client.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
     String head = "PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n".formatted(announced);
     client.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
     client.getOutputStream().write(new byte[sent]);

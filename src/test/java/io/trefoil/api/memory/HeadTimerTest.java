@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /// Clients that are slow, on a connection in virtual time.
 class HeadTimerTest {
 
-  private static final int LIMIT = (int) HeadTimer.MOST_TIME.toSeconds();
+  private static final int LIMIT = (int) HeadTimer.MAX_TIME.toSeconds();
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private long nanos;

@@ -44,14 +44,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UnreadAnswersTest {
 
   private static final int ANSWER = 8 << 20;
-  private static final int MOST = 5 * ANSWER;
+  private static final int MAX_BYTES = 5 * ANSWER;
   private static final int SMALL_BUFFER = 4096;
   private static final byte[] REQUEST =
       "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Vertx vertx = Vertx.vertx();
   private final AtomicLong nanos = new AtomicLong();
-  private final ClientMemory memory = ClientMemory.of(8L * MOST, nanos::get);
+  private final ClientMemory memory = ClientMemory.of(8L * MAX_BYTES, nanos::get);
   private final UnreadAnswers answers = new UnreadAnswers(memory);
   private final Buffer value = Buffer.buffer(new byte[ANSWER]);
 
@@ -120,7 +120,7 @@ class UnreadAnswersTest {
     assertThrows(ExecutionException.class, () -> await(sent.getFirst()));
 
     unread.forEach(HttpClientResponse::resume);
-    Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> memory.answers().used() == 0);
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> memory.answers().used() == 0);
   }
 
   /// Metrics are answered like this.
@@ -255,6 +255,6 @@ class UnreadAnswersTest {
     return future
         .toCompletionStage()
         .toCompletableFuture()
-        .get(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS);
+        .get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -92,7 +92,7 @@ class BrowserExampleIT {
   /// nginx may still try a node that is down, and then nothing is done.
   private static List<?> send(Page page, String method, String path, Map<String, ?> headers) {
     return await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .pollInSameThread()
         .ignoreExceptions()
         .until(
@@ -106,7 +106,7 @@ class BrowserExampleIT {
 
   private static void put(SingleNode node, String value) {
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .ignoreExceptions()
         .until(
             () ->

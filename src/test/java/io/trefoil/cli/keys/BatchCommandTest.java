@@ -17,7 +17,7 @@ class BatchCommandTest {
   void aLongLineHasARequestOfItsOwn() throws IOException {
     String lines =
         WRITE.formatted("a", "1")
-            + WRITE.formatted("b", "x".repeat(Transport.MOST_BYTES))
+            + WRITE.formatted("b", "x".repeat(Transport.MAX_BYTES))
             + WRITE.formatted("c", "3");
     TestConsole captured = new TestConsole(lines.getBytes(StandardCharsets.UTF_8));
     try (FakeStore store = new FakeStore()) {

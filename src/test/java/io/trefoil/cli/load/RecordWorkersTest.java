@@ -32,7 +32,7 @@ class RecordWorkersTest {
           assertEquals(5, group.size());
           most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
           allPlacesTaken.countDown();
-          assertTrue(allPlacesTaken.await(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS));
+          assertTrue(allPlacesTaken.await(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS));
           underWay.decrementAndGet();
           return done(group);
         };
@@ -85,7 +85,7 @@ class RecordWorkersTest {
           sizes.add(group.size());
           return done(group);
         };
-    String large = "x".repeat(Transport.MOST_BYTES + 1);
+    String large = "x".repeat(Transport.MAX_BYTES + 1);
     new RecordWorkers(1, 5, step, _ -> true, results::add)
         .processAll(reader("a\t1\nb\t2\nc\t" + large + "\nd\t4\ne\t5\n"));
     assertEquals(List.of(2, 1, 2), sizes);

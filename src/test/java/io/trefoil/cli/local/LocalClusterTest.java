@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LocalClusterTest {
 
-  private static final Duration LONG = WaitLimit.LONGEST;
+  private static final Duration LONG = WaitLimit.MAX_WAIT;
 
   private final LocalCluster cluster = new LocalCluster(Duration.ofSeconds(1));
 

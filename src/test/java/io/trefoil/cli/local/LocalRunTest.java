@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class LocalRunTest {
 
-  private static final Duration LONG = WaitLimit.LONGEST;
+  private static final Duration LONG = WaitLimit.MAX_WAIT;
 
   private final TestConsole captured = new TestConsole();
   private final TestConsole other = new TestConsole();

@@ -207,7 +207,7 @@ class ClientLocksIT {
   private static Trefoil patient(String endpoint) {
     return Trefoil.builder()
         .endpoints(endpoint)
-        .timeout(WaitLimit.LONGEST)
+        .timeout(WaitLimit.MAX_WAIT)
         .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
         .build();
   }

@@ -53,7 +53,7 @@ class LockCommandIT {
   @BeforeAll
   static void start() throws IOException {
     cluster = RunningCluster.start(1, home);
-    store = Trefoil.connect(cluster.endpoints(1)).withTimeout(WaitLimit.LONGEST);
+    store = Trefoil.connect(cluster.endpoints(1)).withTimeout(WaitLimit.MAX_WAIT);
     store.put("ready", "");
   }
 
@@ -257,7 +257,7 @@ class LockCommandIT {
   }
 
   private static int exitCode(Process process) throws InterruptedException {
-    assertTrue(process.waitFor(WaitLimit.LONGEST));
+    assertTrue(process.waitFor(WaitLimit.MAX_WAIT));
     return process.exitValue();
   }
 

@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OtherVersionTest {
 
-  private static final Version LONGEST =
+  private static final Version MAX_VERSION =
       new Version(new Ballot(-1, new HybridTimestamp(-1), new NodeId(-1), -1));
 
   @ParameterizedTest
   @ValueSource(strings = {"orders/17", "a@b", "@"})
   void itsPlaceTellsWhatItIs(String key) {
-    OtherVersion value = new OtherVersion(new Key(key), LONGEST);
+    OtherVersion value = new OtherVersion(new Key(key), MAX_VERSION);
     assertEquals(Optional.of(value), OtherVersion.at(value.place()));
   }
 
@@ -25,7 +25,7 @@ class OtherVersionTest {
     Key longest = new Key("k".repeat(Key.MAX_BYTES));
     assertEquals(
         Optional.of(longest),
-        OtherVersion.at(new OtherVersion(longest, LONGEST).place()).map(OtherVersion::key));
+        OtherVersion.at(new OtherVersion(longest, MAX_VERSION).place()).map(OtherVersion::key));
     assertThrows(IllegalArgumentException.class, () -> new Key("k".repeat(Key.MAX_BYTES + 1)));
   }
 

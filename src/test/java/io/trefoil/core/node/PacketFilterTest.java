@@ -58,7 +58,8 @@ class PacketFilterTest {
   @Test
   void theNumberOfSendersIsBounded() {
     takes(PEER, 5, RUN, 90);
-    LongStream.rangeClosed(1, PacketFilter.MOST).forEach(id -> takes(new NodeId(id), 1, RUN, 90));
+    LongStream.rangeClosed(1, PacketFilter.MAX_SENDERS)
+        .forEach(id -> takes(new NodeId(id), 1, RUN, 90));
     assertTrue(takes(PEER, 4, 0, 0));
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /// Changes whose function is a program. Node 0 proposes.
 class CallsTest extends RegisterScript {
   private static final int[] ALL = {3, 0, 1, 2, 4, 5};
-  private static final int LARGEST = Operation.Call.MOST_BYTES;
+  private static final int LARGEST = Operation.Call.MAX_BYTES;
   private static final long MILLI = 1_000_000;
 
   @Test
@@ -52,7 +52,7 @@ class CallsTest extends RegisterScript {
                 call("recurse", 0),
                 replying(LARGEST + 1),
                 once(replying(Ledger.SHORT_REPLY_BYTES + 1)),
-                call("fill", Value.MOST_BYTES + 1),
+                call("fill", Value.MAX_BYTES + 1),
                 huge,
                 ToyInterpreter.call(new Key(ArchiveRow.PREFIX + "a"), "count", 0, 1, 1),
                 call("count", 0))

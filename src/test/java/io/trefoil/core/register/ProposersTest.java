@@ -203,7 +203,7 @@ class ProposersTest extends RegisterScript {
 
     assertInstanceOf(Outcome.NotDone.class, release(prepare, 0, 1));
     // Its proposer gives it up, too, instead of beginning rounds at ever shorter intervals.
-    assertTimeoutPreemptively(WaitLimit.LONGEST, () -> network.run(3_000));
+    assertTimeoutPreemptively(WaitLimit.MAX_WAIT, () -> network.run(3_000));
   }
 
   private void assertReadable() throws UnreadableStateException {

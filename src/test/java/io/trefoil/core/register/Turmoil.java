@@ -57,7 +57,7 @@ final class Turmoil
   private static final Key KEY = new Key("k");
   private static final int OPERATIONS = 9;
   private static final Duration IDEMPOTENCY = Duration.ofSeconds(10);
-  private static final int MOST_PULSES = 20;
+  private static final int MAX_PULSES = 20;
   private static final int IDLE = 20;
   private static final int STEPS = 6_000;
 
@@ -226,7 +226,7 @@ final class Turmoil
       return;
     }
     hasPulsed = !waiting.isEmpty() || random.nextInt(IDLE) == 0;
-    for (int pulse = 0; pulse < MOST_PULSES && hasPulsed; pulse++) {
+    for (int pulse = 0; pulse < MAX_PULSES && hasPulsed; pulse++) {
       hasPulsed = false;
       advance();
     }

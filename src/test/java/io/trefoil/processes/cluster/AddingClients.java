@@ -34,7 +34,7 @@ public final class AddingClients implements AutoCloseable {
     store =
         Trefoil.builder()
             .endpoints(nodes)
-            .timeout(WaitLimit.LONGEST)
+            .timeout(WaitLimit.MAX_WAIT)
             .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
             .build();
     HttpCall call = HttpCall.post("/v1/kv/" + key + "?add=1", "").with("Trefoil-TTL", "1d");
@@ -59,7 +59,7 @@ public final class AddingClients implements AutoCloseable {
   public void awaitProgress() {
     int goal = sums.size() + 300;
     await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> sums.size() >= goal || clients.stream().anyMatch(CompletableFuture::isDone));
   }
 

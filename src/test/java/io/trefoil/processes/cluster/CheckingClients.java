@@ -41,7 +41,7 @@ public final class CheckingClients implements AutoCloseable {
 
   private static final int KEYS_OF_EACH = 100;
   private static final Duration ANSWER = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = WaitLimit.LONGEST;
+  private static final Duration PATIENCE = WaitLimit.MAX_WAIT;
 
   /// Between two requests of a client. With less, the clients take the machine's time from the
   /// nodes.

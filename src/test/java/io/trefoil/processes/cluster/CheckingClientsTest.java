@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Checks that the clients find errors in a wrong store, and none in a correct one.
 class CheckingClientsTest {
 
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final int KEYS = 5;
   private static final String KEY = "client 2 key 3";
   private static final String PATH = "/v1/kv/client%202%20key%203";

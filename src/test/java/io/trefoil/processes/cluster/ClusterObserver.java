@@ -24,7 +24,7 @@ import org.awaitility.Awaitility;
 /// Reads the state of a cluster from its nodes, and waits for a state.
 public final class ClusterObserver {
 
-  private static final Duration SOON = WaitLimit.LONGEST;
+  private static final Duration SOON = WaitLimit.MAX_WAIT;
   private static final Duration ANSWER = Duration.ofSeconds(90);
 
   private static final String READY = "/q/health/ready";

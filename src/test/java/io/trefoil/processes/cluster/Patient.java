@@ -10,7 +10,7 @@ import org.awaitility.Awaitility;
 public final class Patient {
 
   /// The option for commands that repeat their requests themselves.
-  public static final String OPTION = "--patience=" + WaitLimit.LONGEST.toSeconds();
+  public static final String OPTION = "--patience=" + WaitLimit.MAX_WAIT.toSeconds();
 
   private Patient() {}
 
@@ -21,7 +21,7 @@ public final class Patient {
     return Awaitility.await()
         .alias(String.join(" ", arguments))
         .pollDelay(Duration.ZERO)
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(
             () -> console.run(arguments),
             code -> code != ExitCode.NOT_DONE.code() && code != ExitCode.UNKNOWN.code());

@@ -13,7 +13,7 @@ public final class PauseLog {
   private static final Pattern LINE = Pattern.compile("timers were ([0-9]+) ms late");
 
   /// A node logs only longer pauses. A shorter one does not get it declared dead.
-  public static final Duration SHORTEST = Duration.ofSeconds(1);
+  public static final Duration MIN_PAUSE = Duration.ofSeconds(1);
 
   /// How long a line may need from the node to its file.
   private static final Duration WRITING = Duration.ofSeconds(10);

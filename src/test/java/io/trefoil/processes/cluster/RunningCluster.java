@@ -25,8 +25,8 @@ import org.awaitility.Awaitility;
 /// A cluster of packaged processes on free ports, started with `trefoil local`.
 public final class RunningCluster implements AutoCloseable {
 
-  private static final Duration START = WaitLimit.LONGEST;
-  private static final Duration STOP = WaitLimit.LONGEST;
+  private static final Duration START = WaitLimit.MAX_WAIT;
+  private static final Duration STOP = WaitLimit.MAX_WAIT;
   private static final int PEER_STEP = 10;
 
   /// How many nodes can join later.

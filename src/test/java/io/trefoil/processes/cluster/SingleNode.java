@@ -53,7 +53,7 @@ public final class SingleNode implements AutoCloseable {
   /// Returns when the node takes writes.
   public void awaitReady() {
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> new TestConsole().run("put", "ready", "1", "-e", endpoint()) == 0);
   }
 
@@ -69,7 +69,7 @@ public final class SingleNode implements AutoCloseable {
   public void close() {
     process.destroy();
     try {
-      Awaitility.await().atMost(WaitLimit.LONGEST).until(() -> !process.isAlive());
+      Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> !process.isAlive());
     } finally {
       process.destroyForcibly();
     }

@@ -83,7 +83,7 @@ final class FailoverSteps {
   private void awaitProgress() {
     long goal = releases.get() + 10;
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(() -> releases.get() >= goal || clients.stream().anyMatch(Future::isDone));
   }
 

@@ -114,7 +114,7 @@ record KeyspaceSteps(RespCluster cluster) {
 
   private static void awaitChange(Trefoil http, String key, List<String> changed) {
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(
             () -> {
               http.put(key, "1");

@@ -61,7 +61,7 @@ record LibrarySteps(RespCluster cluster) {
 
   void lettuce() throws Exception {
     RedisURI uri = RedisURI.create(cluster.url(2) + "/3");
-    uri.setTimeout(WaitLimit.LONGEST);
+    uri.setTimeout(WaitLimit.MAX_WAIT);
     try (RedisClient client = RedisClient.create(uri);
         var connection = client.connect()) {
       var redis = connection.sync();
@@ -87,7 +87,7 @@ record LibrarySteps(RespCluster cluster) {
     Redis client = Redis.createClient(vertx, cluster.url(3));
     try {
       RedisDataSource redis =
-          new BlockingRedisDataSourceImpl(vertx, client, RedisAPI.api(client), WaitLimit.LONGEST);
+          new BlockingRedisDataSourceImpl(vertx, client, RedisAPI.api(client), WaitLimit.MAX_WAIT);
       var values = redis.value(String.class);
       values.setex("cache:a", HOUR, "1");
       assertFalse(

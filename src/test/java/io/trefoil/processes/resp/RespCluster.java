@@ -59,7 +59,7 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
 
   /// A new connection to a node, from 1.
   Jedis jedis(int node, String token) {
-    int millis = (int) WaitLimit.LONGEST.toMillis();
+    int millis = (int) WaitLimit.MAX_WAIT.toMillis();
     return new Jedis(
         new HostAndPort("127.0.0.1", nodes.respPort(node)),
         DefaultJedisClientConfig.builder().resp3().password(token).timeoutMillis(millis).build());
@@ -75,14 +75,14 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
     return Trefoil.builder()
         .endpoints(List.of(nodes.endpoints(1, 2, 3).split(",")))
         .token(OPERATOR)
-        .timeout(WaitLimit.LONGEST)
+        .timeout(WaitLimit.MAX_WAIT)
         .build();
   }
 
   /// Runs steps on an empty store. They begin again if a node that has stalled refuses a command.
   void fromEmpty(ThrowingRunnable steps) {
     Awaitility.await()
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .dontCatchUncaughtExceptions()

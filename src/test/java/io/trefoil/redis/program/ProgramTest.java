@@ -108,7 +108,7 @@ class ProgramTest {
     assertEquals(refused(2), run("GET k; GETDEL k"));
     assertEquals(refused(9), run("GET k; ".repeat(9)));
     assertTrue(run("GETDEL k").startsWith("$1048576 "));
-    assertTrue(Program.MAX_WRITE_REPLY_BYTES <= Operation.Call.MOST_BYTES);
+    assertTrue(Program.MAX_WRITE_REPLY_BYTES <= Operation.Call.MAX_BYTES);
   }
 
   @Test

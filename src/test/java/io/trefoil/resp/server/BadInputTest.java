@@ -68,7 +68,7 @@ class BadInputTest extends TestPort {
     var gate = new CompletableFuture<Void>();
     services
         .computations()
-        .run("other", 0, WaitLimit.LONGEST, gate::join)
+        .run("other", 0, WaitLimit.MAX_WAIT, gate::join)
         .subscribeAsCompletionStage();
 
     client.send(RawResp.encode(command));
@@ -88,7 +88,7 @@ class BadInputTest extends TestPort {
           for (int i = 0; i < 2; i++) {
             services
                 .computations()
-                .run("a", 1, WaitLimit.LONGEST, () -> order.add("made"))
+                .run("a", 1, WaitLimit.MAX_WAIT, () -> order.add("made"))
                 .subscribe()
                 .with(_ -> order.add("taken"));
           }
@@ -107,7 +107,7 @@ class BadInputTest extends TestPort {
     for (String client : List.of("first", "many", "many", "many", "few")) {
       services
           .computations()
-          .run(client, 1, WaitLimit.LONGEST, () -> order.add(gate.join() + client))
+          .run(client, 1, WaitLimit.MAX_WAIT, () -> order.add(gate.join() + client))
           .subscribeAsCompletionStage();
     }
     var late =

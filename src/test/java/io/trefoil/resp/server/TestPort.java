@@ -73,7 +73,7 @@ abstract class TestPort {
   static void await(Callable<Boolean> condition) {
     Awaitility.await()
         .pollInterval(Duration.ofMillis(5))
-        .atMost(WaitLimit.LONGEST)
+        .atMost(WaitLimit.MAX_WAIT)
         .until(condition);
   }
 

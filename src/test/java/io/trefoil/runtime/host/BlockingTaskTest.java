@@ -29,7 +29,7 @@ class BlockingTaskTest {
             "The disk is unknown");
     try (CapturedLog log = new CapturedLog(BlockingTask.class)) {
       vertx.setPeriodic(1, _ -> task.run());
-      await().atMost(WaitLimit.LONGEST).until(() -> runs.get() >= 5);
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> runs.get() >= 5);
 
       assertEquals(List.of("The disk is unknown (0 more since the last such line)"), log.lines);
     } finally {

@@ -111,7 +111,7 @@ class NodeVerticleTest {
       cluster.insist("a", put(RED));
       ClusterView view =
           await()
-              .atMost(WaitLimit.LONGEST)
+              .atMost(WaitLimit.MAX_WAIT)
               .until(() -> cluster.get(cluster.facade("b").cluster()), ClusterView::stable);
 
       assertEquals("orchard", view.name());
@@ -129,7 +129,7 @@ class NodeVerticleTest {
 
       KeyView key =
           await()
-              .atMost(WaitLimit.LONGEST)
+              .atMost(WaitLimit.MAX_WAIT)
               .until(
                   () -> cluster.get(cluster.facade("c").explain(APPLE)),
                   told -> told.replicas().stream().allMatch(r -> r.version().isPresent()));
@@ -187,7 +187,7 @@ class NodeVerticleTest {
       cluster.start("a");
       NodeFacade facade = cluster.facade("a");
       String missing = cluster.peer("b").toString();
-      await().atMost(WaitLimit.LONGEST).until(() -> facade.readiness().reason().contains(missing));
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> facade.readiness().reason().contains(missing));
 
       assertFalse(facade.readiness().ready());
       assertEquals(missing, facade.readiness().data().get("waitingFor"));
@@ -204,7 +204,7 @@ class NodeVerticleTest {
       cluster.startAll();
       cluster.writeToAll("b", put(RED));
 
-      await().atMost(WaitLimit.LONGEST).until(() -> cluster.operations.size() == 4);
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> cluster.operations.size() == 4);
       List<String> sorted = cluster.operations.stream().sorted().toList();
       assertTrue(
           sorted
@@ -245,7 +245,7 @@ class NodeVerticleTest {
       cluster.startAll();
 
       ClusterEvent adopted = ClusterEvent.of(new Event.MapAdopted(1)).orElseThrow();
-      await().atMost(WaitLimit.LONGEST).until(() -> heard.contains(adopted));
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> heard.contains(adopted));
     }
   }
 

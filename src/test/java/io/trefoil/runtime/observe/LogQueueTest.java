@@ -62,7 +62,7 @@ class LogQueueTest {
   void linesAreWrittenInTheirOrderAndTheHandlerIsPutBack() {
     read.countDown();
     IntStream.range(0, 100).forEach(line -> logger.info("line " + line));
-    queue.close(WaitLimit.LONGEST);
+    queue.close(WaitLimit.MAX_WAIT);
     assertEquals(IntStream.range(0, 100).mapToObj(line -> "line " + line).toList(), written);
     assertSame(output, logger.getHandlers()[0]);
   }

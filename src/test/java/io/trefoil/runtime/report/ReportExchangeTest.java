@@ -164,7 +164,7 @@ class ReportExchangeTest {
     assertEquals(
         List.of(new Peer(A, new Address("n1", 7400))), network.stream().map(Sent::to).toList());
     assertEquals(
-        NodeReport.MOST_ENTRIES, ((NodeReport) network.remove().message()).entries().size());
+        NodeReport.MAX_ENTRIES, ((NodeReport) network.remove().message()).entries().size());
   }
 
   @Test

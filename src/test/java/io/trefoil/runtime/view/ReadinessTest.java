@@ -69,7 +69,7 @@ class ReadinessTest {
 
       await()
           .during(LONG)
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(() -> check(cluster, "a") == Status.UP && check(cluster, "b") == Status.UP);
     }
   }
@@ -80,7 +80,7 @@ class ReadinessTest {
       cluster.startAll();
       cluster.stop("b");
       cluster.stop("c");
-      await().atMost(WaitLimit.LONGEST).until(() -> check(cluster, "a") == Status.DOWN);
+      await().atMost(WaitLimit.MAX_WAIT).until(() -> check(cluster, "a") == Status.DOWN);
 
       Readiness readiness = cluster.facade("a").readiness();
       assertTrue(
@@ -102,7 +102,7 @@ class ReadinessTest {
 
       String reason = "another member has its name";
       await()
-          .atMost(WaitLimit.LONGEST)
+          .atMost(WaitLimit.MAX_WAIT)
           .until(() -> cluster.facade("c").readiness().reason().contains(reason));
     }
   }

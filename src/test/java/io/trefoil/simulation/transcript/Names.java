@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// The names in a transcript: nodes by name, times since the transcript's clock was set to zero.
 final class Names {
 
-  private static final int LONGEST_VALUE = 40;
+  private static final int MAX_VALUE_LENGTH = 40;
 
   private final World world;
   private final Map<Long, Integer> numbers = new LinkedHashMap<>();
@@ -92,7 +92,7 @@ final class Names {
 
   static String value(Value value) {
     String text = new String(value.bytes(), StandardCharsets.UTF_8);
-    return text.length() > LONGEST_VALUE ? value.toString() : '"' + text + '"';
+    return text.length() > MAX_VALUE_LENGTH ? value.toString() : '"' + text + '"';
   }
 
   private Optional<Host> host(NodeId id) {

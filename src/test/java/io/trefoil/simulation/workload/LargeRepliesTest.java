@@ -22,16 +22,14 @@ class LargeRepliesTest {
     Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 3));
     List<Optional<Outcome>> answers = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      String value = Integer.toString(i).repeat(Value.MOST_BYTES);
+      String value = Integer.toString(i).repeat(Value.MAX_BYTES);
       cluster.begin(
           i % 3, RedisCalls.of(new Key("k"), new Condition.Always(), "GETSET " + value), answers);
     }
     cluster.await(Duration.ofSeconds(5), "all answers", () -> answers.size() == 4);
     assertEquals(
         3,
-        answers.stream()
-            .filter(each -> each.orElseThrow().replyBytes() > Value.MOST_BYTES)
-            .count());
+        answers.stream().filter(each -> each.orElseThrow().replyBytes() > Value.MAX_BYTES).count());
     cluster.assertClean();
   }
 }

@@ -319,7 +319,7 @@ class CommitLoopTest {
     commits.persist(1, Samples.write(0, "apple", 1));
     loop.runUntil(() -> journal.lines().contains("persisted 1"));
 
-    assertTrue(store.awaitSync(WaitLimit.LONGEST.toSeconds(), TimeUnit.SECONDS));
+    assertTrue(store.awaitSync(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(List.of(false), store.durable());
   }
 

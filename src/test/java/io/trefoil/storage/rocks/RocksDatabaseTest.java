@@ -56,7 +56,7 @@ class RocksDatabaseTest {
           files.db().delete(large(i));
         }
         await()
-            .atMost(WaitLimit.LONGEST)
+            .atMost(WaitLimit.MAX_WAIT)
             .until(
                 () -> {
                   files.reclaim();

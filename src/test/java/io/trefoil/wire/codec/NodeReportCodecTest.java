@@ -21,7 +21,7 @@ class NodeReportCodecTest {
     assertRejected("", Collections.nCopies(IntervalCounts.KEPT + 1, counts), List.of());
     assertRejected("", List.of(new IntervalCounts(1, 1, 0, 0, wide)), List.of());
     assertRejected("", List.of(new IntervalCounts(1, -1, 0, 0, List.of())), List.of());
-    assertRejected("", List.of(), Collections.nCopies(NodeReport.MOST_ENTRIES + 1, entry(1, "")));
+    assertRejected("", List.of(), Collections.nCopies(NodeReport.MAX_ENTRIES + 1, entry(1, "")));
     assertRejected("", List.of(), List.of(entry(Long.MAX_VALUE, "")));
   }
 

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 final class EventStream {
 
   /** After this time without a line the connection counts as broken. Nodes send one every 10 s. */
-  static final Duration LONGEST_SILENCE = Duration.ofSeconds(25);
+  static final Duration MAX_SILENCE = Duration.ofSeconds(25);
 
   private final Nodes nodes;
   private final HttpCall call;

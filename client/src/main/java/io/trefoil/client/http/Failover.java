@@ -194,7 +194,7 @@ final class Failover {
   private boolean isOverdue(Attempt attempt) {
     Duration usual =
         nodes.credentials.has(HttpCall.DEADLINE)
-            ? Duration.ofSeconds(HttpCall.LONGEST_DEADLINE_SECONDS)
+            ? Duration.ofSeconds(HttpCall.MAX_DEADLINE_SECONDS)
             : call.nodeTime();
     return System.nanoTime() - attempt.startedAt > usual.plusSeconds(1).toNanos() * open.size();
   }

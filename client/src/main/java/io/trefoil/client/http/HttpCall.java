@@ -21,7 +21,7 @@ public final class HttpCall {
   public static final String DEADLINE = "Trefoil-Timeout";
 
   /** The longest time that a node accepts as {@link #DEADLINE}, in seconds. */
-  public static final int LONGEST_DEADLINE_SECONDS = 60;
+  public static final int MAX_DEADLINE_SECONDS = 60;
 
   /** The header that makes the repetitions of a write one operation. */
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";

@@ -16,10 +16,10 @@ import javax.net.ssl.SSLContext;
 public final class Transport implements AutoCloseable {
 
   /** How many operations a batch should have at most. */
-  public static final int MOST_OPERATIONS = 100;
+  public static final int MAX_OPERATIONS = 100;
 
   /** About how many bytes of values it should have at most. A node takes 8 MiB. */
-  public static final int MOST_BYTES = 1 << 19;
+  public static final int MAX_BYTES = 1 << 19;
 
   private final Nodes nodes;
   private final RetryPolicy policy;
@@ -125,7 +125,7 @@ public final class Transport implements AutoCloseable {
    */
   public Optional<RequestProblem> follow(String path, EventListener listener)
       throws InterruptedException {
-    return new EventStream(nodes, path, listener, EventStream.LONGEST_SILENCE).follow(timeout());
+    return new EventStream(nodes, path, listener, EventStream.MAX_SILENCE).follow(timeout());
   }
 
   private Failover failover() {

@@ -60,7 +60,7 @@ public final class KeyLister {
   public void begin(Command.ListKeys command, ListingTurn turn) {
     if (directory.partitions() == 0) {
       fail(command, Outcome.Reason.NotReady.NO_MAP, turn);
-    } else if (open.size() >= Command.ListKeys.MOST_AT_ONCE) {
+    } else if (open.size() >= Command.ListKeys.MAX_CONCURRENT) {
       fail(command, new Outcome.Reason.Overloaded(), turn);
     } else {
       Listing listing = new Listing(command, turn.nanos());

@@ -23,13 +23,13 @@ import java.util.Set;
 /// many others are worked on, or while this node may not vote, is dropped: it will be repeated.
 public final class KeyServer {
 
-  private static final int MOST_READINGS = 32;
+  private static final int MAX_READINGS = 32;
 
   /// About how much is read for one answer. The registers are read with their values.
   private static final int MAX_BYTES = 8 << 20;
 
   /// With the longest keys and media types these still fit into one packet.
-  private static final int MOST_KEYS = 2_000;
+  private static final int MAX_KEYS = 2_000;
 
   private final ClusterDirectory directory;
   private final CopyDamage copies;
@@ -50,11 +50,11 @@ public final class KeyServer {
   public void asked(Peer from, ListKeys question, ListingTurn turn) {
     var reading = new Reading(from, question, directory.epoch());
     if (directory.mayVote(turn.now())
-        && readings.size() < MOST_READINGS
+        && readings.size() < MAX_READINGS
         && !readings.containsValue(reading)
         && !isDamaged(question.scope())) {
       readings.put(++tickets, reading);
-      int most = Math.min(question.most(), MOST_KEYS);
+      int most = Math.min(question.most(), MAX_KEYS);
       var selection = new Selection.ByKey(question.scope(), question.after(), most);
       turn.scan(tickets, selection, MAX_BYTES);
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 public final class DurabilityBarrier {
 
   /// While so many actions wait for the disk, further answers are dropped.
-  static final int MOST_WAITING = 10_000;
+  static final int MAX_WAITING = 10_000;
 
   private final Queue<Held> held = new ArrayDeque<>();
   private long written;
@@ -32,7 +32,7 @@ public final class DurabilityBarrier {
 
   /// As [#then], for the answer to a question that its sender repeats.
   void answer(MapTurn turn, Consumer<MapTurn> send) {
-    if (held.size() < MOST_WAITING) {
+    if (held.size() < MAX_WAITING) {
       then(turn, send);
     }
   }

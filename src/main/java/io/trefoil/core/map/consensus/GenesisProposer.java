@@ -25,7 +25,7 @@ final class GenesisProposer {
 
   /// A proposal that has no majority after so many repetitions is made again under a higher ballot.
   /// A seed that has lost its disk since its promise cannot accept it.
-  private static final int MOST_REPETITIONS = 8;
+  private static final int MAX_REPETITIONS = 8;
 
   private final MapMember self;
   private final GenesisSettings genesisSettings;
@@ -57,7 +57,7 @@ final class GenesisProposer {
   ///
   /// @param seeds all seeds, in order of address
   MapMessage ask(List<Address> seeds) {
-    if (proposal.isPresent() && ++repetitions > MOST_REPETITIONS) {
+    if (proposal.isPresent() && ++repetitions > MAX_REPETITIONS) {
       abandon();
     }
     if (ballot.equals(MapBallot.ZERO)) {

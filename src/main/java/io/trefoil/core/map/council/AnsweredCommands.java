@@ -13,7 +13,7 @@ final class AnsweredCommands {
 
   /// More are not remembered. Until the oldest is forgotten, a new command gets no answer and does
   /// nothing. Its sender repeats it.
-  static final int MOST = 10_000;
+  static final int MAX_COMMANDS = 10_000;
 
   /// The one that was asked for longest ago comes first.
   private final LinkedHashMap<Given, Answer> answers = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class AnsweredCommands {
     forgetOld(nanos);
     var given = new Given(by, number);
     var known = Optional.ofNullable(answers.get(given)).map(Answer::answered);
-    if (known.isEmpty() && answers.size() >= MOST) {
+    if (known.isEmpty() && answers.size() >= MAX_COMMANDS) {
       return Optional.empty();
     }
     var answer = known.or(first);
@@ -42,7 +42,7 @@ final class AnsweredCommands {
 
   private void forgetOld(long nanos) {
     while (!answers.isEmpty()
-        && nanos - answers.firstEntry().getValue().nanos > Ticket.LONGEST.toNanos()) {
+        && nanos - answers.firstEntry().getValue().nanos > Ticket.MAX_AGE.toNanos()) {
       answers.pollFirstEntry();
     }
   }

@@ -38,7 +38,7 @@ public final class RollbackDetector {
 
   /// How many nodes are remembered, if that many are in the map or were. For a further one, a node
   /// that is not in the map is forgotten.
-  static final int MOST = 16_384;
+  static final int MAX_NODES = 16_384;
 
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
@@ -150,7 +150,7 @@ public final class RollbackDetector {
   }
 
   private void makeRoomFor(NodeId node, MapTurn turn) {
-    if (known.size() < MOST || known.containsKey(node)) {
+    if (known.size() < MAX_NODES || known.containsKey(node)) {
       return;
     }
     known.keySet().stream()

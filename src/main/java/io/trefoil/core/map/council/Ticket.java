@@ -13,7 +13,7 @@ final class Ticket {
   static final Duration LIFE = Duration.ofMinutes(1);
 
   /// The longest time for which a ticket is valid.
-  static final Duration LONGEST = LIFE.multipliedBy(2);
+  static final Duration MAX_AGE = LIFE.multipliedBy(2);
 
   private final RandomGenerator random;
   private long current;
@@ -30,7 +30,7 @@ final class Ticket {
   long current(long nanos) {
     long age = nanos - sinceNanos;
     if (age >= LIFE.toNanos()) {
-      before = age >= LONGEST.toNanos() ? draw() : current;
+      before = age >= MAX_AGE.toNanos() ? draw() : current;
       current = draw();
       sinceNanos = nanos;
     }

@@ -29,7 +29,7 @@ public final class PendingOrders {
   static final Duration MEMORY = Duration.ofSeconds(5);
 
   /// More are not kept. A further one is not heard until another is forgotten. Its node repeats it.
-  static final int MOST = 1_000;
+  static final int MAX_PENDING = 1_000;
 
   private static final String COPIES = "the number of copies";
 
@@ -79,7 +79,7 @@ public final class PendingOrders {
       NodeId by, Order order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
     var given = new Given(by, order.number());
     boolean isNew = !heard.containsKey(given);
-    if (isNew && heard.size() >= MOST) {
+    if (isNew && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
     boolean isFulfilled = isFulfilled(order, map, isNew);
@@ -102,7 +102,7 @@ public final class PendingOrders {
       NodeId by, Replicate order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
     var given = new Given(by, order.number());
     boolean isNew = !heard.containsKey(given);
-    if (isNew && heard.size() >= MOST) {
+    if (isNew && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
     boolean isFulfilled = order.copies() == map.replication();

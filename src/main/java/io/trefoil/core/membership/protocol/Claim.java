@@ -29,7 +29,7 @@ public record Claim(
 
   /// The most refutations that a member can have made since others last heard of it. Without this
   /// limit a false claim could use up all incarnations, and the member could not refute any more.
-  private static final long MOST_REFUTATIONS = 1 << 20;
+  private static final long MAX_REFUTATIONS = 1 << 20;
 
   /// A claim of a member about itself.
   public static Claim own(
@@ -78,13 +78,13 @@ public record Claim(
 
   /// Whether the subject can have raised its incarnation from the other claim's to this one's.
   public boolean isWithinReach(Claim other) {
-    return incarnation - other.incarnation <= MOST_REFUTATIONS;
+    return incarnation - other.incarnation <= MAX_REFUTATIONS;
   }
 
   /// The next incarnation of the subject, after a stronger claim about this run. It is above that
   /// claim's, unless that one is out of reach.
   public long incarnationAgainst(Claim stronger) {
-    return Math.min(stronger.incarnation, incarnation + MOST_REFUTATIONS - 1) + 1;
+    return Math.min(stronger.incarnation, incarnation + MAX_REFUTATIONS - 1) + 1;
   }
 
   /// An upper bound of the claim's size in a packet, in bytes: texts in UTF-8, numbers at their

@@ -30,7 +30,7 @@ public final class MemberTable {
   private static final int EXPIRING = 3;
 
   /// The most members that are held. More cannot be a cluster's.
-  public static final int MOST = 20_000;
+  public static final int MAX_MEMBERS = 20_000;
 
   private final ClaimStore store = new ClaimStore();
   private final int[] ends = new int[EXPIRING + 1];
@@ -87,7 +87,7 @@ public final class MemberTable {
 
   /// Whether another member can be held.
   public boolean hasRoom() {
-    return store.size() < MOST;
+    return store.size() < MAX_MEMBERS;
   }
 
   /// The number of live members besides this node.

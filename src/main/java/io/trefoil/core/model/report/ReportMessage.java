@@ -31,6 +31,6 @@ public sealed interface ReportMessage {
       implements ReportMessage {
 
     /// The most entries in a report.
-    public static final int MOST_ENTRIES = 100;
+    public static final int MAX_ENTRIES = 100;
   }
 }

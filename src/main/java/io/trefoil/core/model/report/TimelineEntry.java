@@ -14,7 +14,7 @@ public record TimelineEntry(
     long millis, String kind, Severity severity, String sentence, Map<String, String> fields) {
 
   /// The most characters of a text.
-  public static final int LONGEST_TEXT = 400;
+  public static final int MAX_TEXT_LENGTH = 400;
 
   /// How much an entry matters.
   public enum Severity {
@@ -33,9 +33,9 @@ public record TimelineEntry(
   }
 
   private static String cut(String text) {
-    if (text.length() <= LONGEST_TEXT) {
+    if (text.length() <= MAX_TEXT_LENGTH) {
       return text;
     }
-    return text.substring(0, text.offsetByCodePoints(LONGEST_TEXT, -1)) + "…";
+    return text.substring(0, text.offsetByCodePoints(MAX_TEXT_LENGTH, -1)) + "…";
   }
 }

@@ -37,7 +37,7 @@ import java.util.function.LongFunction;
 public final class Batcher {
 
   /// A proposer that is not silent, but has no result, gets a batch so often.
-  private static final int MOST_SENDINGS = 6;
+  private static final int MAX_SENDINGS = 6;
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -244,10 +244,10 @@ public final class Batcher {
   private void repeat(KeyBatch batch, RegisterTurn turn) {
     NodeId proposer = batch.proposers.getLast();
     boolean isOverdue = batch.sendings > 1 || transferNanos(batch) > choice.timeoutNanos(proposer);
-    if (isOverdue && !batch.isDelayed || batch.sendings >= MOST_SENDINGS) {
+    if (isOverdue && !batch.isDelayed || batch.sendings >= MAX_SENDINGS) {
       choice.suspect(proposer, batch.sentNanos, turn.now());
     }
-    if (batch.sendings >= MOST_SENDINGS || !choice.isAnswering(proposer, turn.now())) {
+    if (batch.sendings >= MAX_SENDINGS || !choice.isAnswering(proposer, turn.now())) {
       chooseProposer(batch, turn);
     }
     send(batch, turn);

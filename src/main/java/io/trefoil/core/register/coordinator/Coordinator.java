@@ -103,7 +103,7 @@ public final class Coordinator {
           Optional.of(new Outcome.Found(Optional.empty(), trips.wallMillis(now)));
       case Operation.Change _ when isReserved ->
           Optional.of(new Outcome.Invalid(ChangeResult.Cause.RESERVED_KEY));
-      case Operation.Call call when call.program().length > Operation.Call.MOST_BYTES ->
+      case Operation.Call call when call.program().length > Operation.Call.MAX_BYTES ->
           Optional.of(new Outcome.Invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE));
       case Operation.Get _, Operation.Inspect _, Operation.Delete _, Operation.Call _ ->
           Optional.empty();

@@ -16,9 +16,9 @@ final class KeyBatch {
 
   /// A batch ends with so many changes, or before so many bytes. Each change needs room in a
   /// receipt.
-  private static final int MOST_CHANGES = 512;
+  private static final int MAX_CHANGES = 512;
 
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
 
   final long number;
   final RoundTrip.Topic topic;
@@ -65,8 +65,8 @@ final class KeyBatch {
             Math.clamp(wallMillis + next.leftMillis(now), untilMillis, HybridTimestamp.LAST_MILLIS);
       }
     } while (!waiting.isEmpty()
-        && changes.size() < MOST_CHANGES
-        && bytes + waiting.element().request.bytes() <= MOST_BYTES);
+        && changes.size() < MAX_CHANGES
+        && bytes + waiting.element().request.bytes() <= MAX_BYTES);
   }
 
   /// The batch as it is sent now. It ends before the first change whose client has an answer.

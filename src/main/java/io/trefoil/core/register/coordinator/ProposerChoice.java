@@ -15,7 +15,7 @@ import java.util.Map;
 final class ProposerChoice {
 
   /// A proposer may need several round trips, so it gets this long at least.
-  private static final long LEAST_NANOS = 3 * AnswerTimes.LEAST_NANOS;
+  private static final long MIN_NANOS = 3 * AnswerTimes.MIN_NANOS;
 
   /// How long a silent proposer is passed over. By then membership suspects one that has died.
   private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
@@ -59,7 +59,7 @@ final class ProposerChoice {
 
   /// How long an answer usually takes at most.
   long timeoutNanos(NodeId proposer) {
-    return Math.max(LEAST_NANOS, answerTimes.timeoutNanos(proposer));
+    return Math.max(MIN_NANOS, answerTimes.timeoutNanos(proposer));
   }
 
   /// How long the last of these proposers may be silent. It is asked twice. Each further one gets

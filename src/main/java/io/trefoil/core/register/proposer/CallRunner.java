@@ -16,7 +16,7 @@ import java.util.Optional;
 final class CallRunner {
 
   /// One run counts for no more, whatever the interpreter says.
-  private static final long MOST_WORK = 1_000_000_000;
+  private static final long MAX_WORK = 1_000_000_000;
 
   private static final long EARLIEST_MILLIS = 1;
 
@@ -67,7 +67,7 @@ final class CallRunner {
     if (run.work() > mostWork) {
       return Optional.empty();
     }
-    long counted = Math.clamp(run.work(), 0, MOST_WORK);
+    long counted = Math.clamp(run.work(), 0, MAX_WORK);
     work += counted;
     longWork += counted > SlowLane.QUICK_WORK ? counted : 0;
     return Optional.of(withoutExpired(run.update(), current, wallMillis));
@@ -89,7 +89,7 @@ final class CallRunner {
       return new Update.Impossible(Cause.REPLY_TOO_LARGE);
     }
     if (update instanceof Update.To(var value, _, _) && value.isPresent()) {
-      if (value.get().bytes().length > Value.MOST_BYTES) {
+      if (value.get().bytes().length > Value.MAX_BYTES) {
         return new Update.Impossible(Cause.TOO_LARGE);
       }
       if (!context.trips().live().tooManyFull(voters).isEmpty()) {

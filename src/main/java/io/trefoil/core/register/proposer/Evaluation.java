@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 final class Evaluation {
 
   /// With so many results in a ledger, a batch ends after its first change. So it fits a packet.
-  private static final int MOST_RESULTS = 8_192;
+  private static final int MAX_RESULTS = 8_192;
 
   private final Key key;
   private final ReplicaSet voters;
@@ -64,7 +64,7 @@ final class Evaluation {
   private long horizonMillis;
   private long archivedUntilMillis;
   private int room;
-  private int replyRoom = Ledger.MOST_REPLY_BYTES;
+  private int replyRoom = Ledger.MAX_REPLY_BYTES;
 
   /// Where nothing was ever written, the record is a tombstone that is older than all writes: it
   /// must not replace a value that a returning voter still has.
@@ -91,7 +91,7 @@ final class Evaluation {
     this.receipts =
         new ArrayList<>(rules.contains(Rule.KEEP_RECEIPTS) ? base.ledger().receipts() : List.of());
     this.horizonMillis = base.ledger().horizonMillis();
-    this.room = MOST_RESULTS - base.ledger().size();
+    this.room = MAX_RESULTS - base.ledger().size();
     keepOutcomes(base.ledger());
   }
 
@@ -249,7 +249,7 @@ final class Evaluation {
     }
     long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
     int mostReplyBytes =
-        request.idempotency() == 0 ? Operation.Call.MOST_BYTES : Ledger.SHORT_REPLY_BYTES;
+        request.idempotency() == 0 ? Operation.Call.MAX_BYTES : Ledger.SHORT_REPLY_BYTES;
     return switch (change) {
       case Operation.BuiltIn builtIn ->
           Optional.of(() -> update(builtIn.apply(current, expiresAtMillis)));

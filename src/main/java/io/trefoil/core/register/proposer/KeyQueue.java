@@ -30,10 +30,10 @@ import java.util.OptionalLong;
 final class KeyQueue {
 
   /// With more outcomes than this in a ledger, they move to the archive.
-  private static final int MOST_IN_LEDGER = 16;
+  private static final int MAX_IN_LEDGER = 16;
 
   /// A pause grows with each round that is lost in a row, up to so many round trips.
-  private static final int LONGEST_PAUSE = 4;
+  private static final int MAX_PAUSE = 4;
 
   /// A coordinator waits for the slow lane as for a value of this size: half a second.
   private static final int SLOW_LANE_BYTES = 512 << 10;
@@ -99,7 +99,7 @@ final class KeyQueue {
           Math.clamp(
               round.map(PaxosRound::valueBytes).orElse(0),
               isStuck || hasTurn ? SLOW_LANE_BYTES : 0,
-              Value.MOST_BYTES);
+              Value.MAX_BYTES);
       turn.send(submission.coordinator(), new Delayed(submission.batch().number(), bytes));
     }
   }
@@ -241,7 +241,7 @@ final class KeyQueue {
     }
     RoundTrips trips = context.trips();
     long trip = trips.answerTimes().shortestTimeoutNanos(trips.voters(partition).all());
-    long pause = trip / 2 + context.random().nextLong(trip * Math.min(losses, LONGEST_PAUSE));
+    long pause = trip / 2 + context.random().nextLong(trip * Math.min(losses, MAX_PAUSE));
     round = Optional.empty();
     isPaused = true;
     turn.wake(new RegisterAlarm.PauseEnded(key), Duration.ofNanos(pause));
@@ -260,7 +260,7 @@ final class KeyQueue {
   void chosen(Ledger ledger, List<StoredOutcome> dropped, RegisterTurn turn) {
     archived = archived == dropped ? List.of() : archived;
     List<StoredOutcome> outcomes = ledger.outcomes();
-    if (outcomes.size() <= MOST_IN_LEDGER || isArchiving || !archived.isEmpty()) {
+    if (outcomes.size() <= MAX_IN_LEDGER || isArchiving || !archived.isEmpty()) {
       return;
     }
     isArchiving = true;

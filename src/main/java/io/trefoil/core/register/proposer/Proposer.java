@@ -32,8 +32,8 @@ import java.util.SequencedSet;
 /// register, so a proposer may forget everything.
 public final class Proposer {
 
-  private static final int MOST_OUTBID = 1_024;
-  private static final int MOST_COORDINATORS = 20_000;
+  private static final int MAX_OUTBID = 1_024;
+  private static final int MAX_COORDINATORS = 20_000;
 
   final ProposerContext context;
 
@@ -101,7 +101,7 @@ public final class Proposer {
 
   /// Whether no copy of a batch can have come before in this run.
   private boolean isFirstCopy(NodeId coordinator, Submit batch) {
-    return (lastBatches.size() < MOST_COORDINATORS || lastBatches.containsKey(coordinator))
+    return (lastBatches.size() < MAX_COORDINATORS || lastBatches.containsKey(coordinator))
         && lastBatches.computeIfAbsent(coordinator, _ -> new ReplayWindow()).add(batch.number());
   }
 
@@ -244,7 +244,7 @@ public final class Proposer {
 
   void endTerm(Key key) {
     outbid.addLast(key);
-    if (outbid.size() > MOST_OUTBID) {
+    if (outbid.size() > MAX_OUTBID) {
       outbid.removeFirst();
     }
   }

@@ -31,7 +31,7 @@ final class SlowLane {
   private static final Duration TURN = Duration.ofSeconds(1);
 
   /// If work seems to have taken longer, the process stood still.
-  private static final long LONGEST_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long MAX_NANOS = Duration.ofMillis(500).toNanos();
 
   /// On a busy machine work outlasts its estimate. An alarm so soon after it shows by how much.
   private static final Duration SOON = Duration.ofMillis(1);
@@ -82,7 +82,7 @@ final class SlowLane {
   /// Begins a rest, gives the next key its turn, or opens the lane.
   void due(RegisterTurn turn) {
     if (debt >= SLICE_WORK) {
-      long took = Math.min(turn.nanos() - workedNanos, LONGEST_NANOS);
+      long took = Math.min(turn.nanos() - workedNanos, MAX_NANOS);
       turn.wake(DUE, Duration.ofNanos(REST_FACTOR * Math.max(debt, took)));
       debt = 0;
       return;

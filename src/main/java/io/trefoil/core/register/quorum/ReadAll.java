@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 /// Asks every voter what it holds. After a few repetitions, the answers so far must do.
 public final class ReadAll extends RoundTrip {
 
-  private static final int MOST_REPEATS = 3;
+  private static final int MAX_REPEATS = 3;
 
   private final OperationKind kind;
   private final BiConsumer<Tally, RegisterTurn> then;
@@ -32,7 +32,7 @@ public final class ReadAll extends RoundTrip {
 
   @Override
   protected void advance(boolean late, RegisterTurn turn) {
-    if (tally.isUnanimous() || repeats >= MOST_REPEATS) {
+    if (tally.isUnanimous() || repeats >= MAX_REPEATS) {
       close(turn);
       then.accept(tally, turn);
     }

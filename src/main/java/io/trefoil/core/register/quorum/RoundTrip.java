@@ -206,6 +206,6 @@ public abstract class RoundTrip {
     int doublings = Math.min(repeats, RETRY_DOUBLINGS);
     long shortest = trips.answerTimes().shortestTimeoutNanos(awaited);
     long transfer = Value.transferMillis(valueBytes()) * 1_000_000;
-    return Math.max(AnswerTimes.LEAST_NANOS << doublings, shortest) + (transfer << doublings);
+    return Math.max(AnswerTimes.MIN_NANOS << doublings, shortest) + (transfer << doublings);
   }
 }

@@ -41,7 +41,7 @@ public final class PendingRepair {
   /// How long a key may be pending if all voters are well: until the last of them has looked for it
   /// and repaired it. A single lost message makes that necessary. A key that is pending for longer
   /// is missing on a voter.
-  public static final Duration LONGEST = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
+  public static final Duration MAX_DELAY = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
 
   /// How many keys are examined at once.
   private static final int EXAMINED = 4_096;

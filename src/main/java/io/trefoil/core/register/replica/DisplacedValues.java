@@ -14,11 +14,11 @@ public final class DisplacedValues {
 
   /// How many are written at once, and how many bytes. One alone may have more. The others come
   /// later.
-  private static final int MOST = 64;
+  private static final int MAX_KEYS = 64;
 
-  private static final long MOST_BYTES = 4 << 20;
+  private static final long MAX_BYTES = 4 << 20;
 
-  private static final int MOST_REMEMBERED = 1_024;
+  private static final int MAX_REMEMBERED = 1_024;
 
   /// A value that has to be kept.
   public record Displaced(OtherVersion value, Record record) {}
@@ -30,7 +30,7 @@ public final class DisplacedValues {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<OtherVersion, Boolean> eldest) {
-          return size() > MOST_REMEMBERED;
+          return size() > MAX_REMEMBERED;
         }
       };
   private List<Displaced> added = List.of();
@@ -42,7 +42,7 @@ public final class DisplacedValues {
     if (OtherVersion.isPlace(key) || kept.containsKey(value)) {
       return true;
     }
-    boolean fits = open.size() < MOST && bytes + record.valueBytes() <= MOST_BYTES;
+    boolean fits = open.size() < MAX_KEYS && bytes + record.valueBytes() <= MAX_BYTES;
     if ((fits || open.isEmpty()) && open.putIfAbsent(value, record) == null) {
       bytes += record.valueBytes();
       added = new ArrayList<>(added);

@@ -36,7 +36,7 @@ final class LargeAnswers {
     int bytes = record.isPresent() ? record.get().valueBytes() : 0;
     bytes += answer instanceof RegisterMessage.Promised promise ? promise.ledger().replyBytes() : 0;
     long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();
-    if (transferNanos < AnswerTimes.LEAST_NANOS
+    if (transferNanos < AnswerTimes.MIN_NANOS
         || isDue(new Question(to.id(), answer.roundId()), transferNanos, turn.nanos())) {
       turn.send(to, answer);
     }

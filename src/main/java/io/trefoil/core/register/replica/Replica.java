@@ -64,7 +64,7 @@ public final class Replica {
   public static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
 
   /// After this time a tombstone is looked at again, because clocks may have been set.
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
   private final ClusterDirectory directory;
   private final HybridClock clock;
@@ -280,7 +280,7 @@ public final class Replica {
         rules.contains(Rule.OUTLAST_OUTCOMES)
             ? retention.leftMillis(entry.key, ledger.outcomesUntilMillis(), now)
             : 0;
-    return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), LONGEST_WAIT.toMillis()));
+    return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), MAX_WAIT.toMillis()));
   }
 
   /// Begins or ends the copying of a partition from other voters. Their answers may be older than a

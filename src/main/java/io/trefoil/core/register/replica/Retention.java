@@ -26,7 +26,7 @@ public final class Retention {
   private static final int TOLERANCE_DIVISOR = 10;
 
   /// The doubt about further keys becomes doubt about all.
-  private static final int MOST_DOUBTED = 16_384;
+  private static final int MAX_DOUBTED = 16_384;
 
   private final HybridClock clock;
   private final long periodMillis;
@@ -60,7 +60,7 @@ public final class Retention {
     }
     leadMillis = lead;
     while (!doubted.isEmpty()
-        && (doubted.size() > MOST_DOUBTED
+        && (doubted.size() > MAX_DOUBTED
             || doubted.firstEntry().getValue() + periodMillis <= now.millis())) {
       steadySinceMillis = Math.max(steadySinceMillis, doubted.pollFirstEntry().getValue());
     }

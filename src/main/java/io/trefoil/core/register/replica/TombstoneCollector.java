@@ -21,7 +21,7 @@ public final class TombstoneCollector {
   private static final int ENTRY_BYTES = 200;
 
   /// A node has this much memory for them, however little it has for the rest.
-  private static final long LEAST_BYTES = 64 << 10;
+  private static final long MIN_BYTES = 64 << 10;
 
   /// A tombstone that all voters hold under one ballot.
   ///
@@ -45,7 +45,7 @@ public final class TombstoneCollector {
   /// @param delay how long a tombstone waits at least
   /// @param capacityBytes about how much memory the waiting ones may take
   public TombstoneCollector(Duration delay, long capacityBytes) {
-    this.freeBytes = Math.max(LEAST_BYTES, capacityBytes);
+    this.freeBytes = Math.max(MIN_BYTES, capacityBytes);
     this.delay = delay;
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 final class Difference {
 
   /// Writes may bring new suspects for ever.
-  private static final int MOST_COMPARISONS = 16;
+  private static final int MAX_COMPARISONS = 16;
 
   private final Set<Key> fetched = new LinkedHashSet<>();
   private long mask = -1;
@@ -56,8 +56,8 @@ final class Difference {
   boolean needsBuckets() {
     return mask == BucketSums.ARCHIVE
         || fruitless > 1
-        || comparisons == MOST_COMPARISONS
-        || fetched.size() > StabilizationMessage.MOST_KEYS;
+        || comparisons == MAX_COMPARISONS
+        || fetched.size() > StabilizationMessage.MAX_KEYS;
   }
 
   /// Chooses the keys that the next comparison leaves out. At first these are the busy ones, which

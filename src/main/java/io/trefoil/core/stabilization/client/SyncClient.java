@@ -61,7 +61,7 @@ public final class SyncClient {
 
   /// How long a page may take to become durable. It takes longer if one of its keys has to be
   /// written again, and has no quorum. Other partitions must not wait for that.
-  private static final Duration LONGEST_INSTALL = Duration.ofSeconds(10);
+  private static final Duration MAX_INSTALL_TIME = Duration.ofSeconds(10);
 
   /// The pages on their way take about the memory of so many full ones.
   private static final int FULL_PAGES = 8;
@@ -296,7 +296,7 @@ public final class SyncClient {
     } else {
       long ticket = scanner.ticket();
       session.enter(new Installing(ticket, then), turn);
-      turn.wake(new RepeatDue(session.number), LONGEST_INSTALL);
+      turn.wake(new RepeatDue(session.number), MAX_INSTALL_TIME);
       local.install(partition, entries, floor, ticket);
     }
   }

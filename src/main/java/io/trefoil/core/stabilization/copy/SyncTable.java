@@ -23,7 +23,7 @@ import java.util.Set;
 public final class SyncTable {
 
   /// How many suspects are saved. They take memory during all of the next run.
-  private static final int MOST_SAVED_KEYS = 65_536;
+  private static final int MAX_SAVED_KEYS = 65_536;
 
   private final NodeId self;
   private final ClusterDirectory directory;
@@ -84,7 +84,7 @@ public final class SyncTable {
   /// What is known of the copies once all writes so far are durable.
   public List<SavedCopies.Copy> save() {
     List<SavedCopies.Copy> saved = new ArrayList<>();
-    int room = MOST_SAVED_KEYS;
+    int room = MAX_SAVED_KEYS;
     for (SyncState state : copies.values()) {
       int partition = state.partition;
       Optional<BucketSums> sums = kept.latest(partition);

@@ -12,7 +12,7 @@ import java.util.Optional;
 public sealed interface StabilizationMessage {
 
   /// How many keys a message names at most.
-  int MOST_KEYS = 1_024;
+  int MAX_KEYS = 1_024;
 
   /// The number of the client's comparison, never repeated, not even after a restart.
   long number();

@@ -241,7 +241,7 @@ public final class SyncServer {
         ? List.of()
         : local.suspects(state.partition).stream()
             .filter(key -> BucketSums.isIn(mask, key))
-            .limit(StabilizationMessage.MOST_KEYS)
+            .limit(StabilizationMessage.MAX_KEYS)
             .toList();
   }
 

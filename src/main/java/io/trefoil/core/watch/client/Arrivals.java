@@ -32,7 +32,7 @@ final class Arrivals {
   private static final Duration SILENCE = Duration.ofMillis(1_500);
 
   /// A watcher that missed more begins anew: each has a list of its own.
-  private static final int MOST_MISSED = 10_000;
+  private static final int MAX_MISSED = 10_000;
 
   private final ClusterDirectory directory;
   private final Map<NodeId, Feed> feeds;
@@ -162,7 +162,7 @@ final class Arrivals {
   private void resume(Wish wish, WatchPosition from, Origin origin, WatchTurn turn) {
     List<KeyChange> missed = published.since(from, origin, wish.keys(), turn.now());
     List<Key> ignored = open.ignoredSince(from, origin, wish.keys());
-    if (missed.size() + ignored.size() > MOST_MISSED) {
+    if (missed.size() + ignored.size() > MAX_MISSED) {
       begin(wish, turn);
       return;
     }

@@ -28,7 +28,7 @@ final class Coverage {
   /// The keys of all partitions.
   static final WatchedKeys ALL = new WatchedKeys.WithPrefix("");
 
-  private static final int MOST_REMEMBERED = 1_000;
+  private static final int MAX_REMEMBERED = 1_000;
 
   private final ClusterDirectory directory;
   private final Map<NodeId, Feed> feeds;
@@ -66,7 +66,7 @@ final class Coverage {
 
   private static <Q, A> A remembered(
       WatchedKeys keys, Map<Q, A> answers, Q question, Supplier<A> answer) {
-    if (answers.size() > MOST_REMEMBERED) {
+    if (answers.size() > MAX_REMEMBERED) {
       answers.clear();
     }
     return keys instanceof WatchedKeys.One

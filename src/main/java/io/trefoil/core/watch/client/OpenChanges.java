@@ -32,13 +32,13 @@ final class OpenChanges {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private static final int DOUBLINGS = 5;
-  private static final int MOST_REWRITES = 100;
+  private static final int MAX_REWRITES = 100;
 
   /// How many changes are kept. If there are more, old ones are forgotten first.
-  private static final int MOST = 1 << 16;
+  private static final int MAX_CHANGES = 1 << 16;
 
   /// How many changes are looked at to find one that can be forgotten.
-  private static final int MOST_LOOKED_AT = 16;
+  private static final int MAX_LOOKED_AT = 16;
 
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
@@ -320,7 +320,7 @@ final class OpenChanges {
           }
           if (one.state == State.OLD) {
             become(key, State.IGNORED, 0);
-          } else if (undecided.size() < MOST_REWRITES) {
+          } else if (undecided.size() < MAX_REWRITES) {
             long pause = PATIENCE.toNanos() << Math.min(++one.rewrites, DOUBLINGS);
             one.dueNanos = nowNanos + pause;
             undecided.add(key);
@@ -333,8 +333,8 @@ final class OpenChanges {
 
   /// A watcher that has not seen what is forgotten here must begin anew.
   private void makeRoom() {
-    int left = MOST_LOOKED_AT;
-    for (var all = open.entrySet().iterator(); open.size() >= MOST && left > 0; left--) {
+    int left = MAX_LOOKED_AT;
+    for (var all = open.entrySet().iterator(); open.size() >= MAX_CHANGES && left > 0; left--) {
       Map.Entry<Key, Open> each = all.next();
       Open one = each.getValue();
       if (one.state != State.NEW) {
@@ -348,7 +348,7 @@ final class OpenChanges {
 
   /// Whether there are too many changes that cannot be forgotten.
   boolean isOverfull() {
-    return open.size() > 2 * MOST;
+    return open.size() > 2 * MAX_CHANGES;
   }
 
   void clear() {

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 /// them. Watchers that come from another node get from here what they have missed.
 final class PublishedChanges {
 
-  private static final int MOST = 1 << 16;
+  private static final int MAX_CHANGES = 1 << 16;
 
   /// How long ago a value must have expired to count as expired here. Other nodes do not see it
   /// either then, although their clocks differ a little.
@@ -101,7 +101,7 @@ final class PublishedChanges {
     if (before == null) {
       keys.add(state.key());
     }
-    if (latest.size() > MOST) {
+    if (latest.size() > MAX_CHANGES) {
       Chosen eldest = latest.remove(latest.keySet().iterator().next());
       keys.remove(eldest.held().key());
       withheld.remove(eldest.held().key());

@@ -29,15 +29,15 @@ public final class ValueReader {
   /// How many values are told together, and how many are in memory for all watchers.
   private static final int PART = 16;
 
-  private static final int MOST_VALUES = 3 * PART;
+  private static final int MAX_VALUES = 3 * PART;
 
   /// How many parts may wait for the same keys, and for all.
-  static final int MOST_UNREAD = 1_000;
+  static final int MAX_UNREAD = 1_000;
 
-  private static final int MOST_UNREAD_OF_ALL = 20 * MOST_UNREAD;
+  private static final int MAX_UNREAD_OF_ALL = 20 * MAX_UNREAD;
 
   /// For how many keys a watcher may be ahead of the logs. Further values wait for their changes.
-  private static final int MOST_AHEAD = 256;
+  private static final int MAX_AHEAD = 256;
 
   private static final long READ_MILLIS = 10_000;
 
@@ -100,7 +100,7 @@ public final class ValueReader {
     }
     WatchedKeys keys = watchers.get(readers.getFirst()).keys();
     if (queues.containsKey(keys)
-        && (queues.get(keys).size() >= MOST_UNREAD || unread >= MOST_UNREAD_OF_ALL)) {
+        && (queues.get(keys).size() >= MAX_UNREAD || unread >= MAX_UNREAD_OF_ALL)) {
       ended.addAll(readers);
       enqueue(keys, new Event.WatchFailed(readers, new Outcome.Reason.Overloaded()));
     } else if (news instanceof Event.KeysChanged(_, var changes, _, String position)) {
@@ -144,7 +144,7 @@ public final class ValueReader {
   public boolean hasWork() {
     return !ended.isEmpty()
         || !answers.isEmpty()
-        || !waiting.isEmpty() && values + PART <= MOST_VALUES;
+        || !waiting.isEmpty() && values + PART <= MAX_VALUES;
   }
 
   /// Tells what was read, and begins the next reads.
@@ -273,7 +273,7 @@ public final class ValueReader {
       return Optional.empty();
     }
     if (!record.version().equals(change.version())) {
-      if (ahead.size() == MOST_AHEAD) {
+      if (ahead.size() == MAX_AHEAD) {
         return Optional.empty();
       }
       ahead.put(key, record.version());

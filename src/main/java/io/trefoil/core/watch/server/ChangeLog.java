@@ -8,13 +8,13 @@ import java.util.List;
 final class ChangeLog {
 
   /// How many changes are kept for nodes that follow them.
-  static final int MOST = 1 << 16;
+  static final int MAX_CHANGES = 1 << 16;
 
   /// How many are kept if no node does.
   static final int FEW = 1 << 10;
 
   /// About how many bytes of keys are kept.
-  private static final long MOST_BYTES = 16L << 20;
+  private static final long MAX_BYTES = 16L << 20;
 
   private static final int ENTRY_BYTES = 150;
   private static final int FIRST_CAPACITY = 256;
@@ -30,11 +30,11 @@ final class ChangeLog {
   ///
   /// @param isFollowed whether other nodes follow the log
   void add(HeldKey change, boolean isFollowed) {
-    int most = isFollowed ? MOST : FEW;
+    int most = isFollowed ? MAX_CHANGES : FEW;
     if (size() == changes.length && size() < most) {
       resize(changes.length * 2);
     }
-    while (size() > 0 && (size() >= Math.min(most, changes.length) || bytes > MOST_BYTES)) {
+    while (size() > 0 && (size() >= Math.min(most, changes.length) || bytes > MAX_BYTES)) {
       bytes -= bytesOf(changes[place(first)]);
       changes[place(first)] = null;
       first++;

@@ -23,10 +23,10 @@ public final class ChangeServer {
   /// How long a question waits if nothing changes. The answer then shows that this node works.
   private static final Duration SILENCE = Duration.ofSeconds(1);
 
-  private static final int MOST_CHANGES = 1_000;
+  private static final int MAX_CHANGES = 1_000;
 
   /// More than there are nodes. Further questions are dropped, and will be repeated.
-  private static final int MOST_WAITING = 1_000;
+  private static final int MAX_WAITING = 1_000;
 
   /// For how long after the last question all changes are kept.
   private static final Duration FOLLOWED = Duration.ofMinutes(2);
@@ -64,10 +64,10 @@ public final class ChangeServer {
   public void asked(Peer from, Follow question, WatchTurn turn) {
     askedNanos = turn.nanos();
     long behind = log.end() - question.after();
-    if (question.run() != run || behind >= MOST_CHANGES || question.barrier() != 0) {
+    if (question.run() != run || behind >= MAX_CHANGES || question.barrier() != 0) {
       waiting.remove(from);
       answer(from, question, turn);
-    } else if (waiting.size() < MOST_WAITING || waiting.containsKey(from)) {
+    } else if (waiting.size() < MAX_WAITING || waiting.containsKey(from)) {
       waiting.put(from, question);
       answerWithin(behind > 0 ? GATHER : SILENCE, turn);
     }
@@ -96,7 +96,7 @@ public final class ChangeServer {
         new Changes(
             run,
             next,
-            log.from(next, MOST_CHANGES),
+            log.from(next, MAX_CHANGES),
             log.end(),
             gaps.get(),
             epoch.getAsLong(),

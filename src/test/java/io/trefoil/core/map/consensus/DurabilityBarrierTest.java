@@ -17,13 +17,13 @@ class DurabilityBarrierTest {
   @Test
   void whileTheDiskHangsOnlySoManyAnswersWait() {
     barrier.write(new MapWrite.Confirmed(), turn);
-    for (int i = 0; i < 2 * DurabilityBarrier.MOST_WAITING; i++) {
+    for (int i = 0; i < 2 * DurabilityBarrier.MAX_WAITING; i++) {
       barrier.answer(turn, _ -> done.add("answer"));
     }
     barrier.then(turn, _ -> done.add("own step"));
     assertEquals(List.of(), done);
 
     barrier.persisted(1, turn);
-    assertEquals(DurabilityBarrier.MOST_WAITING, done.indexOf("own step"));
+    assertEquals(DurabilityBarrier.MAX_WAITING, done.indexOf("own step"));
   }
 }

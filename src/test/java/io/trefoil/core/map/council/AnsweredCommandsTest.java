@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class AnsweredCommandsTest {
 
-  private static final long VALID = Ticket.LONGEST.toNanos();
+  private static final long VALID = Ticket.MAX_AGE.toNanos();
 
   private final AnsweredCommands commands = new AnsweredCommands();
 
@@ -25,16 +25,16 @@ final class AnsweredCommandsTest {
   /// Otherwise one loop of commands makes the steward's memory grow.
   @Test
   void aCommandTooManyWaitsUntilAnotherIsForgotten() {
-    for (int number = 1; number <= AnsweredCommands.MOST; number++) {
+    for (int number = 1; number <= AnsweredCommands.MAX_COMMANDS; number++) {
       command(number, number);
     }
 
     assertEquals(Optional.empty(), command(0, VALID));
-    assertEquals(AnsweredCommands.MOST, carriedOut);
+    assertEquals(AnsweredCommands.MAX_COMMANDS, carriedOut);
     assertEquals(done(5), command(5, VALID), "an old command keeps its answer");
 
     assertEquals(done(0), command(0, VALID + 2));
-    assertEquals(AnsweredCommands.MOST + 1, carriedOut);
+    assertEquals(AnsweredCommands.MAX_COMMANDS + 1, carriedOut);
   }
 
   private Optional<Answered> command(long number, long nanos) {

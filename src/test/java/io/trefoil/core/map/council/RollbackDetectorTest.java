@@ -148,7 +148,7 @@ class RollbackDetectorTest {
   @Test
   void onlySoManyNodesAreRememberedAndThoseInTheMapAlways() {
     report(OAK, new StoreProgress(71, 1, 0, 40));
-    for (int other = 1; other <= RollbackDetector.MOST + 10; other++) {
+    for (int other = 1; other <= RollbackDetector.MAX_NODES + 10; other++) {
       report(new Peer(new NodeId(100 + other), OAK.address()), new StoreProgress(other, 1, 0, 1));
     }
     long forgotten =

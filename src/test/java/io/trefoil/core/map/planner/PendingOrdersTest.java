@@ -77,7 +77,7 @@ final class PendingOrdersTest {
   /// Otherwise one loop of orders makes the steward's memory grow.
   @Test
   void anOrderTooManyIsNotHeardUntilAnotherIsForgotten() {
-    for (int number = 1; number <= PendingOrders.MOST; number++) {
+    for (int number = 1; number <= PendingOrders.MAX_PENDING; number++) {
       pendingOrders.heard(ASKED, leave(number, 2), four, SEEN, 0);
     }
 

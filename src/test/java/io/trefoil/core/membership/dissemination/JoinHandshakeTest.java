@@ -103,11 +103,11 @@ class JoinHandshakeTest {
     var told = node.told(new Notice.SeedsResolved(List.of(addressOf(2))));
     Join join = sent(told, Join.class).getFirst();
     List<Claim> claims =
-        IntStream.rangeClosed(2, MemberTable.MOST + 9).mapToObj(n -> alive(n, 0)).toList();
+        IntStream.rangeClosed(2, MemberTable.MAX_MEMBERS + 9).mapToObj(n -> alive(n, 0)).toList();
 
     node.hear(2, new Welcome(join.number(), claims.getFirst(), claims));
 
-    assertEquals(MemberTable.MOST, node.swim.members().size());
+    assertEquals(MemberTable.MAX_MEMBERS, node.swim.members().size());
   }
 
   @Test

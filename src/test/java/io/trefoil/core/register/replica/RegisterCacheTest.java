@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class RegisterCacheTest {
 
-  private static final int MOST = 4_000;
+  private static final int MAX_BYTES = 4_000;
 
-  private final RegisterCache cache = new RegisterCache(1 << 20, MOST);
+  private final RegisterCache cache = new RegisterCache(1 << 20, MAX_BYTES);
 
   @Test
   void aPartitionIsForgottenAndTheOthersStay() {
@@ -46,7 +46,7 @@ class RegisterCacheTest {
 
   @Test
   void onlySoManySmallRegistersAreKeptBesideThoseThatAreBeingWritten() {
-    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, MOST);
+    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, MAX_BYTES);
     RegisterCache.Entry writing = large.load(0, new Key("writing"), Register.EMPTY);
     large.advance(writing, Register.EMPTY);
     fill(large, "a");
@@ -86,7 +86,7 @@ class RegisterCacheTest {
   }
 
   private static void fill(RegisterCache cache, String prefix) {
-    for (int i = 0; i < MOST; i++) {
+    for (int i = 0; i < MAX_BYTES; i++) {
       cache.load(0, new Key(prefix + i), Register.EMPTY);
     }
   }

@@ -109,11 +109,11 @@ class ValueReaderTest {
 
   @Test
   void aWatcherEndsWhenValuesChangeFasterThanTheyAreRead() {
-    IntStream.rangeClosed(0, ValueReader.MOST_UNREAD).forEach(_ -> take(READER, put(1)));
+    IntStream.rangeClosed(0, ValueReader.MAX_UNREAD).forEach(_ -> take(READER, put(1)));
     assertEquals(READER, ended);
 
     answerAll(found(1));
-    assertEquals(ValueReader.MOST_UNREAD, told().size());
+    assertEquals(ValueReader.MAX_UNREAD, told().size());
     assertEquals(new Event.WatchFailed(READER, new Outcome.Reason.Overloaded()), news.getLast());
   }
 

@@ -29,18 +29,18 @@ class ChangeLogTest {
 
   @Test
   void theOldestChangesAreDropped() {
-    for (int i = 1; i <= ChangeLog.MOST + 10; i++) {
+    for (int i = 1; i <= ChangeLog.MAX_CHANGES + 10; i++) {
       log.add(change(i, "k"), true);
     }
     assertEquals(11, log.first());
     assertEquals(List.of(change(11, "k")), log.from(11, 1));
-    assertEquals(ChangeLog.MOST + 10, log.end());
+    assertEquals(ChangeLog.MAX_CHANGES + 10, log.end());
   }
 
   @Test
   void longKeysLeaveRoomForFewerChanges() {
     String key = "k".repeat(512);
-    for (int i = 1; i <= ChangeLog.MOST; i++) {
+    for (int i = 1; i <= ChangeLog.MAX_CHANGES; i++) {
       log.add(change(i, key), true);
     }
     long kept = log.end() - log.first() + 1;
