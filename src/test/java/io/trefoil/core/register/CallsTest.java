@@ -206,21 +206,6 @@ class CallsTest extends RegisterScript {
   }
 
   @Test
-  void clientsWithLongProgramsTakeTurns() {
-    for (int i = 0; i < 300; i++) {
-      network.ask(0, ToyInterpreter.call(new Key("k" + i), "keep", 0, 1, 50 * MILLI));
-    }
-    network.settle();
-    var call = (Operation.Call) ToyInterpreter.call(KEY, "count", 0, 1, MILLI).operation();
-
-    long other =
-        network.ask(3, Request.of(new Operation.Call(KEY, call.program(), call.condition(), 1)));
-    network.run(400);
-
-    assertInstanceOf(Outcome.Done.class, network.outcomes.get(other));
-  }
-
-  @Test
   void aProgramThatOutlastsItsEstimateIsFollowedByALongerRest() {
     Request slow = ToyInterpreter.call(KEY, "count", 0, 1, 10 * MILLI);
     network.ask(0, slow);

@@ -157,7 +157,7 @@ final class KeyQueue {
     if (!postponed.isEmpty()) {
       isStuck = postponed.containsAll(batches.values());
       lastObstacle = new Outcome.Reason.Overloaded();
-      postponed.forEach(each -> proposer.slowLane.join(each.client(), this, turn));
+      proposer.slowLane.join(this, turn);
     }
   }
 

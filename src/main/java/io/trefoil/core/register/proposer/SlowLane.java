@@ -3,17 +3,14 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /// Shares a node's event loop between programs that run long, and all other work.
 ///
 /// While the lane is open, any program may run to its end. After a slice of such work it closes,
 /// and rests for twice as long. Programs then get only [#QUICK_WORK]. Keys that need more wait
-/// here. Clients take turns, each with its key that has waited longest, with a rest after each
-/// slice.
+/// here. They are served in the order of their arrival, with a rest after each slice.
 ///
 /// Work is in the estimated nanoseconds of the interpreter.
 final class SlowLane {
@@ -38,8 +35,7 @@ final class SlowLane {
 
   private static final RegisterAlarm DUE = new RegisterAlarm.SlowLaneDue();
 
-  /// The keys of each client, the next client first.
-  private final SequencedMap<Integer, SequencedSet<KeyQueue>> waiting = new LinkedHashMap<>();
+  private final SequencedSet<KeyQueue> waiting = new LinkedHashSet<>();
 
   private boolean isOpen = true;
 
@@ -53,15 +49,15 @@ final class SlowLane {
   }
 
   /// A key waits for a turn.
-  void join(int client, KeyQueue queue, RegisterTurn turn) {
-    waiting.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(queue);
+  void join(KeyQueue queue, RegisterTurn turn) {
+    waiting.add(queue);
     if (isOpen) {
       close(turn);
     }
   }
 
   void leave(KeyQueue queue) {
-    waiting.values().removeIf(keys -> keys.remove(queue) && keys.isEmpty());
+    waiting.remove(queue);
   }
 
   /// A round that was free to run long programs has spent so much on them.
@@ -89,11 +85,7 @@ final class SlowLane {
     }
     turn.wake(DUE, TURN);
     while (!waiting.isEmpty()) {
-      var client = waiting.pollFirstEntry();
-      waiting.putLast(client.getKey(), client.getValue());
-      KeyQueue next = client.getValue().getFirst();
-      leave(next);
-      if (next.giveTurn(turn)) {
+      if (waiting.removeFirst().giveTurn(turn)) {
         return;
       }
     }

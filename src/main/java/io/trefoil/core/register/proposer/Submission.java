@@ -2,7 +2,6 @@ package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Peer;
-import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.quorum.Deadline;
@@ -26,13 +25,6 @@ public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate
     default long unappliedMillis(Now now) {
       return 0;
     }
-  }
-
-  /// The [client][Operation.Call#client] of its first change; 0 if that is no call.
-  int client() {
-    return batch.changes().getFirst().operation() instanceof Operation.Call call
-        ? call.client()
-        : 0;
   }
 
   /// About how much memory it takes.
