@@ -47,7 +47,8 @@ public final class StorageCodec {
         .record()
         .ifPresent(
             record ->
-                wire.setRecord(RecordCodec.encode(record, register.ledger(), register.accepted())));
+                wire.setRecord(
+                    RecordCodec.encode(record, register.dedupState(), register.accepted())));
     return write(wire.build());
   }
 
@@ -132,7 +133,7 @@ public final class StorageCodec {
               promised,
               accepted,
               RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
-              RecordCodec.ledger(wire.getRecord(), accepted));
+              RecordCodec.dedupState(wire.getRecord(), accepted));
         });
   }
 

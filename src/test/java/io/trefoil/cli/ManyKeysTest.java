@@ -232,7 +232,7 @@ class ManyKeysTest {
   }
 
   @Test
-  void archivedOutcomesAreRememberedButAreNoKeys() throws IOException {
+  void rowsOfTheIdempotencyTableAreRememberedButAreNoKeys() throws IOException {
     done("put", "archived", "0");
     done("count");
     String keys = captured.out();

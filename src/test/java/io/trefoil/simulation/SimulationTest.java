@@ -44,9 +44,10 @@ class SimulationTest {
     assertEquals(20, report.histories());
   }
 
-  /// The crowd fills the archive and repeats its requests late, and the checker sees the results.
+  /// The crowd fills the idempotency table and repeats its requests late, and the checker sees the
+  /// results.
   @ParameterizedTest
-  @ValueSource(strings = {"ASK_THE_ARCHIVE", "KEEP_RECEIPTS"})
+  @ValueSource(strings = {"ASK_IDEMPOTENCY_TABLE", "KEEP_RECEIPTS"})
   void mayhemFindsAChangeThatIsAppliedTwice(String rule) {
     assertTrue(
         LongStream.range(0, 20)

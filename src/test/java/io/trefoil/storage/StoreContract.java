@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
@@ -174,15 +174,15 @@ public abstract class StoreContract {
   }
 
   @Test
-  void theArchiveOfAPartitionIsReadAlone() throws IOException {
-    String row = ArchiveRow.keyOf(new Key("a"), -1).text();
+  void theIdempotencyRowsOfAPartitionAreReadAlone() throws IOException {
+    String row = IdempotencyRow.keyOf(new Key("a"), -1).text();
     for (String key : List.of("a", row, "z")) {
       store.commit(List.of(Samples.write(3, key, 1)), true);
     }
 
     assertEquals(
         new ScanPage(List.of(stored(row, 1)), true),
-        store.scan(Selection.OfPartition.archive(3, Optional.empty()), 1 << 20));
+        store.scan(Selection.OfPartition.idempotencyRows(3, Optional.empty()), 1 << 20));
   }
 
   @Test
@@ -283,10 +283,10 @@ public abstract class StoreContract {
   }
 
   @Test
-  void aRowOfAnArchiveIsFoundByItsExpiryAndNotListed() throws IOException {
+  void anIdempotencyRowIsFoundByItsExpiryAndNotListed() throws IOException {
     Register row =
-        ArchiveRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
-    Key key = ArchiveRow.keyOf(new Key("a"), 7);
+        IdempotencyRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+    Key key = IdempotencyRow.keyOf(new Key("a"), 7);
     store.commit(List.of(new Write.OfRegister(new RegisterWrite.Changed(1, key, row))), true);
     assertEquals(List.of(), names(keys("", Optional.empty(), 10)));
     assertEquals(List.of(), names(expired(199, Optional.empty())));

@@ -11,9 +11,9 @@ import io.trefoil.Ports;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -315,7 +315,7 @@ class SealedTransportTest {
             new Proposal(
                 ballot,
                 Record.of(new Version(ballot), Value.of(new byte[valueBytes])),
-                Ledger.EMPTY,
+                DedupState.EMPTY,
                 false)));
   }
 }

@@ -15,9 +15,9 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -588,6 +588,6 @@ class TransportTest {
             new RoundId(1, 1),
             new KeyLocation(new Key("key"), 3, 1),
             new Proposal(
-                BALLOT, Record.of(new Version(BALLOT), Value.of(bytes)), Ledger.EMPTY, false)));
+                BALLOT, Record.of(new Version(BALLOT), Value.of(bytes)), DedupState.EMPTY, false)));
   }
 }

@@ -211,7 +211,7 @@ public final class RandomMessages {
 
   private StoredRegister register() {
     Ballot accepted = values.ballot();
-    Register register = Register.accepting(accepted, values.record(), values.ledger(accepted));
+    Register register = Register.accepting(accepted, values.record(), values.dedupState(accepted));
     return new StoredRegister(
         values.key(), register.promising(accepted.max(values.ballotOrZero())));
   }
@@ -240,8 +240,8 @@ public final class RandomMessages {
           new RegisterMessage.Settle(
               values.oneOf(RegisterMessage.Holders.values()), List.of(settled(), settled()));
       case RegisterMessage.Settle _ ->
-          new RegisterMessage.Archive(roundId(), location(), List.of(outcome(), outcome()));
-      case RegisterMessage.Archive _ ->
+          new RegisterMessage.StoreOutcomes(roundId(), location(), List.of(outcome(), outcome()));
+      case RegisterMessage.StoreOutcomes _ ->
           new RegisterMessage.Recall(roundId(), location(), List.of(values.bits(), values.bits()));
       case RegisterMessage.Recall _ ->
           new RegisterMessage.Recalled(roundId(), values.some(3, this::outcome));
@@ -258,7 +258,7 @@ public final class RandomMessages {
   private RegisterMessage.Promised promised() {
     Ballot accepted = values.ballotOrZero();
     Optional<Record> record = values.maybe(values::record);
-    return new RegisterMessage.Promised(roundId(), accepted, record, values.ledger(accepted));
+    return new RegisterMessage.Promised(roundId(), accepted, record, values.dedupState(accepted));
   }
 
   private RegisterMessage.Settled settled() {
@@ -268,7 +268,7 @@ public final class RandomMessages {
   private Proposal proposal() {
     Ballot ballot = values.ballot();
 
-    return new Proposal(ballot, values.record(), values.ledger(ballot), values.coin());
+    return new Proposal(ballot, values.record(), values.dedupState(ballot), values.coin());
   }
 
   private StoredOutcome outcome() {

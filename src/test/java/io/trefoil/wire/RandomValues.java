@@ -10,9 +10,9 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.OperationKind;
@@ -151,11 +151,12 @@ public final class RandomValues {
     return oneOf(from, from + below(1_000), HybridTimestamp.LAST_MILLIS);
   }
 
-  /// A ledger that can lie beside a record accepted under this ballot.
-  Ledger ledger(Ballot accepted) {
+  /// A dedup state that can lie beside a record accepted under this ballot.
+  DedupState dedupState(Ballot accepted) {
     List<Receipt> receipts = some(3, () -> receipt(accepted));
     return oneOf(
-        Ledger.EMPTY, new Ledger(receipts, millis(0), some(3, () -> outcome(accepted)), millis(0)));
+        DedupState.EMPTY,
+        new DedupState(receipts, millis(0), some(3, () -> outcome(accepted)), millis(0)));
   }
 
   private Receipt receipt(Ballot accepted) {

@@ -39,7 +39,7 @@ class StorageCodecTest {
       var register =
           values
               .maybe(values::record)
-              .map(record -> Register.accepting(accepted, record, values.ledger(accepted)))
+              .map(record -> Register.accepting(accepted, record, values.dedupState(accepted)))
               .orElse(Register.EMPTY)
               .promising(values.ballotOrZero().max(accepted));
 
@@ -70,7 +70,7 @@ class StorageCodecTest {
   }
 
   @Test
-  void aRecordWithoutItsLedgerIsUnreadable() {
+  void aRecordWithoutItsDedupStateIsUnreadable() {
     Version version = new Version(new Ballot(1, HybridTimestamp.ofMillis(9), new NodeId(1), 2));
     var record = ModelProto.Record.newBuilder().setVersion(ModelCodec.encode(version.ballot()));
     byte[] message =

@@ -18,10 +18,10 @@ public enum Rule {
   END_TERMS_AT_RESTART,
   /// A value that has expired is ended only after a prepare, which shows the proposer's clock.
   PREPARE_BEFORE_EXPIRING,
-  /// An outcome leaves its ledger only when a quorum has it in the archive.
-  ARCHIVE_BEFORE_DROPPING,
-  /// An Idempotency-Key is looked up in the archive of a quorum, too.
-  ASK_THE_ARCHIVE,
+  /// An outcome leaves its dedup state only when a quorum has it in the idempotency table.
+  STORE_OUTCOMES_BEFORE_DROPPING,
+  /// An Idempotency-Key is looked up in the idempotency table of a quorum, too.
+  ASK_IDEMPOTENCY_TABLE,
   /// After its time has jumped forward, a node forgets no outcome for a whole period.
   DISTRUST_CLOCK_JUMPS,
   /// The same after it has learned of an outcome that looks old at first sight.

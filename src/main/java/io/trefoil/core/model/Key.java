@@ -3,7 +3,7 @@ package io.trefoil.core.model;
 import java.nio.charset.StandardCharsets;
 
 /// The name of one register: 1 to 512 bytes of UTF-8, any characters. The key of an [OtherVersion]
-/// or an [ArchiveRow] may be longer.
+/// or an [IdempotencyRow] may be longer.
 ///
 /// @param text the key; never empty, never with an unpaired surrogate
 public record Key(String text) implements Comparable<Key> {
@@ -25,8 +25,8 @@ public record Key(String text) implements Comparable<Key> {
   }
 
   private static int moreBytes(String text) {
-    if (text.startsWith(ArchiveRow.PREFIX)) {
-      return ArchiveRow.MORE_BYTES + OtherVersion.MORE_BYTES;
+    if (text.startsWith(IdempotencyRow.PREFIX)) {
+      return IdempotencyRow.MORE_BYTES + OtherVersion.MORE_BYTES;
     }
     return text.startsWith(OtherVersion.PREFIX) ? OtherVersion.MORE_BYTES : 0;
   }

@@ -23,8 +23,8 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
     return new StoredRegister(key, register.copiedIn(epoch));
   }
 
-  /// The same with an empty value of the same media type if there is one. Its ledger only says how
-  /// long outcomes are kept.
+  /// The same with an empty value of the same media type if there is one. Its dedup state only says
+  /// how long outcomes are kept.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register
@@ -36,15 +36,18 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
                         full.value().map(value -> new Value(NOTHING, value.contentType())),
                         full.expiresAtMillis(),
                         full.base()));
-    var ledger = new Ledger(List.of(), 0, List.of(), register.ledger().outcomesUntilMillis());
+    var dedupState =
+        new DedupState(List.of(), 0, List.of(), register.dedupState().outcomesUntilMillis());
     return new StoredRegister(
-        key, new Register(register.promised(), register.accepted(), record, ledger), valueBytes());
+        key,
+        new Register(register.promised(), register.accepted(), record, dedupState),
+        valueBytes());
   }
 
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
 
-    return FRAME_BYTES + key.bytes() + valueBytes() + register.ledger().bytes();
+    return FRAME_BYTES + key.bytes() + valueBytes() + register.dedupState().bytes();
   }
 
   private int valueBytes() {

@@ -100,7 +100,7 @@ public sealed interface Operation {
 
   /// A change whose function is a program for the node's [Interpreter]. The program decides on the
   /// expiry, so the request has no time to live. With an Idempotency-Key, its reply must be
-  /// [short][io.trefoil.core.model.Ledger#SHORT_REPLY_BYTES].
+  /// [short][io.trefoil.core.model.DedupState#SHORT_REPLY_BYTES].
   ///
   /// @param program shared and never copied, so nothing may change it
   /// @param client stands for who asks; clients with long programs take turns

@@ -48,8 +48,8 @@ import io.trefoil.core.register.repair.PartitionCopies;
 import io.trefoil.core.register.repair.PendingRepair;
 import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
+import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.KeyCounter;
-import io.trefoil.core.register.replica.OutcomeArchive;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.Replica;
@@ -112,11 +112,19 @@ public final class RegisterMachine
     this.store =
         new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
-    var archive = new OutcomeArchive(copies, store, retention);
+    var idempotencyTable = new IdempotencyTable(copies, store, retention);
     this.collector = new TombstoneCollector(settings.collectAfter(), memory.bytes() / 6);
     this.replica =
         new Replica(
-            directory, clock, rules, copies, store, pending, archive, collector, retention,
+            directory,
+            clock,
+            rules,
+            copies,
+            store,
+            pending,
+            idempotencyTable,
+            collector,
+            retention,
             displaced);
     this.trips = new RoundTrips(self, directory, clock, rules);
     this.settler = new SettleBatcher(directory);
@@ -137,12 +145,12 @@ public final class RegisterMachine
     this.coordinator = new Coordinator(directory, trips, batcher, settings.maxOpenOperations());
     this.partitionCopies =
         new PartitionCopies(
-            self, directory, clock, copies, store, pending, archive, proposer, displaced);
+            self, directory, clock, copies, store, pending, idempotencyTable, proposer, displaced);
     this.otherVersions = new OtherVersions(clock, coordinator, displaced);
     this.pendingRepair = new PendingRepair(self, directory, proposer, pending, pacer);
     this.orphanSweeper = new OrphanSweeper(self, directory, clock, proposer, pacer);
     this.expirySweeper =
-        new ExpirySweeper(self, directory, clock, proposer, copies, archive, pacer);
+        new ExpirySweeper(self, directory, clock, proposer, copies, idempotencyTable, pacer);
   }
 
   /// How many operations have no answer yet.
@@ -352,7 +360,7 @@ public final class RegisterMachine
       expirySweeper.written(accept.proposal().record().expiresAtMillis() == 0 ? 0 : 1, turn);
     } else if (message instanceof RegisterMessage.Read read && read.kind() == OperationKind.READ) {
       pacer.clientServed(turn.now());
-    } else if (message instanceof RegisterMessage.Archive rows) {
+    } else if (message instanceof RegisterMessage.StoreOutcomes rows) {
       expirySweeper.written(rows.outcomes().size(), turn);
     }
   }

@@ -1,7 +1,7 @@
 package io.trefoil.core.ring;
 
 import io.trefoil.core.machine.Check;
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 
 /// The division of the ring into equal partitions. The highest bits of a token give its partition.
@@ -25,7 +25,7 @@ public record Partitions(int count) {
 
   /// The partition of a key, 0 to count - 1.
   public int of(Key key) {
-    return of(Token.hash(ArchiveRow.placementOf(key)));
+    return of(Token.hash(IdempotencyRow.placementOf(key)));
   }
 
   /// The partition of a token.

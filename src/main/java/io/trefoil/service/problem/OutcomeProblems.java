@@ -1,7 +1,7 @@
 package io.trefoil.service.problem;
 
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome.Reason;
@@ -63,7 +63,7 @@ public final class OutcomeProblems {
       case RESERVED_KEY ->
           unchanged(
               ProblemKind.BAD_KEY,
-              "Keys that begin with " + ArchiveRow.PREFIX + " belong to the store itself.");
+              "Keys that begin with " + IdempotencyRow.PREFIX + " belong to the store itself.");
     };
   }
 

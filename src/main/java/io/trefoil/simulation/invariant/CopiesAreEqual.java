@@ -141,7 +141,7 @@ final class CopiesAreEqual {
         .formatted(host, partition, key, held.get(key), expected.get(key));
   }
 
-  /// The values and their ledgers. Promises are not compared, because they bind only one node.
+  /// The values and their dedup states. Promises are not compared, because they bind only one node.
   private static NavigableMap<Key, Register> held(Host host, int partition) {
     var held = new TreeMap<Key, Register>();
     host.disk()
@@ -155,7 +155,8 @@ final class CopiesAreEqual {
                         r ->
                             held.put(
                                 key,
-                                Register.accepting(register.accepted(), r, register.ledger()))));
+                                Register.accepting(
+                                    register.accepted(), r, register.dedupState()))));
     return held;
   }
 }

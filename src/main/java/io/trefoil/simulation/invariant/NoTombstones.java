@@ -1,7 +1,7 @@
 package io.trefoil.simulation.invariant;
 
-import io.trefoil.core.model.ArchiveRow;
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Node;
 import io.trefoil.simulation.world.Host;
@@ -9,8 +9,8 @@ import io.trefoil.simulation.world.World;
 import java.util.stream.IntStream;
 
 /// At rest a key without a value finally uses no space: its tombstone, its expired value and its
-/// promises are removed, and so are the rows of all archives. Those with a timestamp from a clock
-/// that was ahead may stay until that time has come, as their node knows the time.
+/// promises are removed, and so are the rows of all idempotency tables. Those with a timestamp from
+/// a clock that was ahead may stay until that time has come, as their node knows the time.
 final class NoTombstones {
 
   private final AtRest cluster;
@@ -36,13 +36,13 @@ final class NoTombstones {
         .allMatch(registers -> registers.stream().noneMatch(each -> isDue(each, wallMillis)));
   }
 
-  /// The times in a ledger, and the ballot of a row, are ahead even if all clocks are right.
+  /// The times in a dedup state, and the ballot of a row, are ahead even if all clocks are right.
   private boolean isDue(Register register, long wallMillis) {
     boolean isEmpty = register.record().filter(record -> record.visibleAt(wallMillis)).isEmpty();
     long millis = Math.max(register.accepted().at().millis(), register.promised().at().millis());
-    boolean isRow = register.record().filter(ArchiveRow::isRow).isPresent();
-    Ledger ledger = register.ledger();
-    long untilMillis = Math.max(register.lastMillis(), ledger.outcomesUntilMillis());
+    boolean isRow = register.record().filter(IdempotencyRow::isRow).isPresent();
+    DedupState dedupState = register.dedupState();
+    long untilMillis = Math.max(register.lastMillis(), dedupState.outcomesUntilMillis());
     return isEmpty && (isRow || millis <= wallMillis) && untilMillis <= wallMillis + keptMillis;
   }
 }

@@ -14,7 +14,7 @@ import io.trefoil.simulation.world.World;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// All replicas that accept one ballot for a key accept the same record and ledger.
+/// All replicas that accept one ballot for a key accept the same record and dedup state.
 final class OneRecordPerBallot implements Observer {
 
   private static final String RULE = "one record is accepted per ballot";

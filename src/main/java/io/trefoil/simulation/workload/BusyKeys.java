@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 
 /// A crowd of clients uses one key, beside a [RegisterMix]. They come in bursts, so that rounds are
 /// full and a run is still cheap. Most changes have an Idempotency-Key, so their outcomes move to
-/// the archive before they are asked for again.
+/// the idempotency table before they are asked for again.
 public final class BusyKeys implements Workload {
 
   private static final int FIRST_CLIENT = 100;

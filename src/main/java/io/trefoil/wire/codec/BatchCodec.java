@@ -110,7 +110,7 @@ final class BatchCodec {
             .setBatch(applied.batch())
             .setBallot(ModelCodec.encode(ballot))
             .setAcknowledgements(applied.acknowledgements());
-    applied.results().forEach(result -> wire.addResults(LedgerCodec.encode(result, ballot)));
+    applied.results().forEach(result -> wire.addResults(DedupStateCodec.encode(result, ballot)));
     applied.found().ifPresent(record -> wire.setFound(RecordCodec.encode(record, ballot)));
     return wire.build();
   }
@@ -122,7 +122,7 @@ final class BatchCodec {
         wire.getBatch(),
         ballot,
         wire.getAcknowledgements(),
-        LedgerCodec.results(wire.getResultsList(), ballot),
+        DedupStateCodec.results(wire.getResultsList(), ballot),
         RecordCodec.decode(wire.hasFound(), wire.getFound(), ballot));
   }
 

@@ -1,16 +1,16 @@
 package io.trefoil.wire.codec;
 
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.RegisterProto;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ProposalCodec {
         RegisterProto.Promised.newBuilder()
             .setRoundId(RegisterCodec.encode(promised.roundId()))
             .setAccepted(ModelCodec.encode(accepted))
-            .setLedger(LedgerCodec.encode(promised.ledger(), accepted));
+            .setDedupState(DedupStateCodec.encode(promised.dedupState(), accepted));
     promised.record().ifPresent(record -> wire.setRecord(RecordCodec.encode(record, accepted)));
     return wire.build();
   }
@@ -54,7 +54,7 @@ final class ProposalCodec {
         RegisterCodec.decode(wire.getRoundId()),
         accepted,
         RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
-        LedgerCodec.decode(wire.getLedger(), accepted));
+        DedupStateCodec.decode(wire.getDedupState(), accepted));
   }
 
   static RegisterProto.Accept encode(Accept accept) {
@@ -64,7 +64,8 @@ final class ProposalCodec {
             .setRoundId(RegisterCodec.encode(accept.roundId()))
             .setLocation(RegisterCodec.encode(accept.location()))
             .setBallot(ModelCodec.encode(proposal.ballot()))
-            .setRecord(RecordCodec.encode(proposal.record(), proposal.ledger(), proposal.ballot()))
+            .setRecord(
+                RecordCodec.encode(proposal.record(), proposal.dedupState(), proposal.ballot()))
             .setIsRepair(proposal.isRepair());
 
     return wire.build();
@@ -73,26 +74,26 @@ final class ProposalCodec {
   static Accept decode(RegisterProto.Accept wire) throws UndecodableException {
     Ballot ballot = ModelCodec.drawn(wire.getBallot());
     Record record = RecordCodec.decode(wire.getRecord(), ballot);
-    Ledger ledger = RecordCodec.ledger(wire.getRecord(), ballot);
+    DedupState dedupState = RecordCodec.dedupState(wire.getRecord(), ballot);
     return new Accept(
         RegisterCodec.decode(wire.getRoundId()),
         RegisterCodec.decode(wire.getLocation()),
-        new Proposal(ballot, record, ledger, wire.getIsRepair()));
+        new Proposal(ballot, record, dedupState, wire.getIsRepair()));
   }
 
-  static RegisterProto.Archive encode(Archive archive) {
-    return RegisterProto.Archive.newBuilder()
-        .setRoundId(RegisterCodec.encode(archive.roundId()))
-        .setLocation(RegisterCodec.encode(archive.location()))
-        .addAllOutcomes(encode(archive.outcomes()))
+  static RegisterProto.StoreOutcomes encode(StoreOutcomes request) {
+    return RegisterProto.StoreOutcomes.newBuilder()
+        .setRoundId(RegisterCodec.encode(request.roundId()))
+        .setLocation(RegisterCodec.encode(request.location()))
+        .addAllOutcomes(encode(request.outcomes()))
         .build();
   }
 
-  static Archive decode(RegisterProto.Archive wire) throws UndecodableException {
-    return new Archive(
+  static StoreOutcomes decode(RegisterProto.StoreOutcomes wire) throws UndecodableException {
+    return new StoreOutcomes(
         RegisterCodec.decode(wire.getRoundId()),
         RegisterCodec.decode(wire.getLocation()),
-        LedgerCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
+        DedupStateCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
   }
 
   static RegisterProto.Recall encode(Recall recall) {
@@ -120,10 +121,10 @@ final class ProposalCodec {
   static Recalled decode(RegisterProto.Recalled wire) throws UndecodableException {
     return new Recalled(
         RegisterCodec.decode(wire.getRoundId()),
-        LedgerCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
+        DedupStateCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
   }
 
   private static List<ModelProto.StoredOutcome> encode(List<StoredOutcome> outcomes) {
-    return outcomes.stream().map(outcome -> LedgerCodec.encode(outcome, Ballot.ZERO)).toList();
+    return outcomes.stream().map(outcome -> DedupStateCodec.encode(outcome, Ballot.ZERO)).toList();
   }
 }

@@ -3,7 +3,7 @@ package io.trefoil.wire.codec;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -16,9 +16,11 @@ public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /// Encodes the record and the ledger of a register.
-  public static ModelProto.Record encode(Record record, Ledger ledger, Ballot accepted) {
-    return encode(record, accepted).setLedger(LedgerCodec.encode(ledger, accepted)).build();
+  /// Encodes the record and the dedup state of a register.
+  public static ModelProto.Record encode(Record record, DedupState dedupState, Ballot accepted) {
+    return encode(record, accepted)
+        .setDedupState(DedupStateCodec.encode(dedupState, accepted))
+        .build();
   }
 
   static ModelProto.Record.Builder encode(Record record, Ballot accepted) {
@@ -47,10 +49,11 @@ public final class RecordCodec {
     return new Record(version, value, wire.getExpiresAtMillis(), base);
   }
 
-  /// Decodes the ledger that came with a record.
-  public static Ledger ledger(ModelProto.Record wire, Ballot accepted) throws UndecodableException {
-    unless(wire.hasLedger() || accepted.equals(Ballot.ZERO), "record");
-    return LedgerCodec.decode(wire.getLedger(), accepted);
+  /// Decodes the dedup state that came with a record.
+  public static DedupState dedupState(ModelProto.Record wire, Ballot accepted)
+      throws UndecodableException {
+    unless(wire.hasDedupState() || accepted.equals(Ballot.ZERO), "record");
+    return DedupStateCodec.decode(wire.getDedupState(), accepted);
   }
 
   /// Decodes the version of a write.

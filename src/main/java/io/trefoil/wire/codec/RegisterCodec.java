@@ -8,7 +8,6 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
@@ -21,6 +20,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterMessage.TooFarAhead;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
@@ -51,7 +51,7 @@ public final class RegisterCodec {
       case Applied applied -> wire.setApplied(BatchCodec.encode(applied));
       case Declined declined -> wire.setDeclined(BatchCodec.encode(declined));
       case Delayed delayed -> wire.setDelayed(BatchCodec.encode(delayed));
-      case Archive archive -> wire.setArchive(ProposalCodec.encode(archive));
+      case StoreOutcomes request -> wire.setStoreOutcomes(ProposalCodec.encode(request));
       case Recall recall -> wire.setRecall(ProposalCodec.encode(recall));
       case Recalled recalled -> wire.setRecalled(ProposalCodec.encode(recalled));
     }
@@ -75,7 +75,7 @@ public final class RegisterCodec {
       case APPLIED -> BatchCodec.decode(wire.getApplied());
       case DECLINED -> BatchCodec.decode(wire.getDeclined());
       case DELAYED -> BatchCodec.decode(wire.getDelayed());
-      case ARCHIVE -> ProposalCodec.decode(wire.getArchive());
+      case STORE_OUTCOMES -> ProposalCodec.decode(wire.getStoreOutcomes());
       case RECALL -> ProposalCodec.decode(wire.getRecall());
       case RECALLED -> ProposalCodec.decode(wire.getRecalled());
       case BODY_NOT_SET -> throw UndecodableException.newer();

@@ -170,7 +170,8 @@ public final class StabilizationCodec {
         .ifPresent(
             record ->
                 wire.setAccepted(ModelCodec.encode(register.accepted()))
-                    .setRecord(RecordCodec.encode(record, register.ledger(), register.accepted())));
+                    .setRecord(
+                        RecordCodec.encode(record, register.dedupState(), register.accepted())));
     if (!register.promised().equals(register.accepted())) {
       wire.setPromised(ModelCodec.encode(register.promised()));
     }
@@ -182,7 +183,7 @@ public final class StabilizationCodec {
     Ballot accepted = ModelCodec.drawn(wire.getAccepted());
     Record record = RecordCodec.decode(wire.getRecord(), accepted);
     Register register =
-        Register.accepting(accepted, record, RecordCodec.ledger(wire.getRecord(), accepted));
+        Register.accepting(accepted, record, RecordCodec.dedupState(wire.getRecord(), accepted));
     Ballot promised = accepted.max(ModelCodec.decode(wire.getPromised()));
     return new StoredRegister(ModelCodec.key(wire.getKey()), register.promising(promised));
   }

@@ -14,7 +14,7 @@ public final class WireLimits {
   /// The longest value, in bytes.
   public static final int VALUE_BYTES = Value.MAX_BYTES;
 
-  /// The longest packet: a value, the replies in its ledger, and room for all else.
+  /// The longest packet: a value, the replies in its dedup state, and room for all else.
   public static final int PACKET_BYTES = 4 << 20;
 
   /// The longest packet that holds only map messages: many times the map of ten thousand nodes.

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
@@ -51,10 +51,10 @@ class CallsTest extends RegisterScript {
                 call("nonsense", 0),
                 call("recurse", 0),
                 replying(LARGEST + 1),
-                once(replying(Ledger.SHORT_REPLY_BYTES + 1)),
+                once(replying(DedupState.SHORT_REPLY_BYTES + 1)),
                 call("fill", Value.MAX_BYTES + 1),
                 huge,
-                ToyInterpreter.call(new Key(ArchiveRow.PREFIX + "a"), "count", 0, 1, 1),
+                ToyInterpreter.call(new Key(IdempotencyRow.PREFIX + "a"), "count", 0, 1, 1),
                 call("count", 0))
             .map(each -> network.ask(3, each))
             .toList();
@@ -131,10 +131,10 @@ class CallsTest extends RegisterScript {
     assertEquals(
         LARGEST,
         accepts.stream()
-            .mapToInt(each -> each.proposal().ledger().replyBytes())
+            .mapToInt(each -> each.proposal().dedupState().replyBytes())
             .max()
             .orElseThrow());
-    assertEquals(0, stored().ledger().replyBytes());
+    assertEquals(0, stored().dedupState().replyBytes());
     assertEquals("18", read(1, 2));
   }
 
@@ -144,7 +144,7 @@ class CallsTest extends RegisterScript {
     network.packets.addAll(batch.packets());
     network.run(5, packet -> RegisterNetwork.to(packet) != 3);
     assertEquals(LARGEST, await(batch.number(), 3, 1, 2).replyBytes());
-    assertEquals(0, stored().ledger().replyBytes());
+    assertEquals(0, stored().dedupState().replyBytes());
     network.packets.addAll(batch.packets());
     network.run(500, connect(ALL));
     assertEquals("1", read(1, 2));
@@ -160,10 +160,10 @@ class CallsTest extends RegisterScript {
     assertEquals(LARGEST, await(large, ALL).replyBytes());
 
     network.run(70_000);
-    assertTrue(stored().ledger().replyBytes() >= LARGEST);
+    assertTrue(stored().dedupState().replyBytes() >= LARGEST);
     network.site(0).ask(machine -> machine.read(0, List.of(new StoredRegister(KEY, stored()))));
     network.run(2_000);
-    assertEquals(0, stored().ledger().replyBytes());
+    assertEquals(0, stored().dedupState().replyBytes());
     assertEquals("3", read(1, 2));
   }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
@@ -15,10 +15,10 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import java.util.List;
@@ -28,9 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The outcomes of many Idempotency-Keys of one key, in its ledger and in its archive.
+/// The outcomes of many Idempotency-Keys of one key, in its dedup state and in its idempotency
+/// table.
 class IdempotencyKeysTest extends RegisterScript {
-  /// So many that most outcomes are in the archive.
+  /// So many that most outcomes are in the idempotency table.
   private static final int MANY = 40;
 
   @ParameterizedTest
@@ -105,7 +106,7 @@ class IdempotencyKeysTest extends RegisterScript {
     IntStream.range(0, 3).forEach(node -> assertEquals(List.of(KEY), network.site(node).keys()));
     write(once(add(1), 1), 3, 0, 1, 2);
     assertEquals(String.valueOf(MANY + 1), read(1, 2));
-    assertEquals(1, network.site(0).register(KEY).ledger().outcomes().size());
+    assertEquals(1, network.site(0).register(KEY).dedupState().outcomes().size());
   }
 
   /// Node 0 was down meanwhile. It has the rows of the first use, and keeps them after its start.
@@ -124,7 +125,7 @@ class IdempotencyKeysTest extends RegisterScript {
   void rowsAreNoKeysForClients() {
     count(MANY);
     network.run(100);
-    Key row = ArchiveRow.keyOf(KEY, 1);
+    Key row = IdempotencyRow.keyOf(KEY, 1);
     assertTrue(network.site(0).keys().contains(row));
     assertFalse(network.site(0).isListed(row));
     assertEquals(1, network.machine(0).keys());
@@ -140,15 +141,15 @@ class IdempotencyKeysTest extends RegisterScript {
   void aRowIsInThePartitionOfItsKeyHoweverLongThatIs() {
     var partitions = new Partitions(1_024);
     for (Key owner : List.of(KEY, new Key("é".repeat(Key.MAX_BYTES / 2)))) {
-      assertEquals(partitions.of(owner), partitions.of(ArchiveRow.keyOf(owner, -1)));
+      assertEquals(partitions.of(owner), partitions.of(IdempotencyRow.keyOf(owner, -1)));
     }
   }
 
   private static int results(RegisterMessage message) {
     return switch (message) {
-      case Accept accept -> accept.proposal().ledger().size();
-      case Promised promised -> promised.ledger().size();
-      case Archive archive -> archive.outcomes().size();
+      case Accept accept -> accept.proposal().dedupState().size();
+      case Promised promised -> promised.dedupState().size();
+      case StoreOutcomes request -> request.outcomes().size();
       case Recall recall -> recall.idempotencies().size();
       case Recalled recalled -> recalled.outcomes().size();
       case Applied applied -> applied.results().size();

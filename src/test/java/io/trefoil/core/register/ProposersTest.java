@@ -12,9 +12,9 @@ import io.trefoil.WaitLimit;
 import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -53,9 +53,9 @@ class ProposersTest extends RegisterScript {
     List<Accept> accepts = collect(Accept.class);
     write(add(1), 0, 1, 2);
 
-    Ledger ledger = accepts.getLast().proposal().ledger();
-    assertTrue(ledger.outcomes().getFirst().untilMillis() > network.now().wallMillis());
-    assertTrue(ledger.archivedUntilMillis() > network.now().wallMillis());
+    DedupState dedupState = accepts.getLast().proposal().dedupState();
+    assertTrue(dedupState.outcomes().getFirst().untilMillis() > network.now().wallMillis());
+    assertTrue(dedupState.tableUntilMillis() > network.now().wallMillis());
   }
 
   @Test
@@ -157,7 +157,7 @@ class ProposersTest extends RegisterScript {
   @Test
   void aForgedLastStepEndsItsTerm() {
     Ballot last = write(put("a"), 0, 1, 2).ballot().withStep(Long.MAX_VALUE);
-    var proposal = new Proposal(last, Record.tombstone(new Version(last)), Ledger.EMPTY, false);
+    var proposal = new Proposal(last, Record.tombstone(new Version(last)), DedupState.EMPTY, false);
     forge(3, 0, new Accept(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), proposal));
     write(put("b"), 0, 1, 2);
     assertEquals("b", read(1, 2));

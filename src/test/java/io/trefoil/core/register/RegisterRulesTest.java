@@ -17,7 +17,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Set;
@@ -238,18 +238,18 @@ class RegisterRulesTest extends RegisterScript {
     assertTrue(write(put("b"), 0, 1, 2).fencingToken() > first);
   }
 
-  @RuleTest(Rule.ARCHIVE_BEFORE_DROPPING)
-  void aChangeIsDoneOnceWhileOnlyOneVoterArchives() {
-    isLost = packet -> to(packet) != 0 && packet.message() instanceof Archive;
+  @RuleTest(Rule.STORE_OUTCOMES_BEFORE_DROPPING)
+  void aChangeIsDoneOnceWhileOnlyOneVoterStoresOutcomes() {
+    isLost = packet -> to(packet) != 0 && packet.message() instanceof StoreOutcomes;
     count(20);
     write(once(add(1), 1), 1, 2);
     assertEquals("20", read(1, 2));
   }
 
   /// The second proposer has no rows itself.
-  @RuleTest(Rule.ASK_THE_ARCHIVE)
+  @RuleTest(Rule.ASK_IDEMPOTENCY_TABLE)
   void aChangeIsDoneOnceAfterManyOthers() {
-    isLost = packet -> to(packet) == 1 && packet.message() instanceof Archive;
+    isLost = packet -> to(packet) == 1 && packet.message() instanceof StoreOutcomes;
     count(20);
     write(once(add(1), 1), 1, 2);
     assertEquals("20", read(1, 2));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -65,7 +65,7 @@ class ReplicaTest {
             RegisterNetwork.id(3),
             1);
     Record record = Record.of(new Version(ballot), Value.of(new byte[1]));
-    var accept = new Accept(ROUND, location, new Proposal(ballot, record, Ledger.EMPTY, false));
+    var accept = new Accept(ROUND, location, new Proposal(ballot, record, DedupState.EMPTY, false));
     network.packets.clear();
     network.deliver(new Packet<>(network.site(3).peer(), network.site(node).peer(), 0, accept));
     return network.packets.stream().map(Packet::message).toList();

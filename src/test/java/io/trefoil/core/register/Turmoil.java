@@ -9,8 +9,8 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -154,14 +154,14 @@ final class Turmoil
     turmoil.losses = turmoil.random.nextInt(3) == 0 ? 8 : 2;
     turmoil.rules.addAll(rules);
     if (turmoil.random.nextBoolean()) {
-      turmoil.fillLedger();
+      turmoil.fillDedupState();
     }
     turmoil.sites.forEach(Site::start);
     return turmoil;
   }
 
-  /// Gives the key so many outcomes that the next ones go to the archive.
-  private void fillLedger() {
+  /// Gives the key so many outcomes that the next ones go to the idempotency table.
+  private void fillDedupState() {
     var refused = new ChangeResult.Refused(Optional.empty());
     List<StoredOutcome> outcomes =
         LongStream.rangeClosed(1, 16)
@@ -171,7 +171,7 @@ final class Turmoil
         Register.accepting(
             Ballot.lowestOf(1),
             Record.tombstone(Version.NONE),
-            new Ledger(List.of(), 0, outcomes, 0));
+            new DedupState(List.of(), 0, outcomes, 0));
     newest.all().forEach(voter -> site(voter).disk = new Disk(Map.of(KEY, full), Optional.empty()));
   }
 

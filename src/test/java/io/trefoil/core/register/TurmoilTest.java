@@ -76,7 +76,7 @@ class TurmoilTest {
 
   /// The same holds for these rules.
   @ParameterizedTest
-  @EnumSource(names = {"REMEMBER_REFUSALS", "ASK_THE_ARCHIVE"})
+  @EnumSource(names = {"REMEMBER_REFUSALS", "ASK_IDEMPOTENCY_TABLE"})
   void theCheckNoticesAnOperationWithTwoOutcomes(Rule rule) {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(

@@ -8,9 +8,9 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -124,12 +124,14 @@ class InvariantsTest {
   }
 
   @Test
-  void twoLedgersOfOneBallotAreReported() {
+  void twoDedupStatesOfOneBallotAreReported() {
     Register one = register(1, 1, "a");
     says(0, write(one));
     says(
         1,
-        write(new Register(one.promised(), one.accepted(), one.record(), Ledger.forgottenUpTo(1))));
+        write(
+            new Register(
+                one.promised(), one.accepted(), one.record(), DedupState.forgottenUpTo(1))));
     assertBroken("one record is accepted per ballot");
   }
 

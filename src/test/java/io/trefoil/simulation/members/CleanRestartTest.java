@@ -123,7 +123,7 @@ class CleanRestartTest {
   }
 
   @Test
-  void rowsOfTheArchiveThatWereMissedNeedNoScan() {
+  void missedIdempotencyRowsNeedNoScan() {
     fill(1, 3, Rule.ALL);
     stop(2);
     for (int number = 1; number <= 200; number++) {

@@ -1,6 +1,6 @@
 package io.trefoil.simulation.transcript;
 
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -23,9 +23,9 @@ record RegisterWords(Names names) {
               + location(m.location())
               + ": "
               + names.record(m.proposal().record())
-              + receipts(m.proposal().ledger());
-      case RegisterMessage.Archive m ->
-          "Archive " + m.outcomes().size() + " outcomes of " + location(m.location());
+              + receipts(m.proposal().dedupState());
+      case RegisterMessage.StoreOutcomes m ->
+          "StoreOutcomes " + m.outcomes().size() + " of " + location(m.location());
       case RegisterMessage.Recall m ->
           "Recall " + m.idempotencies().size() + " outcomes of " + location(m.location());
       case RegisterMessage.Recalled m -> "Recalled " + m.outcomes().size() + " outcomes";
@@ -41,7 +41,7 @@ record RegisterWords(Names names) {
               + names.ballot(m.accepted())
               + ", "
               + names.record(m.record())
-              + receipts(m.ledger());
+              + receipts(m.dedupState());
       case RegisterMessage.Accepted _ -> "Accepted";
       case RegisterMessage.Outbid m -> "Outbid by " + names.ballot(m.highest());
       case RegisterMessage.TooFarAhead _ -> "TooFarAhead";
@@ -112,8 +112,8 @@ record RegisterWords(Names names) {
         + applied.found().map(record -> ", found " + names.record(record)).orElse("");
   }
 
-  private String receipts(Ledger ledger) {
-    var coordinators = ledger.receipts().stream().map(Receipt::coordinator).toList();
+  private String receipts(DedupState dedupState) {
+    var coordinators = dedupState.receipts().stream().map(Receipt::coordinator).toList();
     return coordinators.isEmpty() ? "" : "; receipts for " + names.nodes(coordinators);
   }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.operation.Condition;
@@ -108,7 +108,7 @@ class CrowdsTest {
   }
 
   @Test
-  void anArchivedOutcomeOutlivesItsProposerAndIsToldOnlyForTheSameRequest() {
+  void anIdempotencyRowOutlivesItsProposerAndIsToldOnlyForTheSameRequest() {
     Request early = once(ADD);
     var first = (Outcome.Done) ask(0, early);
     for (int later = 0; later < 40; later++) {
@@ -120,8 +120,9 @@ class CrowdsTest {
             .host(proposer)
             .disk()
             .latest(
-                world.settings().partitions().of(KEY), ArchiveRow.keyOf(KEY, early.idempotency()));
-    assertEquals(1, row.ledger().outcomes().size());
+                world.settings().partitions().of(KEY),
+                IdempotencyRow.keyOf(KEY, early.idempotency()));
+    assertEquals(1, row.dedupState().outcomes().size());
     cluster.crash(proposer);
     cluster.run(Duration.ofSeconds(140));
 

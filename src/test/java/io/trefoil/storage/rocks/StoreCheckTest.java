@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.table.Indexed;
@@ -53,10 +53,10 @@ class StoreCheckTest {
   }
 
   @Test
-  void aRowOfAnArchiveIsSoundAndLeavesNothingInTheIndex() throws IOException {
+  void anIdempotencyRowIsSoundAndLeavesNothingInTheIndex() throws IOException {
     Register row =
-        ArchiveRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
-    Key key = ArchiveRow.keyOf(new Key("a"), 7);
+        IdempotencyRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+    Key key = IdempotencyRow.keyOf(new Key("a"), 7);
     commit(Samples.write(new Adopted(Samples.map(3))), register(key.text(), row));
     assertEquals(List.of(), inspect().messages());
     commit(
@@ -92,8 +92,8 @@ class StoreCheckTest {
   void whatBreaksAnInvariantIsNamed() throws Exception {
     Ballot high = new Ballot(1, HybridTimestamp.ofMillis(9), Samples.NODE, 9);
     Register backwards =
-        new Register(Ballot.ZERO, high, Samples.register(1).record(), Ledger.EMPTY);
-    Register hollow = new Register(high, high, Optional.empty(), Ledger.EMPTY);
+        new Register(Ballot.ZERO, high, Samples.register(1).record(), DedupState.EMPTY);
+    Register hollow = new Register(high, high, Optional.empty(), DedupState.EMPTY);
     commit(
         Samples.write(new Adopted(Samples.map(3))),
         Samples.write(1, "elsewhere", 1),

@@ -1,6 +1,6 @@
 package io.trefoil.core.model.table;
 
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 
@@ -19,7 +19,7 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   /// Whether a listing finds a key.
   public enum Listed {
-    /// It has no record, or is a row of an archive.
+    /// It has no record, or is a row of an idempotency table.
     NO,
     /// It is deleted. The index has it until the deletion is known to be chosen.
     UNTIL_CHOSEN,
@@ -34,7 +34,9 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   private static Indexed of(Record record) {
     if (record.value().isEmpty()) {
-      return ArchiveRow.isRow(record) ? new Indexed(Listed.NO, record.expiresAtMillis()) : DELETED;
+      return IdempotencyRow.isRow(record)
+          ? new Indexed(Listed.NO, record.expiresAtMillis())
+          : DELETED;
     }
     return record.expiresAtMillis() == 0
         ? FOR_EVER

@@ -1,6 +1,6 @@
 package io.trefoil.core.model.table;
 
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import java.util.Collection;
 import java.util.List;
@@ -41,9 +41,9 @@ public sealed interface Selection {
       this(partition, after, _ -> true, Optional.empty());
     }
 
-    /// The rows of a partition's archive.
-    public static OfPartition archive(int partition, Optional<Key> after) {
-      Key first = new Key(ArchiveRow.PREFIX);
+    /// The rows of a partition's idempotency table.
+    public static OfPartition idempotencyRows(int partition, Optional<Key> after) {
+      Key first = new Key(IdempotencyRow.PREFIX);
       return new OfPartition(
           partition,
           Optional.of(after.orElse(first)),

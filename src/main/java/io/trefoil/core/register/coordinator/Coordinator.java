@@ -1,8 +1,8 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
@@ -97,7 +97,7 @@ public final class Coordinator {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.TimeUnknown()));
     }
     Operation operation = request.operation();
-    boolean isReserved = ArchiveRow.isRow(operation.key());
+    boolean isReserved = IdempotencyRow.isRow(operation.key());
     return switch (operation) {
       case Operation.Get _ when isReserved ->
           Optional.of(new Outcome.Found(Optional.empty(), trips.wallMillis(now)));

@@ -95,7 +95,7 @@ final class Acceptance extends RoundTrip {
   }
 
   private int bytes() {
-    return Submission.BYTES + proposal.record().valueBytes() + proposal.ledger().bytes();
+    return Submission.BYTES + proposal.record().valueBytes() + proposal.dedupState().bytes();
   }
 
   private void settle(Holders holders, Collection<NodeId> voters, RegisterTurn turn) {

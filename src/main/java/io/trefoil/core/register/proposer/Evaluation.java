@@ -5,9 +5,9 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
@@ -37,12 +37,13 @@ import java.util.function.Supplier;
 
 /// Computes the proposal of a round from the state that it builds on. It sends and stores nothing.
 ///
-/// That state need not be chosen. Record and ledger are accepted together, so a change that is part
-/// of the record has its receipt and its outcome in the ledger. No answer is sent before the
-/// proposal is chosen, and with it all that it builds on.
+/// That state need not be chosen. Record and dedup state are accepted together, so a change that is
+/// part of the record has its receipt and its outcome in the dedup state. No answer is sent before
+/// the proposal is chosen, and with it all that it builds on.
 final class Evaluation {
 
-  /// With so many results in a ledger, a batch ends after its first change. So it fits a packet.
+  /// With so many results in a dedup state, a batch ends after its first change. So it fits a
+  /// packet.
   private static final int MAX_RESULTS = 8_192;
 
   private final Key key;
@@ -56,15 +57,15 @@ final class Evaluation {
   private final Ballot start;
   private final List<Receipt> receipts;
   private final Map<Long, StoredOutcome> outcomes = new LinkedHashMap<>();
-  private final Map<Long, StoredOutcome> inArchive = new LinkedHashMap<>();
+  private final Map<Long, StoredOutcome> inTable = new LinkedHashMap<>();
 
   private final List<Submission> postponed = new ArrayList<>();
   private Ballot ballot;
   private Record record;
   private long horizonMillis;
-  private long archivedUntilMillis;
+  private long tableUntilMillis;
   private int room;
-  private int replyRoom = Ledger.MAX_REPLY_BYTES;
+  private int replyRoom = DedupState.MAX_REPLY_BYTES;
 
   /// Where nothing was ever written, the record is a tombstone that is older than all writes: it
   /// must not replace a value that a returning voter still has.
@@ -89,25 +90,25 @@ final class Evaluation {
     this.ballot = start;
     this.record = base.record().orElseGet(() -> Record.tombstone(Version.NONE));
     this.receipts =
-        new ArrayList<>(rules.contains(Rule.KEEP_RECEIPTS) ? base.ledger().receipts() : List.of());
-    this.horizonMillis = base.ledger().horizonMillis();
-    this.room = MAX_RESULTS - base.ledger().size();
-    keepOutcomes(base.ledger());
+        new ArrayList<>(
+            rules.contains(Rule.KEEP_RECEIPTS) ? base.dedupState().receipts() : List.of());
+    this.horizonMillis = base.dedupState().horizonMillis();
+    this.room = MAX_RESULTS - base.dedupState().size();
+    keepOutcomes(base.dedupState());
   }
 
   /// What is kept only out of doubt gets a new time. Otherwise the voters would doubt, too, and
   /// could pass their doubt back and forth for ever.
-  private void keepOutcomes(Ledger ledger) {
-    for (StoredOutcome each : ledger.outcomes()) {
+  private void keepOutcomes(DedupState dedupState) {
+    for (StoredOutcome each : dedupState.outcomes()) {
       if (!retention.isOver(key, each.untilMillis(), now)) {
         keep(each.untilMillis() > wallMillis ? each : retention.renewed(each, now), outcomes);
       }
     }
-    long until = ledger.archivedUntilMillis();
+    long until = dedupState.tableUntilMillis();
     if (!retention.isOver(key, until, now)) {
-      archivedUntilMillis =
-          Math.max(
-              archivedUntilMillis, until > wallMillis ? until : retention.endMillis(wallMillis));
+      tableUntilMillis =
+          Math.max(tableUntilMillis, until > wallMillis ? until : retention.endMillis(wallMillis));
     }
   }
 
@@ -124,21 +125,22 @@ final class Evaluation {
   /// A value that has expired becomes a tombstone before anybody is told that it is absent.
   /// Otherwise a node with a slower clock could still find or renew it.
   ///
-  /// @param recalled what the archive has for their Idempotency-Keys. A row counts as long as a
-  ///   voter keeps it
-  /// @param archived outcomes that may leave the ledger
+  /// @param recalled what the idempotency table has for their Idempotency-Keys. A row counts as
+  ///   long as a voter keeps it
+  /// @param inIdempotencyTable outcomes that may leave the dedup state
   Proposal apply(
-      List<Submission> submissions, List<StoredOutcome> recalled, List<StoredOutcome> archived) {
+      List<Submission> submissions,
+      List<StoredOutcome> recalled,
+      List<StoredOutcome> inIdempotencyTable) {
     record = record.isExpiredAt(wallMillis) ? record.expired() : record;
-    recalled.forEach(each -> keep(each, inArchive));
+    recalled.forEach(each -> keep(each, inTable));
     dropOldReceipts();
     submissions.forEach(each -> release(each.coordinator().id(), each.batch().number()));
     receipts.forEach(each -> replyRoom -= ChangeResult.replyBytes(each.results()));
     submissions.forEach(this::apply);
-    for (StoredOutcome each : archived) {
+    for (StoredOutcome each : inIdempotencyTable) {
       outcomes.remove(each.idempotency(), each);
-      archivedUntilMillis =
-          Math.max(archivedUntilMillis, retention.renewed(each, now).untilMillis());
+      tableUntilMillis = Math.max(tableUntilMillis, retention.renewed(each, now).untilMillis());
     }
     return proposal(false);
   }
@@ -216,7 +218,7 @@ final class Evaluation {
       return plan(request);
     }
     long fingerprint = Fingerprint.of(request);
-    StoredOutcome before = outcomes.getOrDefault(idempotency, inArchive.get(idempotency));
+    StoredOutcome before = outcomes.getOrDefault(idempotency, inTable.get(idempotency));
     if (before != null) {
       return Optional.of(
           () ->
@@ -249,7 +251,7 @@ final class Evaluation {
     }
     long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
     int mostReplyBytes =
-        request.idempotency() == 0 ? Operation.Call.MAX_BYTES : Ledger.SHORT_REPLY_BYTES;
+        request.idempotency() == 0 ? Operation.Call.MAX_BYTES : DedupState.SHORT_REPLY_BYTES;
     return switch (change) {
       case Operation.BuiltIn builtIn ->
           Optional.of(() -> update(builtIn.apply(current, expiresAtMillis)));
@@ -262,7 +264,7 @@ final class Evaluation {
   }
 
   private boolean hasRoomFor(Operation.Update update) {
-    return update.replyBytes() <= Math.max(Ledger.SHORT_REPLY_BYTES, replyRoom);
+    return update.replyBytes() <= Math.max(DedupState.SHORT_REPLY_BYTES, replyRoom);
   }
 
   private ChangeResult update(Operation.Update update) {
@@ -300,7 +302,7 @@ final class Evaluation {
   /// @param restored of a voter that has returned. Its outcomes are kept, and its record is written
   ///   again if it is newer
   Proposal repair(Register restored) {
-    keepOutcomes(restored.ledger());
+    keepOutcomes(restored.dedupState());
     restored
         .record()
         .filter(this::isNewer)
@@ -322,13 +324,10 @@ final class Evaluation {
 
   private Proposal proposal(boolean isRepair) {
     ballot = ballot.above(start) ? ballot : ballot.next(wallMillis);
-    var ledger =
-        new Ledger(
-            List.copyOf(receipts),
-            horizonMillis,
-            List.copyOf(outcomes.values()),
-            archivedUntilMillis);
-    return new Proposal(ballot, record, ledger, isRepair);
+    var dedupState =
+        new DedupState(
+            List.copyOf(receipts), horizonMillis, List.copyOf(outcomes.values()), tableUntilMillis);
+    return new Proposal(ballot, record, dedupState, isRepair);
   }
 
   /// What the coordinator of a batch is told once the proposal is chosen; empty if it has gone on

@@ -3,16 +3,16 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterAlarm;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
@@ -29,8 +29,8 @@ import java.util.OptionalLong;
 /// So more clients make larger rounds, not more rounds. A repair has a round of its own.
 final class KeyQueue {
 
-  /// With more outcomes than this in a ledger, they move to the archive.
-  private static final int MAX_IN_LEDGER = 16;
+  /// With more outcomes than this in a dedup state, they move to the idempotency table.
+  private static final int MAX_IN_DEDUP_STATE = 16;
 
   /// A pause grows with each round that is lost in a row, up to so many round trips.
   private static final int MAX_PAUSE = 4;
@@ -47,8 +47,9 @@ final class KeyQueue {
   final Key key;
   final int partition;
 
-  /// Outcomes of the ledger that a quorum has in its archive. The next round drops them.
-  List<StoredOutcome> archived = List.of();
+  /// Outcomes of the dedup state that a quorum has in its idempotency table. The next round drops
+  /// them.
+  List<StoredOutcome> inIdempotencyTable = List.of();
 
   /// What the next prepare must exceed.
   Ballot bid = Ballot.ZERO;
@@ -73,7 +74,7 @@ final class KeyQueue {
   private Outcome.Reason lastObstacle = new Outcome.Reason.TimedOut();
   private boolean wasRepair;
   private boolean isPaused;
-  private boolean isArchiving;
+  private boolean isStoringOutcomes;
 
   /// Whether the last round could begin none of the batches. They wait for a turn, or for news.
   private boolean isStuck;
@@ -181,9 +182,9 @@ final class KeyQueue {
       if (!isStuck) {
         begin(waiting, Optional.empty(), lastDeadline(waiting), turn);
       }
-    } else if (!(archived.isEmpty() && releases.isEmpty()) && losses == 0) {
+    } else if (!(inIdempotencyTable.isEmpty() && releases.isEmpty()) && losses == 0) {
       begin(List.of(), Optional.empty(), Proposer.ownDeadline(turn), turn);
-    } else if (!isArchiving) {
+    } else if (!isStoringOutcomes) {
       evaluated(0, List.of(), turn); // It gives back a turn that it has not used.
       proposer.idle(key);
     }
@@ -253,33 +254,39 @@ final class KeyQueue {
     next(turn);
   }
 
-  /// A ledger is chosen, so its outcomes are facts. If they are many, a quorum stores them as rows,
-  /// while further rounds go on. Only then may they leave the ledger (!).
+  /// A dedup state is chosen, so its outcomes are facts. If they are many, a quorum stores them as
+  /// rows, while further rounds go on. Only then may they leave the dedup state (!).
   ///
-  /// @param dropped the archived outcomes that the ledger was made without
-  void chosen(Ledger ledger, List<StoredOutcome> dropped, RegisterTurn turn) {
-    archived = archived == dropped ? List.of() : archived;
-    List<StoredOutcome> outcomes = ledger.outcomes();
-    if (outcomes.size() <= MAX_IN_LEDGER || isArchiving || !archived.isEmpty()) {
+  /// @param dropped the outcomes, already in the idempotency table, that the dedup state was made
+  ///   without
+  void chosen(DedupState dedupState, List<StoredOutcome> dropped, RegisterTurn turn) {
+    inIdempotencyTable = inIdempotencyTable == dropped ? List.of() : inIdempotencyTable;
+    List<StoredOutcome> outcomes = dedupState.outcomes();
+    if (outcomes.size() <= MAX_IN_DEDUP_STATE
+        || isStoringOutcomes
+        || !inIdempotencyTable.isEmpty()) {
       return;
     }
-    isArchiving = true;
+    isStoringOutcomes = true;
     List<StoredOutcome> rows =
         outcomes.stream().map(each -> context.retention().renewed(each, turn.now())).toList();
-    archived = context.rules().contains(Rule.ARCHIVE_BEFORE_DROPPING) ? archived : outcomes;
+    inIdempotencyTable =
+        context.rules().contains(Rule.STORE_OUTCOMES_BEFORE_DROPPING)
+            ? inIdempotencyTable
+            : outcomes;
     new QuorumCall(
             context.trips(),
             topic(Proposer.ownDeadline(turn)),
             QuorumCall.Audience.LIVE,
-            (id, location) -> new Archive(id, location, rows),
-            (_, later) -> archiveEnded(outcomes, later),
-            (_, later) -> archiveEnded(List.of(), later))
+            (id, location) -> new StoreOutcomes(id, location, rows),
+            (_, later) -> storingEnded(outcomes, later),
+            (_, later) -> storingEnded(List.of(), later))
         .ask(turn);
   }
 
-  private void archiveEnded(List<StoredOutcome> stored, RegisterTurn turn) {
-    isArchiving = false;
-    archived = stored;
+  private void storingEnded(List<StoredOutcome> stored, RegisterTurn turn) {
+    isStoringOutcomes = false;
+    inIdempotencyTable = stored;
     next(turn);
   }
 }

@@ -47,7 +47,7 @@ final class PaxosRound {
   private final RoundTrip.Topic topic;
   private final List<Submission> submissions;
   private final Optional<KeyQueue.Repair> repair;
-  private final List<StoredOutcome> archived;
+  private final List<StoredOutcome> inIdempotencyTable;
 
   private Optional<RoundTrip> trip = Optional.empty();
   private long heldBytes;
@@ -69,7 +69,7 @@ final class PaxosRound {
     this.topic = topic;
     this.submissions = submissions;
     this.repair = repair;
-    this.archived = queue.archived;
+    this.inIdempotencyTable = queue.inIdempotencyTable;
   }
 
   Optional<Outcome.Reason> obstacle() {
@@ -119,7 +119,7 @@ final class PaxosRound {
     }
     base = own;
     boolean continues = !queue.proposer.takeEndOfTerm(topic.key()) && mayContinue(own);
-    valueBytes = own.record().map(Record::valueBytes).orElse(0) + own.ledger().replyBytes();
+    valueBytes = own.record().map(Record::valueBytes).orElse(0) + own.dedupState().replyBytes();
     // Each promise brings the value.
     heldBytes = (long) own.memoryBytes() * (continues ? 1 : voters().all().size());
     queue.proposer.values.take(heldBytes);
@@ -150,11 +150,12 @@ final class PaxosRound {
         turn);
   }
 
-  /// The archive is asked after the state is known: whatever has left this ledger is there by now.
+  /// The idempotency table is asked after the state is known: whatever has left this dedup state is
+  /// there by now.
   private void buildOn(Register state, RegisterTurn turn) {
-    context.retention().learn(topic.key(), base.ledger(), state.ledger(), turn.now());
+    context.retention().learn(topic.key(), base.dedupState(), state.dedupState(), turn.now());
     base = state;
-    List<Long> wanted = archivedKeys(turn.now());
+    List<Long> wanted = keysToRecall(turn.now());
     if (wanted.isEmpty()) {
       propose(List.of(), turn);
     } else {
@@ -165,10 +166,10 @@ final class PaxosRound {
     }
   }
 
-  /// The Idempotency-Keys of this round, if the key has an archive (!).
-  private List<Long> archivedKeys(Now now) {
-    if (context.retention().isOver(topic.key(), base.ledger().archivedUntilMillis(), now)
-        || !has(Rule.ASK_THE_ARCHIVE)) {
+  /// The Idempotency-Keys of this round, if the key has an idempotency table (!).
+  private List<Long> keysToRecall(Now now) {
+    if (context.retention().isOver(topic.key(), base.dedupState().tableUntilMillis(), now)
+        || !has(Rule.ASK_IDEMPOTENCY_TABLE)) {
       return List.of();
     }
     return submissions.stream()
@@ -208,7 +209,7 @@ final class PaxosRound {
 
   private Proposal apply(List<StoredOutcome> recalled, CallRunner calls, RegisterTurn turn) {
     queue.takeReleases().forEach(evaluation::release);
-    Proposal proposal = evaluation.apply(submissions, recalled, archived);
+    Proposal proposal = evaluation.apply(submissions, recalled, inIdempotencyTable);
     queue.evaluated(calls.longWork(), evaluation.postponed(), turn);
     return proposal;
   }
@@ -216,8 +217,8 @@ final class PaxosRound {
   /// Whether there is nobody to answer, and nothing to store.
   private boolean isInVain(Proposal proposal) {
     return evaluation.postponed().size() == submissions.size()
-        && archived.isEmpty()
-        && proposal.ledger().equals(base.ledger());
+        && inIdempotencyTable.isEmpty()
+        && proposal.dedupState().equals(base.dedupState());
   }
 
   /// A value is ended only after a prepare: voters refuse that of a clock that is far ahead (!).
@@ -235,7 +236,7 @@ final class PaxosRound {
           .ifPresent(answer -> turn.send(each.coordinator(), answer));
     }
     queue.proposer.values.giveBack(heldBytes);
-    queue.chosen(proposal.ledger(), repair.isPresent() ? List.of() : archived, turn);
+    queue.chosen(proposal.dedupState(), repair.isPresent() ? List.of() : inIdempotencyTable, turn);
     queue.won(served, repair, turn);
   }
 

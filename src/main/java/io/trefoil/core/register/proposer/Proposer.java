@@ -2,8 +2,8 @@ package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
@@ -233,7 +233,7 @@ public final class Proposer {
 
   private Optional<KeyQueue> queueOf(Key key) {
     int partition = context.directory().partitionOf(key);
-    return context.trips().mayAsk(partition) && !ArchiveRow.isRow(key)
+    return context.trips().mayAsk(partition) && !IdempotencyRow.isRow(key)
         ? Optional.of(queues.computeIfAbsent(key, _ -> new KeyQueue(this, key, partition)))
         : Optional.empty();
   }

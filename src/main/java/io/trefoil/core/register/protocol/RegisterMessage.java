@@ -2,8 +2,8 @@ package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredOutcome;
@@ -46,7 +46,7 @@ public sealed interface RegisterMessage {
   record Accept(RoundId roundId, KeyLocation location, Proposal proposal) implements Ask {}
 
   /// Asks to store chosen outcomes of a key as rows; at least one.
-  record Archive(RoundId roundId, KeyLocation location, List<StoredOutcome> outcomes)
+  record StoreOutcomes(RoundId roundId, KeyLocation location, List<StoredOutcome> outcomes)
       implements Ask {}
 
   /// Asks for the rows of a key with these hashes of Idempotency-Keys; at least one.
@@ -128,10 +128,10 @@ public sealed interface RegisterMessage {
   /// Answers [Prepare].
   ///
   /// @param accepted what it had accepted when it promised
-  record Promised(RoundId roundId, Ballot accepted, Optional<Record> record, Ledger ledger)
+  record Promised(RoundId roundId, Ballot accepted, Optional<Record> record, DedupState dedupState)
       implements Answer {}
 
-  /// Answers [Accept] and [Archive]: it is on disk.
+  /// Answers [Accept] and [StoreOutcomes]: it is on disk.
   record Accepted(RoundId roundId) implements Answer {}
 
   /// Answers [Prepare] and [Accept]: the ballot is too low.

@@ -1,7 +1,7 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -178,18 +178,19 @@ public final class Tally {
   public Register newestState(Ballot ballot) {
     Register newest = Register.EMPTY.promising(ballot);
     for (Answer answer : granted.values()) {
-      if (answer instanceof Promised(_, Ballot accepted, var record, Ledger ledger)
+      if (answer instanceof Promised(_, Ballot accepted, var record, DedupState dedupState)
           && ballot.above(accepted)) {
         int order = accepted.compareTo(newest.accepted());
-        if (order > 0 || order == 0 && ledger.horizonMillis() > newest.ledger().horizonMillis()) {
-          newest = new Register(ballot, accepted, record, ledger);
+        if (order > 0
+            || order == 0 && dedupState.horizonMillis() > newest.dedupState().horizonMillis()) {
+          newest = new Register(ballot, accepted, record, dedupState);
         }
       }
     }
     return newest;
   }
 
-  /// The rows that any voter has in its archive.
+  /// The rows that any voter has in its idempotency table.
   public List<StoredOutcome> recalled() {
     List<StoredOutcome> all = new ArrayList<>();
     for (Answer answer : granted.values()) {

@@ -3,8 +3,8 @@ package io.trefoil.core.register.repair;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
@@ -19,7 +19,7 @@ import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.replica.CopyTable;
-import io.trefoil.core.register.replica.OutcomeArchive;
+import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.Replica;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -34,7 +34,8 @@ import java.util.Optional;
 /// a key asks all others what they hold. If it is the same, they are told so, and forget it. The
 /// other voters wait longer, so that they do not all ask.
 ///
-/// The same reading finds the expired rows of the archive. Each voter removes these alone.
+/// The same reading finds the expired rows of the idempotency table. Each voter removes these
+/// alone.
 ///
 /// A step is one page. Beside its share of the time, the sweep passes two keys for each expiring
 /// one that is written meanwhile. So it is faster than the writers, whatever their rate.
@@ -69,7 +70,7 @@ public final class ExpirySweeper {
   private final HybridClock clock;
   private final Proposer proposer;
   private final CopyTable copies;
-  private final OutcomeArchive archive;
+  private final IdempotencyTable idempotencyTable;
   private final KeySteps steps;
   private Proposer.Ending reading = (_, _) -> {};
 
@@ -88,10 +89,10 @@ public final class ExpirySweeper {
       HybridClock clock,
       Proposer proposer,
       CopyTable copies,
-      OutcomeArchive archive,
+      IdempotencyTable idempotencyTable,
       Pacer pacer) {
     this.steps = new KeySteps(pacer, WorkKind.EXPIRY, new RegisterAlarm.SweepDue());
-    this.archive = archive;
+    this.idempotencyTable = idempotencyTable;
     this.self = self;
     this.directory = directory;
     this.clock = clock;
@@ -132,7 +133,8 @@ public final class ExpirySweeper {
   public void scanned(List<StoredRegister> registers, boolean last, RegisterTurn turn) {
     boolean hasWork = false;
     for (StoredRegister stored : registers) {
-      hasWork |= ArchiveRow.isRow(stored.key()) ? removeRow(stored, turn) : remove(stored, turn);
+      hasWork |=
+          IdempotencyRow.isRow(stored.key()) ? removeRow(stored, turn) : remove(stored, turn);
     }
     owed = Math.max(0, owed - registers.size());
     idleKeys += hasWork ? 0 : registers.size();
@@ -149,9 +151,9 @@ public final class ExpirySweeper {
     Optional<ReplicaSet> voters =
         directory
             .replicaSet(partition)
-            .filter(_ -> archive.isExpired(row.key(), row.register(), turn.now()));
+            .filter(_ -> idempotencyTable.isExpired(row.key(), row.register(), turn.now()));
     voters.ifPresent(
-        set -> archive.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
+        set -> idempotencyTable.remove(new KeyLocation(row.key(), partition, set.epoch()), turn));
     return voters.isPresent();
   }
 
@@ -200,7 +202,7 @@ public final class ExpirySweeper {
       return true;
     }
     boolean isDue =
-        canForget && isMine(voters.get(), register.ledger().outcomesUntilMillis(), turn.now());
+        canForget && isMine(voters.get(), register.dedupState().outcomesUntilMillis(), turn.now());
     if (isDue) {
       proposer.repair(key, steps.begin(turn), turn);
     }

@@ -2,8 +2,8 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Receipt;
@@ -82,9 +82,9 @@ public final class OrphanSweeper {
     }
     if (hasValue(register)) {
       return set.all().getFirst().equals(self)
-          && register.ledger().receipts().stream().anyMatch(each -> isOrphan(each, now));
+          && register.dedupState().receipts().stream().anyMatch(each -> isOrphan(each, now));
     }
-    return !ArchiveRow.isRow(stored.key())
+    return !IdempotencyRow.isRow(stored.key())
         && set.all().getFirst().equals(self)
         && (register.accepted().epoch() != set.epoch() || isOld(register.accepted(), now));
   }

@@ -13,7 +13,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
-import io.trefoil.core.register.replica.OutcomeArchive;
+import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
@@ -36,7 +36,7 @@ public final class PartitionCopies {
   private final CopyTable copies;
   private final RegisterStore store;
   private final PendingKeys pending;
-  private final OutcomeArchive archive;
+  private final IdempotencyTable idempotencyTable;
   private final Proposer proposer;
   private final DisplacedValues displaced;
   private final ArrayDeque<Long> durableTickets = new ArrayDeque<>();
@@ -49,7 +49,7 @@ public final class PartitionCopies {
       CopyTable copies,
       RegisterStore store,
       PendingKeys pending,
-      OutcomeArchive archive,
+      IdempotencyTable idempotencyTable,
       Proposer proposer,
       DisplacedValues displaced) {
     this.displaced = displaced;
@@ -60,7 +60,7 @@ public final class PartitionCopies {
     this.copies = copies;
     this.store = store;
     this.pending = pending;
-    this.archive = archive;
+    this.idempotencyTable = idempotencyTable;
   }
 
   /// A record that a promise made here, or a record here, keeps out for now.
@@ -120,7 +120,7 @@ public final class PartitionCopies {
   /// - A record below a promise made here is not installed. Its key is rewritten above that
   ///   promise, and the page is not complete before this node has accepted that: a copy that lacks
   ///   a chosen record must not count as complete.
-  /// - A row of the archive that has expired is left out.
+  /// - A row of the idempotency table that has expired is left out.
   /// - The other's promise for earlier epochs is taken over (!). It may replace that of a voter
   ///   that this node replaces. If it keeps out the record that is here, the key is rewritten, too.
   /// - The floor keeps no record out. It was raised by the tombstone of one key, and a record of
@@ -156,7 +156,7 @@ public final class PartitionCopies {
     if (merge.erasures != store.erasuresOf(merge.partition)) {
       return;
     }
-    if (archive.isExpired(stored.key(), stored.register(), turn.now())) {
+    if (idempotencyTable.isExpired(stored.key(), stored.register(), turn.now())) {
       finish(merge);
       return;
     }
@@ -186,7 +186,7 @@ public final class PartitionCopies {
       proposer.rewrite(stored.key(), turn);
     } else {
       if (!merged.equals(entry.latest)) {
-        archive.copied(stored.key(), entry.latest, merged, turn.now());
+        idempotencyTable.copied(stored.key(), entry.latest, merged, turn.now());
         store.install(entry, merged, turn);
         store.resize(entry);
       }

@@ -34,7 +34,8 @@ final class LargeAnswers {
   /// @param record the one in the answer
   void send(Peer to, Answer answer, Optional<Record> record, RegisterTurn turn) {
     int bytes = record.isPresent() ? record.get().valueBytes() : 0;
-    bytes += answer instanceof RegisterMessage.Promised promise ? promise.ledger().replyBytes() : 0;
+    bytes +=
+        answer instanceof RegisterMessage.Promised promise ? promise.dedupState().replyBytes() : 0;
     long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();
     if (transferNanos < AnswerTimes.MIN_NANOS
         || isDue(new Question(to.id(), answer.roundId()), transferNanos, turn.nanos())) {

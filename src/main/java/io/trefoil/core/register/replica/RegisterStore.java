@@ -3,7 +3,7 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -159,7 +159,7 @@ public final class RegisterStore {
 
   /// The same for a record that another voter had accepted.
   public void install(Entry entry, Register state, RegisterTurn turn) {
-    persist(entry, state, true, !ArchiveRow.isRow(entry.key), turn);
+    persist(entry, state, true, !IdempotencyRow.isRow(entry.key), turn);
   }
 
   private void persist(

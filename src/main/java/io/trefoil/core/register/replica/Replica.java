@@ -6,11 +6,11 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
@@ -23,7 +23,6 @@ import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Outbid;
@@ -34,6 +33,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Reported;
 import io.trefoil.core.register.protocol.RegisterMessage.Settle;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterMessage.TooFarAhead;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -80,7 +80,7 @@ public final class Replica {
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
   private final LargeAnswers largeAnswers = new LargeAnswers();
   private final Retention retention;
-  private final OutcomeArchive archive;
+  private final IdempotencyTable idempotencyTable;
   private final DisplacedValues displaced;
   private boolean refusesValues;
 
@@ -91,7 +91,7 @@ public final class Replica {
       CopyTable copies,
       RegisterStore store,
       PendingKeys pending,
-      OutcomeArchive archive,
+      IdempotencyTable idempotencyTable,
       TombstoneCollector collector,
       Retention retention,
       DisplacedValues displaced) {
@@ -105,7 +105,7 @@ public final class Replica {
     this.copies = copies;
     this.store = store;
     this.pending = pending;
-    this.archive = archive;
+    this.idempotencyTable = idempotencyTable;
   }
 
   /// A node that waits for an answer.
@@ -120,7 +120,7 @@ public final class Replica {
 
   private void asked(Caller from, Ask ask, RegisterTurn turn) {
     KeyLocation location = ask.location();
-    if (!directory.mayVote(turn.now()) || ArchiveRow.isRow(location.key())) {
+    if (!directory.mayVote(turn.now()) || IdempotencyRow.isRow(location.key())) {
       return;
     }
     long epoch = copies.votingEpoch(location);
@@ -134,8 +134,8 @@ public final class Replica {
       return;
     }
     switch (ask) {
-      case Archive outcomes -> archive.store(from.peer(), outcomes, turn);
-      case Recall recall -> archive.recall(from.peer(), recall, turn);
+      case StoreOutcomes outcomes -> idempotencyTable.store(from.peer(), outcomes, turn);
+      case Recall recall -> idempotencyTable.recall(from.peer(), recall, turn);
       case Ask _ when entry.isEmpty() -> {
         int bytes = ask instanceof Accept accept ? accept.proposal().payloadBytes() : 0;
         store.load(
@@ -246,7 +246,7 @@ public final class Replica {
       if (waiting != null) {
         waiting.put(tombstone.key(), tombstone);
       }
-      if (waiting != null || ledgerNeededFor(found.get(), turn.now()).isPositive()) {
+      if (waiting != null || dedupStateNeededFor(found.get(), turn.now()).isPositive()) {
         collectLater(found.get(), turn);
       } else {
         collect(found.get(), tombstone.ballot(), turn);
@@ -263,22 +263,23 @@ public final class Replica {
   }
 
   private void collectLater(Entry entry, RegisterTurn turn) {
-    Duration wait = ledgerNeededFor(entry, turn.now());
+    Duration wait = dedupStateNeededFor(entry, turn.now());
     if (wait.compareTo(collector.delay().multipliedBy(2)) > 0 || collector.isFull()) {
       unlist(entry, entry.latest.accepted(), turn);
     }
     collector.add(entry.partition, entry.key, entry.latest.accepted(), wait, turn);
   }
 
-  /// How long the ledger of a tombstone is still needed. Its outcomes would go with it (!). The
-  /// time of its receipts and its version becomes the floor, so that must be past for all clocks.
-  private Duration ledgerNeededFor(Entry entry, Now now) {
-    Ledger ledger = entry.latest.ledger();
+  /// How long the dedup state of a tombstone is still needed. Its outcomes would go with it (!).
+  /// The time of its receipts and its version becomes the floor, so that must be past for all
+  /// clocks.
+  private Duration dedupStateNeededFor(Entry entry, Now now) {
+    DedupState dedupState = entry.latest.dedupState();
     long receipts =
         entry.latest.lastMillis() + collector.delay().toMillis() - clock.wallMillis(now);
     long outcomes =
         rules.contains(Rule.OUTLAST_OUTCOMES)
-            ? retention.leftMillis(entry.key, ledger.outcomesUntilMillis(), now)
+            ? retention.leftMillis(entry.key, dedupState.outcomesUntilMillis(), now)
             : 0;
     return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), MAX_WAIT.toMillis()));
   }
@@ -363,11 +364,12 @@ public final class Replica {
       if (!isRepeated) {
         store.persist(entry, register.promising(ballot), false, turn);
       }
-      Ledger ledger =
+      DedupState dedupState =
           register.record().isPresent()
-              ? register.ledger()
-              : Ledger.forgottenUpTo(floor.at().millis());
-      var promise = new Promised(prepare.roundId(), register.accepted(), register.record(), ledger);
+              ? register.dedupState()
+              : DedupState.forgottenUpTo(floor.at().millis());
+      var promise =
+          new Promised(prepare.roundId(), register.accepted(), register.record(), dedupState);
       store.answer(
           entry, later -> largeAnswers.send(from.peer(), promise, promise.record(), later), turn);
     }
@@ -391,8 +393,8 @@ public final class Replica {
     }
   }
 
-  /// Stores a proposal whose ballot is high enough. One that changes only the ledger is no news for
-  /// watchers, and needs no space for a new value.
+  /// Stores a proposal whose ballot is high enough. One that changes only the dedup state is no
+  /// news for watchers, and needs no space for a new value.
   ///
   /// @return false if it cannot be stored now. The proposer will ask again
   private boolean take(Entry entry, Proposal proposal, long sinceNanos, RegisterTurn turn) {
@@ -407,13 +409,13 @@ public final class Replica {
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
-    Ledger known = entry.latest.ledger();
-    retention.learn(entry.key, known, proposal.ledger(), turn.now());
+    DedupState known = entry.latest.dedupState();
+    retention.learn(entry.key, known, proposal.dedupState(), turn.now());
     pending.add(entry.partition, entry.key, proposal.ballot(), proposal.payloadBytes(), turn.now());
     store.persist(
-        entry, Register.accepting(proposal.ballot(), record, proposal.ledger()), isNews, turn);
+        entry, Register.accepting(proposal.ballot(), record, proposal.dedupState()), isNews, turn);
     store.resize(entry);
-    for (Receipt receipt : proposal.ledger().receipts()) {
+    for (Receipt receipt : proposal.dedupState().receipts()) {
       if (turn.followsOperations()
           && receipt.untilMillis() > wallMillis
           && !known.covers(receipt)) {

@@ -3,10 +3,10 @@ package io.trefoil.core.register.replica;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.ring.Token;
 import java.time.Duration;
@@ -66,15 +66,15 @@ public final class Retention {
     }
   }
 
-  /// This node learns of a later ledger of a key. What is new in it should have nearly the whole
-  /// period left. If not, either this node had missed it, or its proposer's clock was behind.
-  public void learn(Key key, Ledger known, Ledger next, Now now) {
-    if (next.outcomes().isEmpty() && next.archivedUntilMillis() == 0) {
+  /// This node learns of a later dedup state of a key. What is new in it should have nearly the
+  /// whole period left. If not, either this node had missed it, or its proposer's clock was behind.
+  public void learn(Key key, DedupState known, DedupState next, Now now) {
+    if (next.outcomes().isEmpty() && next.tableUntilMillis() == 0) {
       return;
     }
     long expected = endMillis(clock.wallMillis(now)) - periodMillis / TOLERANCE_DIVISOR;
-    long archive = next.archivedUntilMillis();
-    boolean looksOld = archive > known.archivedUntilMillis() && archive < expected;
+    long tableUntil = next.tableUntilMillis();
+    boolean looksOld = tableUntil > known.tableUntilMillis() && tableUntil < expected;
     for (StoredOutcome each : next.outcomes()) {
       looksOld = looksOld || each.untilMillis() < expected && !known.outcomes().contains(each);
     }
@@ -85,7 +85,7 @@ public final class Retention {
   }
 
   private static long hashOf(Key key) {
-    return Token.hash(ArchiveRow.placementOf(key));
+    return Token.hash(IdempotencyRow.placementOf(key));
   }
 
   /// The same outcome, kept for a whole period from now at least.

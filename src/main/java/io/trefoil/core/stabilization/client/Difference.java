@@ -54,7 +54,7 @@ final class Difference {
 
   /// Whether the suspects do not explain it, so that whole buckets must be fetched.
   boolean needsBuckets() {
-    return mask == BucketSums.ARCHIVE
+    return mask == BucketSums.IDEMPOTENCY_ROWS
         || fruitless > 1
         || comparisons == MAX_COMPARISONS
         || fetched.size() > StabilizationMessage.MAX_KEYS;

@@ -119,7 +119,7 @@ public final class SyncClient {
     SyncSession session = found.get();
     session.sourceRun = session.sourceRun == 0 ? compared.run() : session.sourceRun;
     long mask = own.differing(compared.sums()) & session.difference.mask();
-    if ((mask & ~BucketSums.ARCHIVE) == 0 && session.difference.provesEqual()) {
+    if ((mask & ~BucketSums.IDEMPOTENCY_ROWS) == 0 && session.difference.provesEqual()) {
       sessions.foundEqual(session.state, session.source, session.begunNanos);
     }
     if (mask != 0) {
@@ -307,7 +307,7 @@ public final class SyncClient {
       fetch(session, new Fetching(done.mask(), next, done.keys()), turn);
     } else if (!done.keys().isEmpty()) {
       compareAgain(session, turn);
-    } else if (done.mask() != BucketSums.ARCHIVE && areSumsInDoubt(session)) {
+    } else if (done.mask() != BucketSums.IDEMPOTENCY_ROWS && areSumsInDoubt(session)) {
       table.forgetSums(session.state);
       CopyDigest anew = table.beginDigest(session.state, List.of());
       read(session, anew, later -> sessions.finish(session, later), turn);

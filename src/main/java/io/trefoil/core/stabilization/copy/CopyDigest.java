@@ -1,6 +1,6 @@
 package io.trefoil.core.stabilization.copy;
 
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -89,7 +89,7 @@ public final class CopyDigest {
   /// record depends on the epoch. A tombstone becomes an orphan, which only a reading finds.
   static int loose(Key key, Register register) {
     boolean isDeleted = register.record().filter(record -> record.value().isEmpty()).isPresent();
-    return register.promised().above(register.accepted()) || isDeleted && !ArchiveRow.isRow(key)
+    return register.promised().above(register.accepted()) || isDeleted && !IdempotencyRow.isRow(key)
         ? 1
         : 0;
   }

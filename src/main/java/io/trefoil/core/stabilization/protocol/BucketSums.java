@@ -1,8 +1,8 @@
 package io.trefoil.core.stabilization.protocol;
 
 import io.trefoil.core.machine.Check;
-import io.trefoil.core.model.ArchiveRow;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -24,10 +24,10 @@ public final class BucketSums {
   /// The number of buckets: the number of bits of a `long`.
   public static final int BUCKETS = 64;
 
-  /// The bit of the bucket that has the rows of the archive, and nothing else. Rows are never
-  /// pending, and each voter removes them at its own time. But they are stored side by side, so
-  /// they can be fetched without going through the copy.
-  public static final long ARCHIVE = 1;
+  /// The bit of the bucket that has the rows of the idempotency table, and nothing else. Rows are
+  /// never pending, and each voter removes them at its own time. But they are stored side by side,
+  /// so they can be fetched without going through the copy.
+  public static final long IDEMPOTENCY_ROWS = 1;
 
   /// The sums of an empty copy.
   public static final BucketSums EMPTY = new BucketSums(new long[BUCKETS]);
@@ -82,7 +82,7 @@ public final class BucketSums {
 
   /// The bucket of the key with this token.
   public static int bucket(Key key, long token) {
-    return ArchiveRow.isRow(key) ? 0 : 1 + Math.floorMod(token, BUCKETS - 1);
+    return IdempotencyRow.isRow(key) ? 0 : 1 + Math.floorMod(token, BUCKETS - 1);
   }
 
   /// What a register adds to the sum of its bucket; 0 if it is empty.

@@ -227,8 +227,8 @@ public final class SyncServer {
     if (!fetch.keys().isEmpty()) {
       return Selection.OfKeys.behind(fetch.partition(), fetch.keys(), fetch.after());
     }
-    return fetch.mask() == BucketSums.ARCHIVE
-        ? Selection.OfPartition.archive(fetch.partition(), fetch.after())
+    return fetch.mask() == BucketSums.IDEMPOTENCY_ROWS
+        ? Selection.OfPartition.idempotencyRows(fetch.partition(), fetch.after())
         : new Selection.OfPartition(
             fetch.partition(),
             fetch.after(),

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.OnePartition;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -158,7 +158,7 @@ class CopyTableTest {
 
   private static Register accepted(long draw, Record record) {
     Ballot ballot = version(draw).ballot();
-    return new Register(ballot, ballot, Optional.of(record), Ledger.EMPTY);
+    return new Register(ballot, ballot, Optional.of(record), DedupState.EMPTY);
   }
 
   private static Record value(long draw, long expiresAtMillis) {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Ledger;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +29,7 @@ class RetentionTest {
 
     assertTrue(retention.isOver(new Key("other"), OLD, at(29)));
     assertFalse(retention.isOver(KEY, OLD, at(29)));
-    assertFalse(retention.isOver(ArchiveRow.keyOf(KEY, 7), OLD, at(29)));
+    assertFalse(retention.isOver(IdempotencyRow.keyOf(KEY, 7), OLD, at(29)));
     assertTrue(retention.isOver(KEY, OLD, at(30)));
   }
 
@@ -45,7 +45,7 @@ class RetentionTest {
   }
 
   private void learnOldStamp(Key key) {
-    retention.learn(key, Ledger.EMPTY, new Ledger(List.of(), 0, List.of(), OLD), at(20));
+    retention.learn(key, DedupState.EMPTY, new DedupState(List.of(), 0, List.of(), OLD), at(20));
   }
 
   private static Now at(long seconds) {

@@ -6,7 +6,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.ChangeResult.Cause;
-import io.trefoil.core.model.Ledger;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.StoredOutcome;
@@ -18,18 +18,18 @@ import io.trefoil.wire.proto.ModelProto.ChangeResult.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/// Encodes and decodes ledgers and their parts. They come with a ballot, and the versions of its
-/// term are given by their distance from it.
-final class LedgerCodec {
+/// Encodes and decodes dedup states and their parts. They come with a ballot, and the versions of
+/// its term are given by their distance from it.
+final class DedupStateCodec {
 
-  private LedgerCodec() {}
+  private DedupStateCodec() {}
 
-  static ModelProto.Ledger encode(Ledger ledger, Ballot ballot) {
+  static ModelProto.DedupState encode(DedupState dedupState, Ballot ballot) {
     var wire =
-        ModelProto.Ledger.newBuilder()
-            .setHorizonMillis(ledger.horizonMillis())
-            .setArchivedUntilMillis(ledger.archivedUntilMillis());
-    for (Receipt receipt : ledger.receipts()) {
+        ModelProto.DedupState.newBuilder()
+            .setHorizonMillis(dedupState.horizonMillis())
+            .setTableUntilMillis(dedupState.tableUntilMillis());
+    for (Receipt receipt : dedupState.receipts()) {
       var each =
           ModelProto.Receipt.newBuilder()
               .setCoordinator(receipt.coordinator().bits())
@@ -39,11 +39,11 @@ final class LedgerCodec {
       receipt.kinds().forEach(kind -> each.addKinds(ModelCodec.encode(kind)));
       wire.addReceipts(each);
     }
-    ledger.outcomes().forEach(outcome -> wire.addOutcomes(encode(outcome, ballot)));
+    dedupState.outcomes().forEach(outcome -> wire.addOutcomes(encode(outcome, ballot)));
     return wire.build();
   }
 
-  static Ledger decode(ModelProto.Ledger wire, Ballot ballot) throws UndecodableException {
+  static DedupState decode(ModelProto.DedupState wire, Ballot ballot) throws UndecodableException {
     var receipts = new Receipt[wire.getReceiptsCount()];
     for (int i = 0; i < receipts.length; i++) {
       ModelProto.Receipt each = wire.getReceipts(i);
@@ -55,11 +55,11 @@ final class LedgerCodec {
               results(each.getResultsList(), ballot),
               kinds(each));
     }
-    return new Ledger(
+    return new DedupState(
         List.of(receipts),
         ModelCodec.millis(wire.getHorizonMillis()),
         outcomes(wire.getOutcomesList(), ballot),
-        ModelCodec.millis(wire.getArchivedUntilMillis()));
+        ModelCodec.millis(wire.getTableUntilMillis()));
   }
 
   private static List<OperationKind> kinds(ModelProto.Receipt wire) throws UndecodableException {

@@ -1,7 +1,7 @@
 package io.trefoil.core.register.replica;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.ArchiveRow;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
@@ -9,28 +9,28 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterMessage.Accepted;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
-import io.trefoil.core.register.protocol.RegisterMessage.Archive;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// One replica's [ArchiveRow]s: stores them, looks them up, and removes them.
+/// One replica's [IdempotencyRow]s: stores them, looks them up, and removes them.
 ///
-/// An outcome is on a quorum before it leaves its ledger, and moves with its partition like a
+/// An outcome is on a quorum before it leaves its dedup state, and moves with its partition like a
 /// chosen record. So every later quorum has it. A voter that missed it gets it with the next
 /// comparison.
-public final class OutcomeArchive {
+public final class IdempotencyTable {
 
   private final CopyTable copies;
   private final RegisterStore store;
   private final Retention retention;
 
-  public OutcomeArchive(CopyTable copies, RegisterStore store, Retention retention) {
+  public IdempotencyTable(CopyTable copies, RegisterStore store, Retention retention) {
     this.copies = copies;
     this.store = store;
     this.retention = retention;
@@ -55,15 +55,15 @@ public final class OutcomeArchive {
     }
   }
 
-  void store(Peer from, Archive archive, RegisterTurn turn) {
-    var countdown = new Countdown(from, new Accepted(archive.roundId()), archive.outcomes().size());
-    for (StoredOutcome outcome : archive.outcomes()) {
-      Register row = ArchiveRow.of(outcome);
+  void store(Peer from, StoreOutcomes request, RegisterTurn turn) {
+    var countdown = new Countdown(from, new Accepted(request.roundId()), request.outcomes().size());
+    for (StoredOutcome outcome : request.outcomes()) {
+      Register row = IdempotencyRow.of(outcome);
       withRow(
-          rowOf(archive, outcome.idempotency()),
+          rowOf(request, outcome.idempotency()),
           (entry, later) -> {
             if (row.accepted().above(entry.latest.promised())) {
-              retention.learn(entry.key, entry.latest.ledger(), row.ledger(), later.now());
+              retention.learn(entry.key, entry.latest.dedupState(), row.dedupState(), later.now());
               store.persist(entry, row, false, later);
               store.resize(entry);
             }
@@ -81,7 +81,7 @@ public final class OutcomeArchive {
       withRow(
           rowOf(recall, idempotency),
           (entry, later) -> {
-            found.addAll(entry.latest.ledger().outcomes());
+            found.addAll(entry.latest.dedupState().outcomes());
             countdown.done(later);
           },
           turn);
@@ -90,14 +90,14 @@ public final class OutcomeArchive {
 
   /// A register is copied from another voter.
   public void copied(Key key, Register before, Register after, Now now) {
-    retention.learn(key, before.ledger(), after.ledger(), now);
+    retention.learn(key, before.dedupState(), after.dedupState(), now);
   }
 
   /// Whether a register is a row that is no longer needed.
   public boolean isExpired(Key key, Register register, Now now) {
     return register
         .record()
-        .filter(ArchiveRow::isRow)
+        .filter(IdempotencyRow::isRow)
         .filter(row -> retention.isOver(key, row.expiresAtMillis(), now))
         .isPresent();
   }
@@ -117,7 +117,7 @@ public final class OutcomeArchive {
   private static KeyLocation rowOf(Ask ask, long idempotency) {
     KeyLocation owner = ask.location();
     return new KeyLocation(
-        ArchiveRow.keyOf(owner.key(), idempotency), owner.partition(), owner.epoch());
+        IdempotencyRow.keyOf(owner.key(), idempotency), owner.partition(), owner.epoch());
   }
 
   /// Does nothing if the voters change, or the copy is found damaged, before the row is loaded.

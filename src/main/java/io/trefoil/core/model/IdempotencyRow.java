@@ -5,12 +5,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/// Where an outcome is kept once it has left the ledger of its key.
+/// Where an outcome is kept once it has left the dedup state of its key.
 ///
 /// A row has the shape of a register without a value, in the partition of that key. So it is
 /// stored, compared and copied like one. But it states a fact that was chosen before, so no voter
 /// votes on it, and each removes it alone when it has expired.
-public final class ArchiveRow {
+public final class IdempotencyRow {
 
   /// The keys of all rows begin with this. Clients cannot write such keys.
   public static final String PREFIX = "trefoil/outcomes/";
@@ -18,7 +18,7 @@ public final class ArchiveRow {
   /// By how much the key of a row is longer than that of its owner: the prefix, and a hash.
   static final int MORE_BYTES = PREFIX.length() + 2 * Long.BYTES;
 
-  private ArchiveRow() {}
+  private IdempotencyRow() {}
 
   /// Whether a key is reserved for rows.
   public static boolean isRow(Key key) {
@@ -50,6 +50,6 @@ public final class ArchiveRow {
     return Register.accepting(
         new Ballot(1, HybridTimestamp.ofMillis(until), NodeId.NONE, 0),
         new Record(Version.NONE, Optional.empty(), until),
-        new Ledger(List.of(), 0, List.of(outcome), 0));
+        new DedupState(List.of(), 0, List.of(outcome), 0));
   }
 }

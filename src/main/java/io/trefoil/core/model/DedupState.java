@@ -8,16 +8,16 @@ import java.util.List;
 /// @param receipts at most one for each coordinator
 /// @param horizonMillis receipts that were needed until this time may have been dropped, and so may
 ///   versions from before it
-/// @param outcomes the newest ones, oldest first. Older ones are in [ArchiveRow]s
-/// @param archivedUntilMillis how long the last of these rows is kept; 0 if there are none
-public record Ledger(
+/// @param outcomes the newest ones, oldest first. Older ones are in [IdempotencyRow]s
+/// @param tableUntilMillis how long the last of these rows is kept; 0 if there are none
+public record DedupState(
     List<Receipt> receipts,
     long horizonMillis,
     List<StoredOutcome> outcomes,
-    long archivedUntilMillis) {
+    long tableUntilMillis) {
 
   /// That of a key that was never changed.
-  public static final Ledger EMPTY = forgottenUpTo(0);
+  public static final DedupState EMPTY = forgottenUpTo(0);
 
   /// A reply of at most so many bytes always has room.
   public static final int SHORT_REPLY_BYTES = 64;
@@ -31,8 +31,8 @@ public record Ledger(
   private static final int RESULT_MEMORY_BYTES = 200;
 
   /// That of a key whose register may have been removed, with receipts up to this time.
-  public static Ledger forgottenUpTo(long horizonMillis) {
-    return new Ledger(List.of(), horizonMillis, List.of(), 0);
+  public static DedupState forgottenUpTo(long horizonMillis) {
+    return new DedupState(List.of(), horizonMillis, List.of(), 0);
   }
 
   /// Whether it has a receipt for the same batch, or for a later one of the same coordinator.
@@ -50,11 +50,11 @@ public record Ledger(
     return receipts.stream().mapToLong(Receipt::untilMillis).reduce(horizonMillis, Math::max);
   }
 
-  /// How long the last outcome is kept, here or in the archive; 0 if there is none.
+  /// How long the last outcome is kept, here or in the idempotency table; 0 if there is none.
   public long outcomesUntilMillis() {
     return outcomes.stream()
         .mapToLong(StoredOutcome::untilMillis)
-        .reduce(archivedUntilMillis, Math::max);
+        .reduce(tableUntilMillis, Math::max);
   }
 
   /// How many results it holds.
