@@ -146,7 +146,7 @@ class Trefoil(Cluster):
         view = get(self.port + n, "/v1/cluster")
         return view.get("stable"), sum(member["standing"] == "active" for member in view.get("members", []))
 
-    def has_all_copies(self):
+    def has_all_replicas(self):
         counts = get(self.port, "/v1/cluster").get("partitions", {})
         return counts.get("total") and not (counts["moving"] or counts["underReplicated"] or counts["unavailable"])
 

@@ -17,8 +17,8 @@ def heal(options):
             cluster.stop(only=[4])
             evicted = timed(cluster, load, lambda: cluster.wait("down to four", lambda: cluster.view(0)[1] == 4))
             yield "from the kill until the eviction (× before)", name, beside(evicted, before)
-            copied = timed(cluster, load, lambda: cluster.wait("copied", cluster.has_all_copies))
-            yield "from then until three copies (× before)", name, beside(copied, before)
+            copied = timed(cluster, load, lambda: cluster.wait("copied", cluster.has_all_replicas))
+            yield "from then until three replicas (× before)", name, beside(copied, before)
             yield "from then until stable (× before)", name, beside(timed(cluster, load, cluster.await_stable), before)
 
 

@@ -44,7 +44,7 @@ def speed(options):
         return turn(cluster, Load(options.keys, clients=32, fill=True))
 
     def restarted(cluster):
-        for each in clusters:  # Another one would still be comparing its copies.
+        for each in clusters:  # Another one would still be comparing its replicas.
             each.stop()
         cluster.start()
         return turn(cluster, Load(options.keys), 10)

@@ -1,10 +1,10 @@
 # The chart's values with their defaults. Your own file needs only the values that differ.
 
-# -- Number of pods, at least as many as copies of each key. A higher number moves a share of the data to
+# -- Number of pods, at least as many as replicas of each key. A higher number moves a share of the data to
 # each new pod. A lower number moves data off the last pods first: see scaleDown.
 replicas: 3
 
-# -- Allows one or two pods, fewer than the three copies of a key. With one pod no failure is tolerated. With
+# -- Allows one or two pods, fewer than the three replicas of a key. With one pod no failure is tolerated. With
 # two, a rolling update interrupts the service.
 allowFewerThanThree: false
 
@@ -24,8 +24,8 @@ cluster:
   # of them answer. This is separate from `replicas`, so that scaling restarts no pod. It cannot change for a
   # release: an upgrade that changes it is refused.
   seeds: 3
-  # -- Copies of each key: with 3 any one pod may fail, with 5 any two. 5 needs as many replicas. It founds the
-  # cluster and sets the disruption budget. To change a running cluster: docs/guides/operations.md, "Five copies".
+  # -- Replicas of each key: with 3 any one pod may fail, with 5 any two. 5 needs as many replicas. It founds the
+  # cluster and sets the disruption budget. To change a running cluster: docs/guides/operations.md, "Five replicas".
   replication: 3
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
   # cluster's `name`, its keys in `sealing.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
@@ -101,7 +101,7 @@ zone:
   fromLabel: topology.kubernetes.io/zone
 
 stop:
-  # -- Seconds that a stopping pod waits until the others can do without it. A longer time is safer while copies
+  # -- Seconds that a stopping pod waits until the others can do without it. A longer time is safer while replicas
   # are made.
   waitSeconds: 120
   # -- Seconds that the pod then still serves while it reports that it is not ready.
@@ -190,11 +190,11 @@ probes:
   startup: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 150}
   # -- Checks only the node itself, never the cluster: a restart does not help when other nodes are away.
   liveness: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
-  # -- Succeeds when the node has a map, a lease and complete copies (check `ring-stabilization`).
+  # -- Succeeds when the node has a map, a lease and complete replicas (check `ring-stabilization`).
   readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}
 
 podDisruptionBudget:
-  # -- Allows Kubernetes to evict one pod at a time, or two with five copies. With fewer than three pods there
+  # -- Allows Kubernetes to evict one pod at a time, or two with five replicas. With fewer than three pods there
   # is no budget, because it would only prevent machines from being drained.
   enabled: true
 

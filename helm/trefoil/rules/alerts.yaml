@@ -66,14 +66,14 @@
   for: 15m
   labels: {severity: warning}
   annotations:
-    summary: "{{ $value }} partitions have had too few complete copies for 15 minutes."
+    summary: "{{ $value }} partitions have had too few complete replicas for 15 minutes."
     runbook_url: "@RUNBOOKS@/TrefoilUnderReplicated.md"
 - alert: TrefoilNotStable
   expr: max(trefoil_stable{job="@JOB@",namespace="@NAMESPACE@"}) == 0
   for: 1h
   labels: {severity: warning}
   annotations:
-    summary: "For an hour the cluster has never had all copies of every partition complete and equal."
+    summary: "For an hour the cluster has never had all replicas of every partition complete and equal."
     runbook_url: "@RUNBOOKS@/TrefoilNotStable.md"
 - alert: TrefoilForcedRecovery
   expr: max by (kind) (increase(trefoil_forced_recoveries_total{job="@JOB@",namespace="@NAMESPACE@"}[1h])) > 0
@@ -81,13 +81,13 @@
   annotations:
     summary: "A {{ $labels.kind }} continued without its majority: acknowledged writes may be missing."
     runbook_url: "@RUNBOOKS@/TrefoilForcedRecovery.md"
-- alert: TrefoilCopyDamaged
+- alert: TrefoilReplicaDamaged
   expr: trefoil_partitions_damaged{job="@JOB@",namespace="@NAMESPACE@"} > 0
   for: 5m
   labels: {severity: warning}
   annotations:
     summary: "{{ $labels.pod }} cannot read {{ $value }} of its partitions: its disk is failing."
-    runbook_url: "@RUNBOOKS@/TrefoilCopyDamaged.md"
+    runbook_url: "@RUNBOOKS@/TrefoilReplicaDamaged.md"
 - alert: TrefoilMapsDiffer
   expr: >-
     max(trefoil_map_epoch{job="@JOB@",namespace="@NAMESPACE@"})

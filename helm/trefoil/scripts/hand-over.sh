@@ -1,8 +1,8 @@
 # Makes the cluster ready for COUNT pods: the members of later pods hand over their data, and an earlier
 # one that was to be taken out stays. It may be repeated at any time.
-#   hand-over.sh SET COUNT SECONDS [COPIES]    SET is the StatefulSet, SECONDS the time to become stable
+#   hand-over.sh SET COUNT SECONDS [REPLICATION]    SET is the StatefulSet, SECONDS the time to become stable
 set -eu
-set_name=$1 count=$2 seconds=$3 copies=${4:-3}
+set_name=$1 count=$2 seconds=$3 factor=${4:-3}
 
 if ! members=$(trefoil cluster --json) || [ "${members#*\"active\"}" = "$members" ]; then
   echo "No node answers that knows the members."
@@ -17,9 +17,9 @@ fi
 leaving= name=
 while read -r field _ value; do
   value=${value%,} && value=${value#\"} && value=${value%\"}
-  # The disruption budget for five copies would let two of three go at once.
-  if [ "$field/$value/$copies" = '"replication"/3/5' ]; then
-    echo "cluster.replication is 5, but the cluster keeps 3 copies. First run 'trefoil replication 5' with five pods."
+  # The disruption budget for five replicas would let two of three go at once.
+  if [ "$field/$value/$factor" = '"replication"/3/5' ]; then
+    echo "cluster.replication is 5, but the cluster keeps 3 replicas. First run 'trefoil replication 5' with five pods."
     exit 1
   fi
   [ "$field" != '"name"' ] || name=$value

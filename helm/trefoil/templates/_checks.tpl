@@ -6,15 +6,15 @@
 {{- if not .Values.image.repository -}}
 {{- fail "image.repository is empty, and there is no public image: build one (docs/guides/operations.md, \"Image\"), push it to your registry, and set image.repository=REGISTRY/trefoil and image.tag." -}}
 {{- end -}}
-{{- $copies := int .Values.cluster.replication -}}
-{{- if and (ne $copies 3) (ne $copies 5) -}}
-{{- fail (printf "cluster.replication is %d, but a key has 3 copies, to survive one failure, or 5, to survive two." $copies) -}}
+{{- $factor := int .Values.cluster.replication -}}
+{{- if and (ne $factor 3) (ne $factor 5) -}}
+{{- fail (printf "cluster.replication is %d, but a key has 3 replicas, to survive one failure, or 5, to survive two." $factor) -}}
 {{- end -}}
-{{- if and $own (eq $copies 5) (lt $replicas 5) -}}
-{{- fail (printf "replicas is %d, but cluster.replication is 5: five copies need five pods." $replicas) -}}
+{{- if and $own (eq $factor 5) (lt $replicas 5) -}}
+{{- fail (printf "replicas is %d, but cluster.replication is 5: five replicas need five pods." $replicas) -}}
 {{- end -}}
 {{- if and (lt $replicas 3) (not .Values.allowFewerThanThree) -}}
-{{- fail (printf "replicas is %d, but each key has three copies: use 3 or more, or set allowFewerThanThree=true and cluster.seeds=%d for a cluster that may fail." $replicas $replicas) -}}
+{{- fail (printf "replicas is %d, but the replication factor is 3: use 3 or more, or set allowFewerThanThree=true and cluster.seeds=%d for a cluster that may fail." $replicas $replicas) -}}
 {{- end -}}
 {{- if and $own (gt $seeds $replicas) -}}
 {{- fail (printf "cluster.seeds is %d, but replicas is %d: the first map needs every seed, so there must be at least as many pods." $seeds $replicas) -}}

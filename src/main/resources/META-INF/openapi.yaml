@@ -472,7 +472,7 @@ paths:
                 epoch: 1
                 summary:
                   level: warning
-                  sentence: Each key has only 1 of 3 copies; all keys are available.
+                  sentence: Each key has only 1 of 3 replicas; all keys are available.
                   reason: There are too few members.
                   advice: Start more nodes, until there are 3.
                 stable: true
@@ -716,7 +716,7 @@ paths:
       summary: Show how much data would move if a node joined or left
       description: |
         The body has either `join` or `leave`. Nothing is changed. The answer is computed from the cluster
-        map; `bytes` is an estimate from the mean size of a copy.
+        map; `bytes` is an estimate from the mean size of a replica.
       requestBody: {$ref: '#/components/requestBodies/Change'}
       responses:
         '200':
@@ -730,7 +730,7 @@ paths:
               example:
                 epoch: 4
                 partitions: 3071
-                copies: 3071
+                newReplicas: 3071
                 total: 12288
                 bytes: 19200000
                 keys: 47000
@@ -791,7 +791,7 @@ paths:
       tags: [Cluster]
       summary: Go on without a lost member
       description: |
-        For a dead member whose disk is lost. Partitions that wait for it go on with the copies that are
+        For a dead member whose disk is lost. Partitions that wait for it go on with the replicas that are
         left. Writes that only lost disks had are gone. Refused if the member is not dead.
       responses:
         '204':
@@ -811,7 +811,7 @@ paths:
       tags: [Cluster]
       summary: Wait until a member can be stopped
       description: |
-        Answers when every partition has a quorum of complete copies without the member, and the council
+        Answers when every partition has a quorum of complete replicas without the member, and the council
         has a majority. The member must not be needed for writes because another disk is full. The stop is
         then reserved for 30 s, or until the member is back: during this time no second needed member may
         stop. This request does not stop the member; send SIGTERM for that.
@@ -836,9 +836,9 @@ paths:
     post:
       operationId: setReplication
       tags: [Cluster]
-      summary: Change the number of copies
+      summary: Change the replication factor
       description: |
-        With 3 copies of each key any one node may fail, with 5 any two. Clients are served while copies
+        With 3 replicas of each key any one node may fail, with 5 any two. Clients are served while replicas
         are made or erased. That is finished when the cluster is stable.
       requestBody: {$ref: '#/components/requestBodies/Replication'}
       responses:
@@ -955,7 +955,7 @@ components:
       name: consistency
       in: query
       description: |
-        `one` reads the nearest copy, which may be stale; the answer is marked
+        `one` reads the nearest replica, which may be stale; the answer is marked
         `Trefoil-Consistency: one`. A 404 is never stale, and needs a quorum.
       schema: {type: string, enum: [linearizable, one], default: linearizable}
       x-sample: linearizable
@@ -1030,12 +1030,12 @@ components:
             leave:
               value: {leave: node-2}
     Replication:
-      description: The number of copies.
+      description: The number of replicas.
       required: true
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Replication'}
-          example: {copies: 5}
+          example: {replicas: 5}
     GiveUp:
       description: The names of all lost members of the council.
       required: true
@@ -1186,7 +1186,7 @@ components:
             title: The cluster needs this member
             status: 409
             detail: >-
-              Without 'node-1' 2 members would be left to keep 3 copies.
+              Without 'node-1' 2 members would be left to keep 3 replicas.
             outcome: refused
     ReplicationRefused:
       description: There are too few members, or more than one is away.
@@ -1195,10 +1195,10 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example:
             type: urn:trefoil:problem:replication-refused
-            title: The number of copies cannot change now
+            title: The replication factor cannot change now
             status: 409
             detail: >-
-              5 copies need 5 active members, but the cluster has 4.
+              5 replicas need 5 active members, but the cluster has 4.
             outcome: refused
     CouncilNotLost:
       description: The council still has its majority, or the names differ from the lost members.
@@ -1224,7 +1224,7 @@ components:
             title: The member cannot be stopped now
             status: 503
             detail: >-
-              1365 partitions would be left without a quorum of complete copies; node-3 is away.
+              1365 partitions would be left without a quorum of complete replicas; node-3 is away.
             outcome: none
     StewardSilent:
       description: The steward did not answer in time. The change may still happen.
@@ -1585,13 +1585,13 @@ components:
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
-        stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus copy.'}
+        stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus replica.'}
         council:
           description: Ids of the members that vote on changes of the cluster map.
           type: array
           items: {type: string}
         steward: {type: [string, 'null'], description: Id of the member that proposes changes.}
-        replication: {type: integer, description: How many copies each key should have; 0 while no map is known.}
+        replication: {type: integer, description: How many replicas each key should have; 0 while no map is known.}
         outage:
           description: The keys that wait for members that are away; null if none waits.
           type: [object, 'null']
@@ -1613,7 +1613,7 @@ components:
           format: int64
         damaged:
           description: |
-            Partitions of which the answering node's copy is damaged. It does not vote for them.
+            Partitions of which the answering node's replica is damaged. It does not vote for them.
           type: array
           items: {type: integer}
         outdated:
@@ -1634,11 +1634,11 @@ components:
           required: [total, fullyReplicated, unverified, moving, underReplicated, unavailable, forced]
           properties:
             total: {type: integer, description: All partitions.}
-            fullyReplicated: {type: integer, description: 'All copies are complete and equal.'}
+            fullyReplicated: {type: integer, description: 'All replicas are complete and equal.'}
             unverified: {type: integer, description: 'Nothing is missing, but not all is compared.'}
             moving: {type: integer, description: Their replicas are being replaced.}
-            underReplicated: {type: integer, description: 'A copy is missing or incomplete.'}
-            unavailable: {type: integer, description: A majority of the copies is missing.}
+            underReplicated: {type: integer, description: 'A replica is missing or incomplete.'}
+            unavailable: {type: integer, description: A majority of the replicas is missing.}
             forced: {type: integer, description: Rebuilt from a single survivor.}
         members:
           description: All known members, ordered by id.
@@ -1737,7 +1737,7 @@ components:
         zone: {type: string, description: Its failure domain; empty if none was named.}
         version: {type: integer, description: The highest protocol version it speaks.}
         primaries: {type: integer, description: Partitions that it is the first replica of.}
-        replicas: {type: integer, description: 'Partitions that need its copy, primaries included.'}
+        replicas: {type: integer, description: 'Partitions that need a replica on it, primaries included.'}
         keys:
           description: About how many keys with a value it stores; null if not known.
           type: [integer, 'null']
@@ -1789,7 +1789,7 @@ components:
           type: [string, 'null']
         complete:
           description: |
-            Whether its copy of the partition is complete, according to its last report to the council;
+            Whether its replica of the partition is complete, according to its last report to the council;
             null if not known.
           type: [boolean, 'null']
         deleted: {type: boolean, description: Whether it holds a tombstone.}
@@ -1817,7 +1817,7 @@ components:
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         partitions: {type: integer, description: How many there are.}
-        replication: {type: integer, description: How many copies each key should have.}
+        replication: {type: integer, description: How many replicas each key should have.}
         members:
           description: In order of id.
           type: array
@@ -1862,13 +1862,13 @@ components:
         standing: {type: string, enum: [active, draining, gone], description: Its status in the cluster map.}
         primaries: {type: integer, description: 'Partitions it is, or will be, the first replica of.'}
         replicas: {type: integer, description: 'Partitions that it keeps, or will keep.'}
-        share: {type: number, description: 'Its part of all copies, 0 to 1.'}
+        share: {type: number, description: 'Its part of all replicas, 0 to 1.'}
     Replication:
-      description: The number of copies.
+      description: The number of replicas.
       type: object
-      required: [copies]
+      required: [replicas]
       properties:
-        copies: {type: integer, enum: [3, 5], description: How many copies each key should have.}
+        replicas: {type: integer, enum: [3, 5], description: How many replicas each key should have.}
     GiveUp:
       description: The members to give up.
       type: object
@@ -1891,12 +1891,12 @@ components:
     Preview:
       description: What a change would move.
       type: object
-      required: [epoch, partitions, copies, total, bytes, keys, moves, peakToMean, members]
+      required: [epoch, partitions, newReplicas, total, bytes, keys, moves, peakToMean, members]
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map that this is computed from.}
         partitions: {type: integer, description: How many partitions would get a new voter.}
-        copies: {type: integer, description: How many copies would be made.}
-        total: {type: integer, description: How many copies there would be in all.}
+        newReplicas: {type: integer, description: How many replicas would be made.}
+        total: {type: integer, description: How many replicas there would be in all.}
         bytes:
           description: About how many bytes would be copied; null if not known.
           type: [integer, 'null']
@@ -1913,7 +1913,7 @@ components:
             required: [partition, from, to]
             properties:
               partition: {type: integer, description: Its number.}
-              from: {type: array, items: {type: string}, description: The members that would lose their copy.}
+              from: {type: array, items: {type: string}, description: The members that would lose their replica.}
               to: {type: array, items: {type: string}, description: The members that would get one.}
         peakToMean:
           description: The largest number of partitions on a member, divided by the mean.

@@ -33,7 +33,7 @@ export const DECOMMISSION = {
 
   async foresee({ name }) {
     return html`<p>
-        The other members take over all copies of ${name}, while keys are served as before. You can
+        The other members take over all replicas of ${name}, while keys are served as before. You can
         take the order back until the node has stopped.
       </p>
       ${effect(await loadPreview({ leave: name }))}`;
@@ -44,7 +44,7 @@ export const DECOMMISSION = {
     if (now.standing === "active")
       return notice("info", `The order was taken, but ${name} is listed as active.`);
     if (now.replicas === 0)
-      return notice("ok", `${name} holds no copies any more. Stop its process, and it leaves.`);
+      return notice("ok", `${name} holds no replicas any more. Stop its process, and it leaves.`);
     const total = Math.max(replicas, now.replicas);
     return html`${notice("info", `${name} is draining. This goes on if you close the window.`)}
       <label class="field"
@@ -64,12 +64,12 @@ export const RECOMMISSION = {
     const ring = await requestJson("v1/cluster/ring");
     const weight = ring.members.find((member) => member.id === id)?.weight;
     const preview = await loadPreview({ join: { name, zone, weight } });
-    const missing = Math.max(0, preview.copies - replicas);
+    const missing = Math.max(0, preview.newReplicas - replicas);
     return html`<p>${name} stays in the cluster, and gets back what it has handed over.</p>
       ${figures({
         "Partitions now": count(replicas),
         "To copy back, about": count(missing),
-        "Data, about": bytes(preview.bytes && (preview.bytes * missing) / preview.copies),
+        "Data, about": bytes(preview.bytes && (preview.bytes * missing) / preview.newReplicas),
       })}`;
   },
 
@@ -93,7 +93,7 @@ export const PREPARE_STOP = {
         stop the node.
       </p>
       ${figures({
-        "Partitions with a copy less": count(member.replicas),
+        "Partitions with one replica fewer": count(member.replicas),
         "Their keys, about": count(member.keys),
         "Members that go on": count(others.length),
       })}`;

@@ -39,11 +39,11 @@ function figures({ members, partitions }) {
     ${figure("Members alive", count(alive.length), members.length)}
     ${figure("Partitions fully replicated", count(partitions.fullyReplicated), partitions.total)}
     ${figure("Keys, about", compact(estimate("keys", alive, partitions.total)))}
-    ${figure("Data, one copy", bytes(estimate("bytes", alive, partitions.total)))}
+    ${figure("Data before replication", bytes(estimate("bytes", alive, partitions.total)))}
   </dl>`;
 }
 
-/** Scales what members report of their partitions to one copy of all; null without reports. */
+/** Scales what members report of their partitions to one replica of all; null without reports. */
 function estimate(field, members, partitions) {
   const reports = members.filter((member) => member[field] != null && member.replicas > 0);
   const sum = (name) => reports.reduce((total, member) => total + member[name], 0);

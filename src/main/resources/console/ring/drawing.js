@@ -1,4 +1,4 @@
-/** The picture of a layout. From the outside in: names, health, the copies, and new copies. */
+/** The picture of a layout. From the outside in: names, health, the replicas, and new replicas. */
 
 import { svg } from "lit";
 import { memberColour } from "../shared/theme.js";
@@ -9,8 +9,8 @@ import { CONDITIONS } from "./ring.js";
 const NAMES = 306;
 const HEALTH = 283;
 const PRIMARY = { inner: 222, outer: 270 };
-const OTHER_COPIES = { inner: 157, outer: 219 };
-const NEW_COPIES = { inner: 133, outer: 151 };
+const OTHER_REPLICAS = { inner: 157, outer: 219 };
+const NEW_REPLICAS = { inner: 133, outer: 151 };
 const LETTER_WIDTH = 11;
 const MAX_NAME_LENGTH = 18;
 
@@ -21,17 +21,17 @@ const MAX_NAME_LENGTH = 18;
  * @param {Map<string, string>} away the states of absent members, by id; their arcs are hatched
  * @param {string} [picked] the name of a member that stands out
  */
-export function drawRing({ members, health, copies, receivers }, away, picked) {
+export function drawRing({ members, health, replicas, receivers }, away, picked) {
   const only = (owners, test) => {
     const passes = members.map(test);
     return passes.includes(true) ? arcs(owners.map((one) => (passes[one] ? one : NOTHING))) : [];
   };
-  const drawCopy = (owners, copy) => {
-    const band = bandOf(copy, copies.length);
+  const drawReplica = (owners, replica) => {
+    const band = bandOf(replica, replicas.length);
     const all = arcs(owners);
     const absent = only(owners, ({ id }) => away.has(id));
     return svg`
-      <g class="ring-copy ${copy ? "further" : ""}">${fill(all, band, members)}</g>
+      <g class="ring-replica ${replica ? "further" : ""}">${fill(all, band, members)}</g>
       ${fill(
         only(owners, ({ name }) => name === picked),
         band,
@@ -45,16 +45,16 @@ export function drawRing({ members, health, copies, receivers }, away, picked) {
     <pattern id="ring-hatch" width="7" height="7" patternUnits="userSpaceOnUse"
       patternTransform="rotate(45)"><rect width="7" height="7" /><path d="M3 0v7" /></pattern>
     ${drawHealth(health)}
-    ${copies.map(drawCopy)}
+    ${replicas.map(drawReplica)}
     <g class="ring-moves">
-      ${fill(moves, NEW_COPIES, members)}${initials(moves, NEW_COPIES, members)}
+      ${fill(moves, NEW_REPLICAS, members)}${initials(moves, NEW_REPLICAS, members)}
     </g>`;
 }
 
-function bandOf(copy, copies) {
-  if (copy === 0) return PRIMARY;
-  const width = (OTHER_COPIES.outer - OTHER_COPIES.inner) / Math.max(2, copies - 1);
-  const outer = OTHER_COPIES.outer - (copy - 1) * width;
+function bandOf(replica, replicas) {
+  if (replica === 0) return PRIMARY;
+  const width = (OTHER_REPLICAS.outer - OTHER_REPLICAS.inner) / Math.max(2, replicas - 1);
+  const outer = OTHER_REPLICAS.outer - (replica - 1) * width;
   return { inner: outer - width + 3, outer };
 }
 
@@ -91,10 +91,10 @@ function drawHealth(health) {
 }
 
 /** Writes as many names around the ring as have room, those of picked and absent members first. */
-export function drawNames({ members, copies }, away, picked) {
+export function drawNames({ members, replicas }, away, picked) {
   const urgency = ({ value }) => 2 * (members[value].name === picked) + away.has(members[value].id);
   const written = [];
-  for (const arc of arcs(copies[0]).sort((a, b) => urgency(b) - urgency(a))) {
+  for (const arc of arcs(replicas[0]).sort((a, b) => urgency(b) - urgency(a))) {
     const { id, name } = members[arc.value];
     const short = name.length > MAX_NAME_LENGTH ? `…${name.slice(1 - MAX_NAME_LENGTH)}` : name;
     const text = away.has(id) ? `${short} · ${away.get(id)}` : short;
@@ -121,16 +121,16 @@ function label(turn, text) {
     </text>`;
 }
 
-/** A needle through a partition, with a bead on each of its copies. */
-export function drawNeedle({ members, order, copies }, partition) {
+/** A needle through a partition, with a bead on each of its replicas. */
+export function drawNeedle({ members, order, replicas }, partition) {
   const place = order.indexOf(partition);
-  const beads = copies.map((owners, copy) => {
-    const { inner, outer } = bandOf(copy, copies.length);
+  const beads = replicas.map((owners, replica) => {
+    const { inner, outer } = bandOf(replica, replicas.length);
     const colour = members[owners[place]] && memberColour(members[owners[place]].name);
     return colour && svg`<circle class=${colour} cy=${-(inner + outer) / 2} r="7" />`;
   });
   return svg`
     <g class="ring-needle" transform="rotate(${((place + 0.5) / order.length) * 360})">
-      <path d="M0 ${-NEW_COPIES.inner}V${-HEALTH}l-6 -11h12l-6 11" />${beads}
+      <path d="M0 ${-NEW_REPLICAS.inner}V${-HEALTH}l-6 -11h12l-6 11" />${beads}
     </g>`;
 }

@@ -23,7 +23,7 @@ export function effect(preview) {
   const shown = changed.slice(0, MAX_ROWS).sort((a, b) => byName(a.name, b.name));
   const others = changed.length - shown.length;
   return html`${figures({
-      "Copies to make": count(preview.copies),
+      "Replicas to make": count(preview.newReplicas),
       "Keys, about": count(preview.keys),
       "Data, about": bytes(preview.bytes),
     })}

@@ -3,7 +3,7 @@
  *
  * Neighbours on the ring have different owners, so in the order of tokens every member is spread
  * like dust. Sorted by their voters, the same partitions form a few wide arcs: one for each
- * primary, divided by the owner of the second copy, and so on. Places are in turns, from 0 to 1.
+ * primary, divided by the owner of the second replica, and so on. Places are in turns, from 0 to 1.
  */
 
 import { byName } from "../shared/format.js";
@@ -21,8 +21,8 @@ const SPOKES = 256;
  * @param preview its moves are shown instead of the real ones; may be null
  * @param {boolean} byToken whether to keep the order of tokens
  * @returns `members`, with the one that would join; and for each place its partition (`order`),
- *   its `health`, and indexes into `members`: the `receivers` of new copies, and the owners in
- *   `copies[0]` for the primary, `copies[1]` for the second copy, and so on
+ *   its `health`, and indexes into `members`: the `receivers` of new replicas, and the owners in
+ *   `replicas[0]` for the primary, `replicas[1]` for the second replica, and so on
  */
 export function arrange(ring, preview, byToken) {
   const { members, receivers } = preview ? plannedMoves(ring, preview) : realMoves(ring);
@@ -40,8 +40,8 @@ export function arrange(ring, preview, byToken) {
     order,
     health: order.map((partition) => ring.health[partition]),
     receivers: order.map((partition) => receivers[partition]),
-    copies: Array.from({ length: depth }, (_, copy) =>
-      order.map((partition) => ring.voters[partition][copy] ?? NOTHING),
+    replicas: Array.from({ length: depth }, (_, replica) =>
+      order.map((partition) => ring.voters[partition][replica] ?? NOTHING),
     ),
   };
 }
@@ -73,8 +73,8 @@ function groupNumbers({ members, voters }, depth) {
   return voters.map((set) => {
     const primary = ranks[set[0]];
     let number = primary;
-    for (let copy = 1; copy < depth; copy++) {
-      number = number * base + (((ranks[set[copy]] ?? primary) - primary + base) % base);
+    for (let replica = 1; replica < depth; replica++) {
+      number = number * base + (((ranks[set[replica]] ?? primary) - primary + base) % base);
     }
     return number;
   });

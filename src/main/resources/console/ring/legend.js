@@ -13,8 +13,8 @@ export function legend(ring, preview, byToken) {
     </ul>
     <p class="ring-caption muted">
       The rim shows health, the wide band each partition's primary, and the bands within its other
-      copies. Copies that are away lose their colour.
-      ${moving ? "The innermost arcs show who gets a new copy." : null}
+      replicas. Replicas that are away lose their colour.
+      ${moving ? "The innermost arcs show who gets a new replica." : null}
       ${
         byToken
           ? "A spoke of several partitions shows the first, and any trouble or move."

@@ -82,8 +82,8 @@ class RingChart extends View {
 
   #centre(ring) {
     if (this.preview) {
-      const { copies, total } = this.preview;
-      return html`Preview <strong>${percent(copies / total)}</strong> of copies would move`;
+      const { newReplicas, total } = this.preview;
+      return html`Preview <strong>${percent(newReplicas / total)}</strong> of replicas would move`;
     }
     if (this.partition != null) {
       const { level, words } = CONDITIONS[ring.health[this.partition]];

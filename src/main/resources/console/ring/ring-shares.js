@@ -44,7 +44,7 @@ class RingShares extends View {
           <tr>
             <th>Member</th>
             <th class="number">Primary</th>
-            <th class="number">Copies</th>
+            <th class="number">Replicas</th>
             <th class="number">Share</th>
           </tr>
         </thead>

@@ -59,7 +59,7 @@ public final class CommandTracker implements NodeListener {
 
   /// Asks how much every node stores.
   ///
-  /// @param partition also asks which nodes have a complete copy of this partition; below 0 for
+  /// @param partition also asks which nodes have a complete replica of this partition; below 0 for
   ///   none
   /// @param withConditions also asks for the condition of each partition
   /// @param millis how long to wait for an answer

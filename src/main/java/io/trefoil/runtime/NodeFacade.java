@@ -278,11 +278,11 @@ public class NodeFacade {
     return command(number -> new Command.GiveUp(number, name), millis);
   }
 
-  /// Changes the number of copies of each key. They are made or erased after the answer.
+  /// Changes the number of replicas of each key. They are made or erased after the answer.
   ///
   /// @param millis how long to wait for the map to change; 25,000 at most
-  public Uni<CommandResult> setReplication(int copies, long millis) {
-    return command(number -> new Command.SetReplication(number, copies), millis);
+  public Uni<CommandResult> setReplication(int replicas, long millis) {
+    return command(number -> new Command.SetReplication(number, replicas), millis);
   }
 
   /// Asks once whether the cluster could do without a member now. Nothing is reserved.

@@ -20,7 +20,7 @@ record ClusterShape(int founders, int partitions, MapPolicy policy) {
   private static final Duration SEAT_DELAY = Duration.ofSeconds(1);
   private static final Duration SURVIVOR_AFTER = Duration.ofSeconds(15);
   private static final Duration LEASE = Duration.ofSeconds(2);
-  private static final CopyPolicy COPIES =
+  private static final CopyPolicy REPLICA_POLICY =
       new CopyPolicy(
           CopyPolicy.DEFAULT.bytesPerSecond(),
           CopyPolicy.DEFAULT.percent(),
@@ -64,6 +64,10 @@ record ClusterShape(int founders, int partitions, MapPolicy policy) {
 
   /// The settings of a world with this shape.
   WorldSettings applied(WorldSettings settings) {
-    return settings.withSeeds(founders).with(new Partitions(partitions)).with(policy).with(COPIES);
+    return settings
+        .withSeeds(founders)
+        .with(new Partitions(partitions))
+        .with(policy)
+        .with(REPLICA_POLICY);
   }
 }

@@ -54,11 +54,11 @@ public final class DataLossGuard {
     if (!canLoseDisk || decayed) {
       return 0;
     }
-    int copies = newest(world.running().stream()).orElseThrow().replication();
-    return (Math.min(copies, world.hosts().size()) - 1) / 2;
+    int replicas = newest(world.running().stream()).orElseThrow().replication();
+    return (Math.min(replicas, world.hosts().size()) - 1) / 2;
   }
 
-  /// Whether the nodes that run can keep all copies of each key by themselves.
+  /// Whether the nodes that run can keep all replicas of each key by themselves.
   boolean areEnough() {
     return newest(world.running().stream())
         .filter(

@@ -85,7 +85,7 @@ public enum Scenario {
   SPLIT_LOCKS(FaultMix.LONG_SPLITS, _ -> new Locks(5, 8)),
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
   /// disks lose parts of their content, strangers send false messages, and some nodes are of the
-  /// next release: every fault there is. Keys have three or five copies, and the operator changes
+  /// next release: every fault there is. Keys have three or five replicas, and the operator changes
   /// that.
   MAYHEM(FaultMix.MAYHEM, Scenario::allKinds),
   /// Many keys are created, read, updated and deleted, without faults.

@@ -211,8 +211,8 @@ public final class Simulation {
     return haveEnded;
   }
 
-  /// Kills as many nodes as the cluster can do without: one, or two with five copies. As soon as
-  /// the others notice that, they must serve every key, and make new copies if they are enough.
+  /// Kills as many nodes as the cluster can do without: one, or two with five replicas. As soon as
+  /// the others notice that, they must serve every key, and make new replicas if they are enough.
   /// False if they do not notice it.
   private boolean killSome() {
     dataLossGuard.update();

@@ -3,7 +3,7 @@ package io.trefoil.storage;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 
-/// A stored register has a wrong checksum or cannot be decoded. Only this node's copy of its
+/// A stored register has a wrong checksum or cannot be decoded. Only this node's replica of its
 /// partition is damaged, not the whole store: everything else is checked when it is read.
 public final class DamagedRegisterException extends IOException {
 
@@ -30,7 +30,7 @@ public final class DamagedRegisterException extends IOException {
     this.partition = partition;
   }
 
-  /// The partition whose copy is damaged.
+  /// The partition whose replica is damaged.
   public int partition() {
     return partition;
   }

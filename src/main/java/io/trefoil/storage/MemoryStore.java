@@ -51,9 +51,10 @@ public final class MemoryStore implements Store {
     switch (write) {
       case RegisterWrite.Changed(int partition, Key key, _, Register register) ->
           registers.put(partition, key, register);
-      case RegisterWrite.Collected(var copy, Key key, _) -> registers.remove(copy.partition(), key);
+      case RegisterWrite.Collected(var replica, Key key, _) ->
+          registers.remove(replica.partition(), key);
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
-      case RegisterWrite.Copied(_, var erased) -> erased.forEach(registers::erase);
+      case RegisterWrite.ReplicasChanged(_, var erased) -> erased.forEach(registers::erase);
     }
   }
 

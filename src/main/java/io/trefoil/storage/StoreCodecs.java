@@ -5,8 +5,8 @@ import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Register;
-import io.trefoil.core.register.protocol.PartitionCopy;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.register.protocol.PartitionReplica;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.function.Function;
 
 /// Converts a node's state to bytes and back. The store gets these codecs from outside and knows no
@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// @param votes a seed's vote on the first map
 /// @param councilVotes a council member's vote on the next map
 /// @param maps the cluster map
-/// @param copies a replica's state of a partition as a whole
+/// @param replicas the state of a replica as a whole
 /// @param stores how far another node's store had come
 /// @param saved what a clean stop saves
 public record StoreCodecs(
@@ -24,9 +24,9 @@ public record StoreCodecs(
     Codec<GenesisVote> votes,
     Codec<CouncilVote> councilVotes,
     Codec<ClusterMap> maps,
-    Codec<PartitionCopy> copies,
+    Codec<PartitionReplica> replicas,
     Codec<Remembered> stores,
-    Codec<SavedCopies> saved) {
+    Codec<SavedReplicas> saved) {
 
   /// The codec of one type.
   ///

@@ -13,8 +13,8 @@ import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Register;
-import io.trefoil.core.register.protocol.PartitionCopy;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.register.protocol.PartitionReplica;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.RecordCodec;
 import io.trefoil.wire.codec.StabilizationCodec;
@@ -79,11 +79,13 @@ public final class StorageCodec {
   }
 
   /// Encodes the state of a partition as a whole.
-  public static byte[] encode(PartitionCopy copy) {
+  public static byte[] encode(PartitionReplica replica) {
     var wire =
-        StorageProto.StoredCopy.newBuilder().setPartition(copy.partition()).setEpoch(copy.epoch());
-    if (!copy.floor().equals(Ballot.ZERO)) {
-      wire.setFloor(ModelCodec.encode(copy.floor()));
+        StorageProto.StoredReplica.newBuilder()
+            .setPartition(replica.partition())
+            .setEpoch(replica.epoch());
+    if (!replica.floor().equals(Ballot.ZERO)) {
+      wire.setFloor(ModelCodec.encode(replica.floor()));
     }
     return write(wire.build());
   }
@@ -99,7 +101,7 @@ public final class StorageCodec {
   }
 
   /// Encodes what a clean stop saves.
-  public static byte[] encode(SavedCopies saved) {
+  public static byte[] encode(SavedReplicas saved) {
     return write(StabilizationCodec.encode(saved));
   }
 
@@ -181,14 +183,14 @@ public final class StorageCodec {
   /// Decodes the state of a partition as a whole.
   ///
   /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
-  public static PartitionCopy decodeCopy(byte[] bytes) throws UnreadableStateException {
+  public static PartitionReplica decodeReplica(byte[] bytes) throws UnreadableStateException {
     return read(
         "the state of a partition",
         bytes,
         in -> {
-          var wire = StorageProto.StoredCopy.parseFrom(in);
+          var wire = StorageProto.StoredReplica.parseFrom(in);
           unless(wire.getPartition() >= 0 && wire.getEpoch() > 0, "no partition or epoch");
-          return new PartitionCopy(
+          return new PartitionReplica(
               wire.getPartition(), wire.getEpoch(), ModelCodec.decode(wire.getFloor()));
         });
   }
@@ -212,11 +214,11 @@ public final class StorageCodec {
   /// Decodes what a clean stop has saved.
   ///
   /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
-  public static SavedCopies decodeSaved(byte[] bytes) throws UnreadableStateException {
+  public static SavedReplicas decodeSaved(byte[] bytes) throws UnreadableStateException {
     return read(
-        "the summary of the copies",
+        "the summary of the replicas",
         bytes,
-        in -> StabilizationCodec.decode(StorageProto.SavedCopies.parseFrom(in)));
+        in -> StabilizationCodec.decode(StorageProto.SavedReplicas.parseFrom(in)));
   }
 
   private interface Reader<T> {

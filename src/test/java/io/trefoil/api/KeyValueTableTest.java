@@ -105,7 +105,7 @@ class KeyValueTableTest extends ApiTest {
   }
 
   @Test
-  void anAbsentKeyReadFromTheNearestCopyIsMarkedToo() {
+  void anAbsentKeyReadFromTheNearestReplicaIsMarkedToo() {
     request()
         .get("/v1/kv/k?consistency=one")
         .then()

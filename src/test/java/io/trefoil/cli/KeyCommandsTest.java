@@ -148,7 +148,7 @@ class KeyCommandsTest {
   }
 
   @Test
-  void getAsksForTheNearestCopyWhenTold() {
+  void getAsksForTheNearestReplicaWhenTold() {
     store.values().put("/v1/kv/a?consistency=one", NO_TEXT);
     store.values().put("/v1/kv?key=..&consistency=one", NO_TEXT);
     assertEquals(0, run("get", "a", "--consistency", "one"));

@@ -28,7 +28,7 @@ class OperatorCommandsTest {
 
   private static final String PREVIEW =
       """
-      {"epoch":3,"partitions":9,"copies":10,"total":48,"bytes":4096,
+      {"epoch":3,"partitions":9,"newReplicas":10,"total":48,"bytes":4096,
        "peakToMean":{"before":1.0,"after":1.25},
        "members":[{"name":"node-1","before":16,"after":11},
                   {"name":"node-4","before":0,"after":5}]}
@@ -73,7 +73,7 @@ class OperatorCommandsTest {
         """
         epoch       3
         partitions  9
-        copies      10
+        replicas      10
         total       48
         bytes       4096
         peakToMean  before 1.0, after 1.25
@@ -140,13 +140,13 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void anImpossibleNumberOfCopiesIsRefused() {
+  void anImpossibleNumberOfReplicasIsRefused() {
     assertEquals(2, captured.run("replication", "4", "-e", store.endpoint()));
-    assertTrue(captured.err().contains("is 4; a key has 3 copies"), captured.err());
+    assertTrue(captured.err().contains("is 4; a key has 3 replicas"), captured.err());
     assertEquals(2, captured.run("local", "--replication", "2"));
     assertTrue(captured.err().contains("--replication is 2; a key has"), captured.err());
     assertEquals(2, captured.run("local", "--replication", "5", "--nodes", "4"));
-    assertTrue(captured.err().contains("5 copies need as many nodes"), captured.err());
+    assertTrue(captured.err().contains("5 replicas need as many nodes"), captured.err());
   }
 
   @Test

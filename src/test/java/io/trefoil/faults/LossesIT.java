@@ -187,7 +187,7 @@ class LossesIT {
 
   @Test
   @Order(8)
-  void aNodeThatJoinsUnderLoadTakesItsShareAndTheSurplusCopiesGo() throws IOException {
+  void aNodeThatJoinsUnderLoadTakesItsShareAndTheSurplusReplicasGo() throws IOException {
     clients.start();
     left.add(cluster.join());
     observer.awaitStable(left);
@@ -195,12 +195,12 @@ class LossesIT {
     assertEquals(List.of(), clients.stop());
     assertEquals(List.of(), clients.readAllThrough(cluster.endpoints(6)));
 
-    int copies = observer.member(1, "node-6").orElseThrow().path("replicas").asInt();
+    int replicas = observer.member(1, "node-6").orElseThrow().path("replicas").asInt();
     int ideal = 3 * PARTITIONS / 6;
-    assertTrue(Math.abs(copies - ideal) <= ideal / 4, copies + " of an ideal " + ideal);
+    assertTrue(Math.abs(replicas - ideal) <= ideal / 4, replicas + " of an ideal " + ideal);
     long expected = 3 * clients.values();
     Awaitility.await()
-        .alias("the keys that the members report are three copies of each")
+        .alias("the keys that the members report are three replicas of each")
         .atMost(SOON)
         .untilAsserted(() -> assertEquals(expected, reportedKeys()));
     awaitEqualCopy();
@@ -240,7 +240,7 @@ class LossesIT {
     }
   }
 
-  /// Kills a node for good, and waits until the others have all copies without it.
+  /// Kills a node for good, and waits until the others have all replicas without it.
   private static void loseForGood(int node) {
     clients.awaitProgress();
     cluster.kill(node);

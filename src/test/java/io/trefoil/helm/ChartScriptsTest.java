@@ -80,7 +80,7 @@ class ChartScriptsTest {
   }
 
   @Test
-  void aClusterWithThreeCopiesDoesNotGetTheBudgetForFive() throws Exception {
+  void aClusterWithThreeReplicasDoesNotGetTheBudgetForFive() throws Exception {
     Files.writeString(folder.resolve("members"), printed(CLUSTER));
     standIn("trefoil", "cat '" + folder.resolve("members") + "'");
     assertExit(1, script("hand-over", "oak", "5", "90", "5"));

@@ -57,7 +57,7 @@ class ChartValuesTest {
         "replicas: -3                                   | replicas",
         "replicas: many                                 | got string, want integer",
         "replicas: 2.5                                  | replicas",
-        "replicas: 2                                    | each key has three copies: use 3 or more",
+        "replicas: 2                                    | the replication factor is 3: use 3 or more",
         "replicas: 1                                    | or set allowFewerThanThree=true",
         "cluster: {seeds: 5}                            | there must be at least as many pods",
         "cluster: {seeds: 0}                            | /cluster/seeds",
@@ -77,8 +77,8 @@ class ChartValuesTest {
         "extraArgs: [--seeds, 'a:1']                    | extraArgs has --seeds",
         "podLabels: {app.kubernetes.io/name: a}         | invalid propertyName",
         "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: a}] | use javaOptions",
-        "cluster: {replication: 4}                      | a key has 3 copies",
-        "cluster: {replication: 5}                      | five copies need five pods",
+        "cluster: {replication: 4}                      | a key has 3 replicas",
+        "cluster: {replication: 5}                      | five replicas need five pods",
         "cluster: {seeds: three}                        | /cluster/seeds",
         "cluster: {name: 'two words'}                   | /cluster/name",
         "cluster: {externalSeeds: [alder]}              | /cluster/externalSeeds/0",
@@ -177,7 +177,7 @@ class ChartValuesTest {
   void theSentenceAboutTooFewPodsIsWhole() {
     String said = assertThrows(RuntimeException.class, () -> Chart.of("replicas: 2")).getMessage();
     String sentence =
-        "replicas is 2, but each key has three copies: use 3 or more, or set"
+        "replicas is 2, but the replication factor is 3: use 3 or more, or set"
             + " allowFewerThanThree=true and cluster.seeds=2 for a cluster that may fail.";
     assertEquals(sentence, said.substring(said.indexOf("replicas is"), said.lastIndexOf('.') + 1));
   }

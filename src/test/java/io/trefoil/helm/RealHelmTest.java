@@ -57,7 +57,7 @@ class RealHelmTest {
   void theProgramRefusesWithTheSameSentence() throws Exception {
     Said refused = helm.template("replicas: 2");
     assertEquals(1, refused.exit());
-    assertTrue(refused.text().contains("each key has three copies"), refused.text());
+    assertTrue(refused.text().contains("the replication factor is 3"), refused.text());
   }
 
   @Test

@@ -96,7 +96,7 @@ class LocalClusterIT {
     assertEquals(3, json().path("replicas").size());
   }
 
-  /// Long, because all copies are compared after a start.
+  /// Long, because all replicas are compared after a start.
   private JsonNode awaitStable(String endpoint) {
     return Awaitility.await()
         .atMost(AGAIN)

@@ -275,8 +275,8 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
-  public Uni<CommandResult> setReplication(int copies, long millis) {
-    return command("replication " + copies + " " + millis);
+  public Uni<CommandResult> setReplication(int replicas, long millis) {
+    return command("replication " + replicas + " " + millis);
   }
 
   @Override

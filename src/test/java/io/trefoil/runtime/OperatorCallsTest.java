@@ -98,7 +98,7 @@ class OperatorCallsTest {
   }
 
   @Test
-  void everyNodeTellsWhatEachStoresAndWhichCopiesAreComplete() throws Exception {
+  void everyNodeTellsWhatEachStoresAndWhichReplicasAreComplete() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
       cluster.startAll();
       Key key = new Key("apple");
@@ -132,7 +132,7 @@ class OperatorCallsTest {
                   () -> cluster.get(cluster.facade("b").preview(joining)).orElseThrow(),
                   preview -> preview.bytes().isPresent());
       assertEquals(192, join.total());
-      assertTrue(join.copies() > 24 && join.copies() < 72, join.toString());
+      assertTrue(join.newReplicas() > 24 && join.newReplicas() < 72, join.toString());
       assertTrue(join.bytes().orElseThrow() > 0, join.toString());
       assertEquals(
           Optional.empty(), cluster.get(cluster.facade("b").preview(new Change.Leave("x"))));

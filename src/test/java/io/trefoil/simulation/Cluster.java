@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/// Ten of the product's nodes in a world, with three copies of each key, and everything that they
+/// Ten of the product's nodes in a world, with three replicas of each key, and everything that they
 /// announce.
 public final class Cluster {
 

@@ -20,7 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A run checks the copies only when the cluster is at rest. Three nodes say that they are stable.
+/// A run checks the replicas only when the cluster is at rest. Three nodes say that they are
+/// stable.
 class EndOfRunTest {
 
   private static final Key KEY = new Key("k");

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Client operations between a node's death and the completion of the third copy, and their results
-/// when the node returns. `-Dtrefoil.seeds=200` runs more seeds than the build does.
+/// Client operations between a node's death and the completion of the third replica, and their
+/// results when the node returns. `-Dtrefoil.seeds=200` runs more seeds than the build does.
 @Tag("simulation")
 class RepairWindowTest {
 
@@ -33,7 +33,7 @@ class RepairWindowTest {
   private static final int ATTEMPTS = 5;
   private static final Duration SOON = Duration.ofSeconds(90);
 
-  /// The window opens with a crash and lasts for detection, these seconds, and the copies.
+  /// The window opens with a crash and lasts for detection, these seconds, and the replicas.
   private static final MapPolicy HASTY =
       new MapPolicy(
           Duration.ofSeconds(8),

@@ -41,7 +41,7 @@ class StableTest {
     assertEquals(0, cluster.world.violations().size());
   }
 
-  /// Some of its copies are not deleted yet, and its last report comes after the map without it.
+  /// Some of its replicas are not deleted yet, and its last report comes after the map without it.
   @ParameterizedTest
   @ValueSource(longs = {750, 1_000})
   void theLastReportOfAMemberThatLeftSaysNothing(long stopMillis) {
@@ -56,7 +56,7 @@ class StableTest {
     assertTrue(DataLossGuard.isStable(cluster.world), () -> "" + cluster.node(0).maps().summary());
   }
 
-  /// Every key, there is none, has its three copies.
+  /// Every key, there is none, has its three replicas.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void nothingIsMissingInAClusterThatWasJustFounded(long seed) {
@@ -100,7 +100,7 @@ class StableTest {
     assertFalse(maps.summary().isStableIn(maps.epoch()), () -> "" + maps.summary());
   }
 
-  /// The voter compares its copies, but the keys are still pending at the two others.
+  /// The voter compares its replicas, but the keys are still pending at the two others.
   @Test
   void aClusterIsStableSoonAfterAVoterThatCrashedIsBack() {
     missManyWrites(new Fault.Crash(2), new Fault.Restart(2));

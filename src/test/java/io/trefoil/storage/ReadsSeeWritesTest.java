@@ -8,7 +8,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.commit.CommitLoop;
 import io.trefoil.storage.commit.StoreListener;
@@ -91,15 +91,15 @@ class ReadsSeeWritesTest {
 
   private void collect(int partition, String key) {
     note(key, Register.EMPTY);
-    var copy = new PartitionCopy(partition, 1, Ballot.ZERO);
-    persist(new RegisterWrite.Collected(copy, new Key(key), Indexed.NOT));
+    var replica = new PartitionReplica(partition, 1, Ballot.ZERO);
+    persist(new RegisterWrite.Collected(replica, new Key(key), Indexed.NOT));
   }
 
   private void erase(int partition) {
     for (int number = 0; number < KEYS_OF_EACH; number++) {
       note(partition + "/" + number, Register.EMPTY);
     }
-    persist(new RegisterWrite.Copied(List.of(), List.of(partition)));
+    persist(new RegisterWrite.ReplicasChanged(List.of(), List.of(partition)));
   }
 
   private void persist(RegisterWrite write) {

@@ -21,7 +21,7 @@ import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import java.io.IOException;
 import java.util.List;
@@ -225,18 +225,18 @@ public abstract class StoreContract {
     store.commit(
         List.of(Samples.write(1, "a", 1), Samples.write(1, "b", 2), Samples.write(2, "c", 3)),
         true);
-    PartitionCopy copy = PartitionCopy.entering(1, 1);
+    PartitionReplica replica = PartitionReplica.entering(1, 1);
     Indexed before = Indexed.of(Samples.register(1));
     store.commit(
         List.of(
-            new Write.OfRegister(new RegisterWrite.Collected(copy, new Key("a"), before)),
+            new Write.OfRegister(new RegisterWrite.Collected(replica, new Key("a"), before)),
             Samples.write(1, "d", 4)),
         true);
     assertEquals(List.of("b", "c", "d"), names(keys("", Optional.empty(), 10)));
     store.commit(
         List.of(
             Samples.write(1, "e", 5),
-            new Write.OfRegister(new RegisterWrite.Copied(List.of(copy), List.of(1))),
+            new Write.OfRegister(new RegisterWrite.ReplicasChanged(List.of(replica), List.of(1))),
             Samples.write(1, "f", 6)),
         true);
     assertEquals(List.of("c", "f"), names(keys("", Optional.empty(), 10)));
@@ -293,7 +293,8 @@ public abstract class StoreContract {
     assertEquals(
         List.of(new StoredRegister(key, row).withoutContent()),
         expired(200, Optional.empty()).registers());
-    var removal = new RegisterWrite.Collected(PartitionCopy.entering(1, 1), key, Indexed.of(row));
+    var removal =
+        new RegisterWrite.Collected(PartitionReplica.entering(1, 1), key, Indexed.of(row));
     store.commit(List.of(new Write.OfRegister(removal)), true);
     assertEquals(List.of(), names(expired(200, Optional.empty())));
   }

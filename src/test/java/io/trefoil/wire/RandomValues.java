@@ -1,11 +1,11 @@
 package io.trefoil.wire;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapDelta;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
@@ -215,8 +215,8 @@ public final class RandomValues {
     return oneOf(MapBallot.ZERO, new MapBallot(count(1), node()));
   }
 
-  CopyReport progress() {
-    return new CopyReport(
+  ReplicaReport progress() {
+    return new ReplicaReport(
         count(0), partitions(), partitions(), partitions(), partitions(), count(0), count(0));
   }
 

@@ -15,7 +15,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.WireLimits;
@@ -63,8 +63,9 @@ class StorageCodecTest {
     var values = new RandomValues(3);
     long[] sums = new long[BucketSums.BUCKETS];
     Arrays.setAll(sums, _ -> values.bits());
-    var copy = new SavedCopies.Copy(2, 3, BucketSums.of(sums), 6, 4, 5, List.of(values.key()));
-    var saved = new SavedCopies(6, -1, List.of(copy));
+    var replica =
+        new SavedReplicas.Entry(2, 3, BucketSums.of(sums), 6, 4, 5, List.of(values.key()));
+    var saved = new SavedReplicas(6, -1, List.of(replica));
 
     assertEquals(saved, StorageCodec.decodeSaved(StorageCodec.encode(saved)));
   }

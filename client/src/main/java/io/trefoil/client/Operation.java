@@ -81,7 +81,7 @@ public final class Operation<T> {
     return of("GET", key, Optional.empty(), Reply::entry);
   }
 
-  /** Reads the nearest copy, which may be old. In a batch it is the same as {@link #get}. */
+  /** Reads the nearest replica, which may be old. In a batch it is the same as {@link #get}. */
   public static Operation<Entry> getNearest(String key) {
     return of("GET", key, parameter("consistency", "one"), Reply::entry);
   }

@@ -14,8 +14,8 @@ import java.util.List;
 /// @param name the cluster's name
 /// @param id the cluster's id, 16 hexadecimal digits; null while no map is known
 /// @param epoch the cluster map's version; 0 while none is known
-/// @param stable whether every partition is fully replicated, and no node has a surplus copy
-/// @param replication how many copies each key should have; 0 while no map is known
+/// @param stable whether every partition is fully replicated, and no node has a surplus replica
+/// @param replication how many replicas each key should have; 0 while no map is known
 /// @param council ids of the members that decide the next map
 /// @param steward id of the council member that proposes changes; null while there is none
 /// @param partitions how many partitions are in each condition
@@ -23,7 +23,8 @@ import java.util.List;
 /// @param outage the keys that wait, and what ends the wait; null if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 if this never
 ///   happened
-/// @param damaged partitions whose copy on the answering node is damaged; it does not vote for them
+/// @param damaged partitions whose replica on the answering node is damaged; it does not vote for
+///   them
 /// @param outdated names of the members whose disk is an earlier copy; they do not vote
 /// @param awaited names of the members that forced partitions went on without; what only they hold
 ///   is brought in when they return
@@ -92,8 +93,8 @@ public record ClusterAnswer(
   /// @param zone its failure domain; empty if none was named
   /// @param version the highest protocol version it speaks; 0 if not known
   /// @param primaries how many partitions it is the first voter of
-  /// @param replicas how many partitions need its copy, including its primaries: it votes for them,
-  ///   or they wait for it
+  /// @param replicas how many partitions need a replica on it, including its primaries: it votes
+  ///   for them, or they wait for it
   /// @param keys about how many keys with a value it stores, without tombstones; null if unknown
   /// @param bytes about how many bytes they take; null if unknown
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new

@@ -37,7 +37,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
             () ->
                 new ClusterSummary(
                     "ok",
-                    "All %d members are alive; all keys are available, with %d copies each."
+                    "All %d members are alive; all keys are available, with %d replicas each."
                         .formatted(members.size(), view.replication()),
                     null,
                     null));
@@ -68,7 +68,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
             + (view.waitingFor().isEmpty() ? "." : "; " + are(view.waitingFor()) + " away."),
         view.outage()
             .map(Outage::sentence)
-            .orElse("By the council's last report, their partitions have no majority of copies."),
+            .orElse("By the council's last report, their partitions have no majority of replicas."),
         "Start the members that are away, or mend the network between the members.");
   }
 
@@ -101,7 +101,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
             .orElse("away");
     return warning(
         are(away.stream().map(ClusterAnswer.Member::name).toList()) + " " + state,
-        "Each key still has a majority of its copies, but fewer failures are survived now.",
+        "Each key still has a majority of its replicas, but fewer failures are survived now.",
         state.equals("restarting")
             ? WAIT
             : "Start what has stopped, or mend the network. Until then, stop no other node.");
@@ -123,7 +123,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
     return view.damaged().isEmpty()
         ? Optional.empty()
         : warning(
-            "This node has damaged copies",
+            "This node has damaged replicas",
             "It does not vote for these partitions until it has copied them anew.",
             "Check its disk.");
   }
@@ -134,8 +134,8 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
     return count >= view.replication()
         ? Optional.empty()
         : warning(
-            "Each key has at most %d of %d copies".formatted(count, view.replication()),
-            "There are too few members. Fully replicated means only that each has a copy.",
+            "Each key has at most %d of %d replicas".formatted(count, view.replication()),
+            "There are too few members. 'Fully replicated' only means that each member has a replica.",
             "Start more nodes, until there are %d.".formatted(view.replication()));
   }
 
@@ -144,13 +144,13 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
       return Optional.empty();
     }
     if (view.partitions().moving() > 0) {
-      return warning("Data is moving", "The members or the number of copies have changed.", WAIT);
+      return warning("Data is moving", "The members or the replication factor have changed.", WAIT);
     }
     return view.partitions().underReplicated() > 0
-        ? warning("Some keys lack a copy", "A member does not have all its data yet.", WAIT)
+        ? warning("Some keys lack a replica", "A member does not have all its data yet.", WAIT)
         : warning(
-            "Copies are being checked",
-            "Not all copies are known to be equal and in their places yet.",
+            "Replicas are being checked",
+            "Not all replicas are known to be equal and in their places yet.",
             WAIT);
   }
 

@@ -28,7 +28,7 @@ public record KeyAnswer(
   /// @param accepted the ballot that it last accepted; null if there is none or it did not answer
   /// @param version the version that it stores, as in an ETag; null if there is none or it did not
   ///   answer
-  /// @param complete whether its copy of the partition is complete, by its last report to the
+  /// @param complete whether its replica of the partition is complete, by its last report to the
   ///   council; null if unknown
   /// @param deleted whether it stores a tombstone
   public record Replica(

@@ -28,7 +28,7 @@ record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun)
 
   /// The possible orders.
   enum Verb {
-    /// Move its copies to other members, then remove it.
+    /// Move its replicas to other members, then remove it.
     DECOMMISSION,
     /// Cancel a decommission.
     RECOMMISSION,

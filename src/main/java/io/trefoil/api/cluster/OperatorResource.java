@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Operators' orders about members, copies and the council. Every node takes them.
+/// Operators' orders about members, replicas and the council. Every node takes them.
 @Singleton
 @Path(ClusterResource.ROOT)
 public class OperatorResource {
@@ -37,7 +37,7 @@ public class OperatorResource {
   public static final String MEMBERS = ClusterResource.ROOT + "/members";
 
   private static final String GIVE_UP = "giveUp";
-  private static final String COPIES = "copies";
+  private static final String REPLICAS = "replicas";
 
   private final NodeFacade node;
   private final KeyService service;
@@ -99,35 +99,36 @@ public class OperatorResource {
         : Objects.toString(http.request().remoteAddress().hostAddress(), "this machine");
   }
 
-  /// Changes the number of copies of each key.
+  /// Changes the number of replicas of each key.
   @POST
   @Path("replication")
   public Uni<Response> replicate(@Context RoutingContext http) {
-    return JsonBody.read(http, service, List.of(COPIES))
-        .map(OperatorResource::copies)
-        .chain(copies -> setReplication(copies, http))
+    return JsonBody.read(http, service, List.of(REPLICAS))
+        .map(OperatorResource::replicas)
+        .chain(replicas -> setReplication(replicas, http))
         .map(_ -> Response.noContent().build());
   }
 
-  private Uni<CommandResult> setReplication(int copies, RoutingContext http) {
-    String wish = "keep " + copies + " copies of each key";
+  private Uni<CommandResult> setReplication(int replicas, RoutingContext http) {
+    String wish = "keep " + replicas + " replicas of each key";
     var order = new GivenOrder("replication", Optional.empty(), wish, clientOf(http));
     return log.order(
         Callers.of(http),
         wish,
         () ->
             requireDone(
-                node.noted(order, node.setReplication(copies, MemberOrder.DEFAULT_MILLIS)),
+                node.noted(order, node.setReplication(replicas, MemberOrder.DEFAULT_MILLIS)),
                 ProblemKind.REPLICATION_REFUSED));
   }
 
-  private static int copies(JsonBody body) {
-    Optional<Integer> copies = body.number(COPIES);
-    Optional<String> refusal = copies.map(Replication::refusalOf).orElse(Optional.of("is missing"));
+  private static int replicas(JsonBody body) {
+    Optional<Integer> replicas = body.number(REPLICAS);
+    Optional<String> refusal =
+        replicas.map(Replication::refusalOf).orElse(Optional.of("is missing"));
     if (refusal.isPresent()) {
-      throw ProblemException.badRequest("The field '" + COPIES + "' " + refusal.get() + ".");
+      throw ProblemException.badRequest("The field '" + REPLICAS + "' " + refusal.get() + ".");
     }
-    return copies.orElseThrow();
+    return replicas.orElseThrow();
   }
 
   /// Lets the remaining members of a council continue without the lost ones.

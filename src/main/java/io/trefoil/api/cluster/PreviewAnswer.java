@@ -8,9 +8,9 @@ import java.util.List;
 ///
 /// @param epoch the epoch of the map that was used
 /// @param partitions how many partitions would get a new voter
-/// @param copies how many new copies would be made
-/// @param total how many copies there would be in all
-/// @param bytes about how many bytes the new copies have; null if unknown
+/// @param newReplicas how many new replicas would be made
+/// @param total how many replicas there would be in all
+/// @param bytes about how many bytes the new replicas have; null if unknown
 /// @param peakToMean the largest number of partitions on a member, divided by the mean
 /// @param members how many partitions each member would store, in order of name
 /// @param keys about how many keys would be copied; null if unknown
@@ -18,7 +18,7 @@ import java.util.List;
 public record PreviewAnswer(
     long epoch,
     int partitions,
-    int copies,
+    int newReplicas,
     int total,
     Long bytes,
     PeakToMean peakToMean,
@@ -37,7 +37,7 @@ public record PreviewAnswer(
     return new PreviewAnswer(
         view.epoch(),
         view.partitions(),
-        view.copies(),
+        view.newReplicas(),
         view.total(),
         view.bytes().orElse(null),
         new PeakToMean(

@@ -11,7 +11,7 @@ import java.util.Map;
 ///
 /// @param epoch the epoch of the map; 0 while none is known, and then the lists are empty
 /// @param partitions how many partitions there are
-/// @param replication how many copies each key should have
+/// @param replication how many replicas each key should have
 /// @param members in order of id
 /// @param voters for each partition, the indexes of its voters in ring order
 /// @param moving for each moving partition, the indexes of its next voters
@@ -37,7 +37,7 @@ public record RingAnswer(
   /// @param standing active, draining or gone
   /// @param primaries for how many partitions it is the first voter, once all moves are complete
   /// @param replicas for how many partitions it votes, once all moves are complete
-  /// @param share its fraction of all copies, 0 to 1, rounded to four decimal places
+  /// @param share its fraction of all replicas, 0 to 1, rounded to four decimal places
   @RegisterForReflection
   public record Member(
       String name,

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /// `trefoil await-stable`: waits until the cluster is stable, for scripts.
 @Command(
     name = "await-stable",
-    header = "Wait until every key has all its copies, and the copies are equal.",
+    header = "Wait until every key has all its replicas, and they are equal.",
     description =
         "Waits until a node reports that the cluster is stable. If that takes too long, it prints"
             + " the state of the partitions and ends with exit code 3.",

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     header = "Remove a member: its data moves to the other members.",
     description =
         "The member works until it holds no more data. Then it can be stopped permanently. The"
-            + " command is refused if too few members would be left for all copies.",
+            + " command is refused if too few members would be left for all replicas.",
     footer = {
       "  trefoil decommission node-4",
       "  trefoil decommission node-4 --watch     # wait until it holds no more data",
@@ -44,7 +44,7 @@ public final class DecommissionCommand extends ResultCommand {
       names = "--lost",
       description =
           "The member is dead and its disk is lost. Partitions that wait for it go on with the"
-              + " copies that are left; writes that only lost disks had are gone.")
+              + " replicas that are left; writes that only lost disks had are gone.")
   private boolean lost;
 
   /// The epoch of the newest map that a node told of.

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "prepare-stop",
     header = "Wait until a member can safely be stopped for a short time.",
     description =
-        "A member can be stopped when every partition has a quorum of complete copies without it,"
+        "A member can be stopped when every partition has a quorum of complete replicas without it,"
             + " and the council has a majority. It must not be needed for writes because another"
             + " disk is full. The stop is then reserved for 30 s: during this time no second needed"
             + " member may stop. If no node can be reached, the command ends at once.",

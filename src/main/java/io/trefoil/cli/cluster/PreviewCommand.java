@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class PreviewCommand extends ResultCommand {
 
   private static final List<String> FIELDS =
-      List.of("epoch", "partitions", "copies", "total", "bytes", "peakToMean");
+      List.of("epoch", "partitions", "newReplicas", "total", "bytes", "peakToMean");
 
   private static final List<String> COLUMNS = List.of("name", "before", "after");
 

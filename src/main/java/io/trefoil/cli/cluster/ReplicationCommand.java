@@ -12,34 +12,34 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `trefoil replication`: changes the number of copies in a running cluster.
+/// `trefoil replication`: changes the number of replicas in a running cluster.
 @Command(
     name = "replication",
-    header = "Change the number of copies of each key: 3 or 5.",
+    header = "Change the replication factor, the number of replicas of each key: 3 or 5.",
     description =
-        "With 3 copies any one node may fail, with 5 any two. Clients are served while"
-            + " copies are made or erased. 5 copies need 5 active members.",
+        "With 3 replicas any one node may fail, with 5 any two. Clients are served while"
+            + " replicas are made or erased. 5 replicas need 5 active members.",
     footer = {
       "  trefoil replication 5",
-      "  trefoil await-stable --wait 600   # until the copies are made"
+      "  trefoil await-stable --wait 600   # until the replicas are made"
     })
 public final class ReplicationCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
 
-  @Parameters(paramLabel = "COPIES", description = "3 or 5.")
-  private int copies;
+  @Parameters(paramLabel = "REPLICAS", description = "3 or 5.")
+  private int replicas;
 
   @Override
   protected void run() {
-    Optional<String> refusal = Replication.refusalOf(copies);
+    Optional<String> refusal = Replication.refusalOf(replicas);
     if (refusal.isPresent()) {
-      throw new CommandFailedException(ExitCode.USAGE, "COPIES " + refusal.get());
+      throw new CommandFailedException(ExitCode.USAGE, "REPLICAS " + refusal.get());
     }
-    ObjectNode order = document().put("copies", copies);
+    ObjectNode order = document().put("replicas", replicas);
     nodes.send(HttpCall.post("/v1/cluster/replication", order.toString()));
     printResult(
         order.put("outcome", "done"),
-        "each key gets " + copies + " copies; 'trefoil await-stable' waits for that");
+        "each key gets " + replicas + " replicas; 'trefoil await-stable' waits for that");
   }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil get greeting",
       "  trefoil get logo > logo.png",
       "  trefoil get greeting --json",
-      "  trefoil get greeting --consistency one   # the nearest copy; it may be old"
+      "  trefoil get greeting --consistency one   # the nearest replica; it may be old"
     })
 public final class GetCommand extends ResultCommand {
 
@@ -35,7 +35,7 @@ public final class GetCommand extends ResultCommand {
   enum ReadConsistency {
     /// The value includes every write that was acknowledged before.
     LINEARIZABLE,
-    /// The value of one copy, which may be old.
+    /// The value of one replica, which may be old.
     ONE;
 
     @Override
@@ -50,7 +50,7 @@ public final class GetCommand extends ResultCommand {
       defaultValue = "linearizable",
       description =
           "${COMPLETION-CANDIDATES}. 'linearizable' sees every write acknowledged before; 'one'"
-              + " reads the nearest copy, which may be old. Default: ${DEFAULT-VALUE}.")
+              + " reads the nearest replica, which may be old. Default: ${DEFAULT-VALUE}.")
   private ReadConsistency consistency;
 
   @Override

@@ -35,20 +35,20 @@ import picocli.CommandLine.Option;
     })
 public final class LocalCommand extends ResultCommand {
 
-  private static final int USUAL_COPIES = 3;
+  private static final int USUAL_REPLICAS = 3;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "The number of nodes. Default: as many as copies.")
+      description = "The number of nodes. Default: as many as replicas.")
   private Integer nodes;
 
   @Option(
       names = "--replication",
-      paramLabel = "COPIES",
-      defaultValue = "" + USUAL_COPIES,
+      paramLabel = "REPLICAS",
+      defaultValue = "" + USUAL_REPLICAS,
       description =
-          "The copies of each key in a new cluster: with 3 any one node may fail, with 5 any"
+          "The replicas of each key in a new cluster: with 3 any one node may fail, with 5 any"
               + " two. Default: ${DEFAULT-VALUE}.")
   private int replication;
 
@@ -129,7 +129,7 @@ public final class LocalCommand extends ResultCommand {
       all.put("trefoil.storage.engine", "memory");
     }
     int size = nodes == null ? replication : nodes;
-    if (replication != USUAL_COPIES) {
+    if (replication != USUAL_REPLICAS) {
       checkReplication(size);
       all.put(Replication.KEY, Integer.toString(replication));
     }
@@ -145,7 +145,7 @@ public final class LocalCommand extends ResultCommand {
     }
     if (size < replication) {
       throw new IllegalArgumentException(
-          "--nodes is %d, but %d copies need as many nodes".formatted(size, replication));
+          "--nodes is %d, but %d replicas need as many nodes".formatted(size, replication));
     }
   }
 

@@ -63,12 +63,12 @@ final class LocalRun {
   }
 
   private void noteEarlierReplication(LocalPlan plan) {
-    String copies = plan.settings().get(Replication.KEY);
-    if (copies != null && Files.exists(plan.nodes().getFirst().data())) {
+    String replicas = plan.settings().get(Replication.KEY);
+    if (replicas != null && Files.exists(plan.nodes().getFirst().data())) {
       console.message(
-          "the cluster of the earlier run keeps its number of copies; if that is another one,"
+          "the cluster of the earlier run keeps its number of replicas; if that is another one,"
               + " run 'trefoil replication "
-              + copies
+              + replicas
               + "'");
     }
   }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     header = "Measure a whole store in virtual time: its start, its balance, its repair.",
     description =
         "All nodes start together, and keys are written. Then one node crashes, it is evicted after"
-            + " 30 s, and other nodes get new copies of its keys. The last column shows the"
+            + " 30 s, and other nodes get new replicas of its keys. The last column shows the"
             + " project's goals.",
     footer = {"  trefoil lab store", "  trefoil lab store --nodes 200 --keys 100000"})
 public final class LabStoreCommand extends ResultCommand {
@@ -65,7 +65,7 @@ public final class LabStoreCommand extends ResultCommand {
     } else {
       print(row);
     }
-    boolean sound = row.wrongCopies() == 0 && row.surplusCopies() == 0 && row.notDone() == 0;
+    boolean sound = row.wrongReplicas() == 0 && row.surplusReplicas() == 0 && row.notDone() == 0;
     setExitCode((sound && row.repaired().isPresent() ? ExitCode.OK : ExitCode.REFUSED).code());
   }
 
@@ -73,16 +73,19 @@ public final class LabStoreCommand extends ResultCommand {
     console.print("| what | measured | goal |");
     console.print("| --- | --- | --- |");
     print("nodes, keys", "%,d, %,d".formatted(row.nodes(), row.keys()), "");
-    print("start of all nodes until every partition has all copies", seconds(row.whole()), "");
+    print("start of all nodes until every partition has all replicas", seconds(row.whole()), "");
     print("writing all keys", seconds(Optional.of(row.written())), "");
     print("writes not acknowledged", "%d".formatted(row.notDone()), "0");
     print("peak-to-mean keys per node", "%.3f".formatted(row.peakToMean()), "<= 1.10");
     print(
-        "three copies again, after the eviction of one node",
+        "three replicas again, after the eviction of one node",
         seconds(row.repaired().map(EVICTION::minus).map(Duration::negated)),
         "< 60 s");
-    print("keys without equal copies on their voters", "%d".formatted(row.wrongCopies()), "0");
-    print("surplus copies, on nodes that are not voters", "%d".formatted(row.surplusCopies()), "0");
+    print("keys without equal replicas on their voters", "%d".formatted(row.wrongReplicas()), "0");
+    print(
+        "surplus replicas, on nodes that are not voters",
+        "%d".formatted(row.surplusReplicas()),
+        "0");
   }
 
   private void print(String what, String measured, String goal) {
@@ -98,8 +101,8 @@ public final class LabStoreCommand extends ResultCommand {
         .put("notDone", row.notDone())
         .put("peakToMean", row.peakToMean())
         .put("repairedSeconds", number(row.repaired()))
-        .put("wrongCopies", row.wrongCopies())
-        .put("surplusCopies", row.surplusCopies())
+        .put("wrongReplicas", row.wrongReplicas())
+        .put("surplusReplicas", row.surplusReplicas())
         .put("events", row.events())
         .put("virtualSeconds", row.virtualTime().toSeconds());
   }

@@ -16,7 +16,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.CopyDamage;
+import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.Set;
 
 /// Lists keys over all partitions, or those of one, page by page. Every node asks for its clients,
@@ -27,12 +27,12 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
   private final KeyServer server;
 
   /// @param directory the voters of each partition
-  /// @param copies this node's copies
+  /// @param replicas this node's replicas
   /// @param clock decides which values have expired
   public ListingMachine(
-      ClusterDirectory directory, CopyDamage copies, HybridClock clock, Set<Rule> rules) {
+      ClusterDirectory directory, ReplicaDamage replicas, HybridClock clock, Set<Rule> rules) {
     this.lister = new KeyLister(directory, clock, rules);
-    this.server = new KeyServer(directory, copies, rules);
+    this.server = new KeyServer(directory, replicas, rules);
   }
 
   @Override

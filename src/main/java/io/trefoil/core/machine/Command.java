@@ -30,9 +30,9 @@ public sealed interface Command {
   /// with what is left.
   record GiveUp(long number, String name) implements OfSteward {}
 
-  /// Changes the number of copies of each key. It is answered when the map has the number. The
+  /// Changes the number of replicas of each key. It is answered when the map has the number. The
   /// partitions move afterwards.
-  record SetReplication(long number, int copies) implements OfSteward {}
+  record SetReplication(long number, int replicas) implements OfSteward {}
 
   /// Asks whether a member may be stopped for a while. A yes is valid for some time. Two members
   /// that are needed together do not both get one.
@@ -46,7 +46,7 @@ public sealed interface Command {
     }
   }
 
-  /// Asks how much every node stores, and which nodes have a complete copy of a partition.
+  /// Asks how much every node stores, and which nodes have a complete replica of a partition.
   ///
   /// @param partition the partition; below 0 for none
   /// @param withConditions also asks for the condition of each partition

@@ -65,7 +65,7 @@ public sealed interface Event {
   ///
   /// @param number the command's number
   /// @param nodeUsages how much every node stores that has reported recently
-  /// @param complete the nodes with a complete copy of the partition; empty without one
+  /// @param complete the nodes with a complete replica of the partition; empty without one
   /// @param outdated the nodes that came back with an earlier copy of their disk
   /// @param conditions of each partition; empty unless they were asked for and are known
   record Surveyed(
@@ -171,11 +171,11 @@ public sealed interface Event {
     SUBMIT
   }
 
-  /// This node's copy of a partition has unreadable data. The node no longer votes for the
+  /// This node's replica of a partition has unreadable data. The node no longer votes for the
   /// partition.
-  record CopyDamaged(int partition) implements Event {}
+  record ReplicaDamaged(int partition) implements Event {}
 
-  /// This node's copy of a partition is now complete, after copying some of it.
+  /// This node's replica of a partition is now complete, after copying some of it.
   ///
   /// @param epoch the partition's epoch
   /// @param bytes size of the copied registers

@@ -38,7 +38,7 @@ public sealed interface Input<M, A> {
       implements Input<M, A> {}
 
   /// The data of an [Effect.Fetch] or [Effect.Scan] is unreadable: its checksum or its content is
-  /// wrong. The store has marked its copy of the partition as damaged, and reports this at every
+  /// wrong. The store has marked its replica of the partition as damaged, and reports this at every
   /// start.
   ///
   /// @param partition the partition with the damaged data

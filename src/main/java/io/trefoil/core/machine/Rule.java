@@ -38,7 +38,7 @@ public enum Rule {
   REMEMBER_PROMISES,
   /// A replica that cannot read a register does not vote for its partition.
   ABSTAIN_WHEN_DAMAGED,
-  /// A copy from before its node joined the replica set is deleted.
+  /// A replica from before its node joined the replica set is deleted.
   ERASE_ON_ENTRY,
   /// A move ends only when a majority of the target has copied what a majority of the old voters
   /// had.
@@ -60,11 +60,11 @@ public enum Rule {
   /// A proposer first writes its own promise of the ballot to disk, so that it never uses the
   /// ballot again.
   PROMISE_TO_ONESELF,
-  /// A move ends only when a majority of the target has reported complete copies.
+  /// A move ends only when a majority of the target has reported complete replicas.
   ARRIVE_COMPLETE,
   /// A partition goes on with a survivor only when all leases of the other voters have ended.
   OUTLAST_LEASES,
-  /// A voter that a partition went on without brings its copy back when it returns.
+  /// A voter that a partition went on without brings its replica back when it returns.
   REUNITE,
   /// What a voter wrote before a partition went on without it, and the others did not know, is kept
   /// under another key when the voter returns and the key was written since.

@@ -72,7 +72,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// The cluster map on one node: takes part in deciding the next map, fetches newer maps, sends its
-/// own map to nodes that have an older one, reports this node's copies to the council, and knows
+/// own map to nodes that have an older one, reports this node's replicas to the council, and knows
 /// whether this node may vote.
 ///
 /// The machine adopts a map if it has asked for it, and if the map belongs to the same cluster and
@@ -183,8 +183,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     return councilClient.isOutdated();
   }
 
-  /// State of all copies. A council member computes it from the reports; any other node repeats the
-  /// steward's last answer.
+  /// State of all replicas. A council member computes it from the reports; any other node repeats
+  /// the steward's last answer.
   public ReplicationHealth summary() {
     return council.isSeated() ? council.summary() : councilClient.summary();
   }
@@ -194,7 +194,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     return council.steward().or(councilClient::steward);
   }
 
-  /// The surplus copies that this node may delete, if the steward has answered since the last call.
+  /// The surplus replicas that this node may delete, if the steward has answered since the last
+  /// call.
   public Optional<List<Integer>> takeDroppable() {
     return councilClient.takeDroppable();
   }

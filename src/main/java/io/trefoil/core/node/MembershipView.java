@@ -2,12 +2,12 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.NodeView;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.membership.Swim;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
@@ -18,27 +18,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The node as the map machine sees it: liveness from membership, and the state of the copies from
-/// stabilization.
+/// The node as the map machine sees it: liveness from membership, and the state of the replicas
+/// from stabilization.
 final class MembershipView implements NodeView {
 
   private final Peer self;
   private final Swim membership;
   private final Supplier<Optional<ClusterMap>> map;
-  private final Supplier<CopyReport> copyReport;
+  private final Supplier<ReplicaReport> replicaReport;
   private final Supplier<StoreProgress> store;
 
   /// @param map the map in force, for members that membership does not know
-  /// @param copyReport the state of the copies
+  /// @param replicaReport the state of the replicas
   /// @param store how far the store has come
   MembershipView(
       Peer self,
       Swim membership,
       Supplier<Optional<ClusterMap>> map,
-      Supplier<CopyReport> copyReport,
+      Supplier<ReplicaReport> replicaReport,
       Supplier<StoreProgress> store) {
     this.store = store;
-    this.copyReport = copyReport;
+    this.replicaReport = replicaReport;
     this.self = self;
     this.membership = membership;
     this.map = map;
@@ -77,8 +77,8 @@ final class MembershipView implements NodeView {
   }
 
   @Override
-  public CopyReport progress() {
-    return copyReport.get();
+  public ReplicaReport progress() {
+    return replicaReport.get();
   }
 
   private Liveness liveness(Claim claim, Now now) {

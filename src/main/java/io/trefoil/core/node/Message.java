@@ -20,7 +20,7 @@ public sealed interface Message {
   /// Reads and writes of keys.
   record OfRegister(RegisterMessage message) implements Message {}
 
-  /// Comparing and completing copies.
+  /// Comparing and completing replicas.
   record OfStabilization(StabilizationMessage message) implements Message {}
 
   /// Listing keys.

@@ -15,12 +15,12 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.map.MapMachine;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapWrite;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.membership.Swim;
 import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
@@ -122,12 +122,12 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             chance.of("map"));
     this.directory = new MapDirectory(self, maps, membership);
     RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
-    var pacer = new Pacer(settings.copies().percent(), settings.copies().bytesPerSecond());
+    var pacer = new Pacer(settings.copyPolicy().percent(), settings.copyPolicy().bytesPerSecond());
     this.registers =
         new RegisterMachine(
             self.id(), directory, clock, chance.of("register"), pacer, forRegisters);
     recoveredState.damaged().forEach(registers::damage);
-    var copying = StabilizationSettings.of(recoveredState.run(), settings.copies(), rules);
+    var copying = StabilizationSettings.of(recoveredState.run(), settings.copyPolicy(), rules);
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
     recoveredState.saved().ifPresent(stabilizer::restore);
     this.listings = new ListingMachine(directory, registers, clock, rules);
@@ -183,7 +183,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   }
 
   /// Whether this node should get requests from clients. To become ready, it must be in the map,
-  /// hold a lease, and have complete copies of the partitions that it joined later than others.
+  /// hold a lease, and have complete replicas of the partitions that it joined later than others.
   /// After that it stays ready unless it is isolated or loses its lease. Failures of other nodes do
   /// not matter.
   public boolean isReady() {
@@ -204,8 +204,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return directory.mayVote(last);
   }
 
-  /// The state of this node's copies.
-  public CopyReport progress() {
+  /// The state of this node's replicas.
+  public ReplicaReport progress() {
     return stabilizer.progress(maps.epoch());
   }
 

@@ -27,14 +27,14 @@ import java.util.Set;
 /// @param http `host:port` where clients reach it; empty if they cannot
 /// @param seeds the addresses that all nodes are given, as written
 /// @param partitions how the ring is divided, if this node founds the cluster
-/// @param replication copies of each key, if this node founds the cluster
+/// @param replication replicas of each key, if this node founds the cluster
 /// @param tokens ring tokens per unit of weight, if this node founds the cluster
 /// @param maxOpenOperations more client operations at once are refused
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memory how much is kept in memory for the registers
 /// @param membership settings of the membership protocol
 /// @param policy when the map changes, and how
-/// @param copies how fast copies are made, and how often they are compared
+/// @param copyPolicy how fast replicas are made, and how often they are compared
 public record NodeSettings(
     String cluster,
     String name,
@@ -51,7 +51,7 @@ public record NodeSettings(
     RegisterMemory memory,
     MembershipSettings membership,
     MapPolicy policy,
-    CopyPolicy copies) {
+    CopyPolicy copyPolicy) {
 
   /// What the node tells other nodes about itself.
   NodeMetadata metadata() {
@@ -71,7 +71,7 @@ public record NodeSettings(
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
         memory,
-        recoveredState.copies(),
+        recoveredState.replicas(),
         interpreter,
         rules);
   }

@@ -3,8 +3,8 @@ package io.trefoil.core.node;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.register.protocol.PartitionCopy;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.register.protocol.PartitionReplica;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param isSynced whether a write that the host calls persisted survives a loss of power
 /// @param persistedVotes the node's votes on maps, and what it remembers of other nodes
 /// @param map the last map
-/// @param copies the partitions of which the node has a copy
+/// @param replicas the partitions of which the node has a replica
 /// @param damaged the partitions with unreadable data
 /// @param saved what a clean stop has saved, maybe not that of the last run
 public record RecoveredState(
@@ -26,9 +26,9 @@ public record RecoveredState(
     boolean isSynced,
     PersistedVotes persistedVotes,
     Optional<ClusterMap> map,
-    List<PartitionCopy> copies,
+    List<PartitionReplica> replicas,
     List<Integer> damaged,
-    Optional<SavedCopies> saved) {
+    Optional<SavedReplicas> saved) {
 
   /// A new directory.
   public static RecoveredState fresh(NodeId id) {
@@ -46,6 +46,7 @@ public record RecoveredState(
 
   /// The same, hosted so that the last writes before a loss of power are lost.
   public RecoveredState unsynced() {
-    return new RecoveredState(id, run, writes, false, persistedVotes, map, copies, damaged, saved);
+    return new RecoveredState(
+        id, run, writes, false, persistedVotes, map, replicas, damaged, saved);
   }
 }

@@ -2,7 +2,7 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 
 /// What a node writes to disk.
 public sealed interface Write {
@@ -20,7 +20,7 @@ public sealed interface Write {
   record OfMap(MapWrite write) implements Write {}
 
   /// The last write of a run.
-  record AtStop(SavedCopies saved) implements Write {}
+  record AtStop(SavedReplicas saved) implements Write {}
 
   /// A register.
   record OfRegister(RegisterWrite write) implements Write {}

@@ -24,7 +24,7 @@ import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -44,15 +44,15 @@ import io.trefoil.core.register.quorum.SettleBatcher;
 import io.trefoil.core.register.repair.ExpirySweeper;
 import io.trefoil.core.register.repair.OrphanSweeper;
 import io.trefoil.core.register.repair.OtherVersions;
-import io.trefoil.core.register.repair.PartitionCopies;
+import io.trefoil.core.register.repair.PartitionReplicas;
 import io.trefoil.core.register.repair.PendingRepair;
-import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
 import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.KeyCounter;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.Replica;
+import io.trefoil.core.register.replica.ReplicaTable;
 import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.register.replica.TombstoneCollector;
 import java.util.BitSet;
@@ -68,7 +68,7 @@ import java.util.random.RandomGenerator;
 /// The register protocol of one node: a coordinator for the operations of its clients, a proposer
 /// that changes keys, and a replica of the registers it votes for.
 public final class RegisterMachine
-    implements Machine<RegisterMessage, RegisterAlarm, RegisterWrite>, LocalCopies {
+    implements Machine<RegisterMessage, RegisterAlarm, RegisterWrite>, LocalReplicas {
 
   private final Coordinator coordinator;
   private final Batcher batcher;
@@ -77,7 +77,7 @@ public final class RegisterMachine
   private final SettleBatcher settler;
   private final Replica replica;
   private final RegisterStore store;
-  private final PartitionCopies partitionCopies;
+  private final PartitionReplicas partitionReplicas;
   private final PendingRepair pendingRepair;
   private final OrphanSweeper orphanSweeper;
   private final OtherVersions otherVersions;
@@ -86,7 +86,7 @@ public final class RegisterMachine
   private final KeyCounter counter = new KeyCounter();
   private final Retention retention;
   private final TombstoneCollector collector;
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
   private final Pacer pacer;
@@ -108,18 +108,19 @@ public final class RegisterMachine
     RegisterMemory memory = settings.memory();
     this.pending = new PendingKeys(memory.bytes() / 3, memory.pendingKeys());
     this.retention = new Retention(clock, settings.idempotency(), rules);
-    this.copies = new CopyTable(self, directory, rules, settings.copies());
+    this.replicaTable = new ReplicaTable(self, directory, rules, settings.replicas());
     this.store =
-        new RegisterStore(copies, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
+        new RegisterStore(
+            replicaTable, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
     var displaced = new DisplacedValues();
-    var idempotencyTable = new IdempotencyTable(copies, store, retention);
+    var idempotencyTable = new IdempotencyTable(replicaTable, store, retention);
     this.collector = new TombstoneCollector(settings.collectAfter(), memory.bytes() / 6);
     this.replica =
         new Replica(
             directory,
             clock,
             rules,
-            copies,
+            replicaTable,
             store,
             pending,
             idempotencyTable,
@@ -143,14 +144,22 @@ public final class RegisterMachine
     this.proposer = new Proposer(context, memory.bytes() / 2);
     this.batcher = new Batcher(self, directory, clock, trips, proposer);
     this.coordinator = new Coordinator(directory, trips, batcher, settings.maxOpenOperations());
-    this.partitionCopies =
-        new PartitionCopies(
-            self, directory, clock, copies, store, pending, idempotencyTable, proposer, displaced);
+    this.partitionReplicas =
+        new PartitionReplicas(
+            self,
+            directory,
+            clock,
+            replicaTable,
+            store,
+            pending,
+            idempotencyTable,
+            proposer,
+            displaced);
     this.otherVersions = new OtherVersions(clock, coordinator, displaced);
     this.pendingRepair = new PendingRepair(self, directory, proposer, pending, pacer);
     this.orphanSweeper = new OrphanSweeper(self, directory, clock, proposer, pacer);
     this.expirySweeper =
-        new ExpirySweeper(self, directory, clock, proposer, copies, idempotencyTable, pacer);
+        new ExpirySweeper(self, directory, clock, proposer, replicaTable, idempotencyTable, pacer);
   }
 
   /// How many operations have no answer yet.
@@ -172,12 +181,12 @@ public final class RegisterMachine
 
   @Override
   public SortedSet<Integer> damaged() {
-    return copies.damaged();
+    return replicaTable.damaged();
   }
 
   /// The ticket of the next [#install] or [#drop] that is durable, if there is one.
   public Optional<Long> takeDurableTicket() {
-    return partitionCopies.takeDurableTicket();
+    return partitionReplicas.takeDurableTicket();
   }
 
   /// The changes of records that have become durable since the last call.
@@ -195,7 +204,7 @@ public final class RegisterMachine
     coordinator.run(request, (outcome, _) -> client.accept(outcome), turn);
   }
 
-  /// Begins an input of the node. What stabilization does with the copies here belongs to that
+  /// Begins an input of the node. What stabilization does with the replicas here belongs to that
   /// input: to its time and its effects.
   public void begin(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {
     turn = new RegisterTurn(now, out);
@@ -212,14 +221,14 @@ public final class RegisterMachine
   @Override
   public void copying(int partition, boolean isCopying) {
     if (!isCopying) {
-      partitionCopies.giveUp(partition);
+      partitionReplicas.giveUp(partition);
     }
     replica.copying(partition, isCopying, turn);
   }
 
   @Override
   public void install(int partition, List<StoredRegister> entries, Ballot floor, long ticket) {
-    partitionCopies.install(partition, entries, floor, ticket, turn);
+    partitionReplicas.install(partition, entries, floor, ticket, turn);
   }
 
   @Override
@@ -289,27 +298,27 @@ public final class RegisterMachine
 
   @Override
   public boolean damage(int partition) {
-    return copies.damage(partition);
+    return replicaTable.damage(partition);
   }
 
   @Override
   public boolean isDamaged(int partition) {
-    return copies.isDamaged(partition);
+    return replicaTable.isDamaged(partition);
   }
 
   @Override
   public BitSet held() {
-    return copies.held();
+    return replicaTable.held();
   }
 
   @Override
   public void drop(int partition, long ticket) {
-    partitionCopies.drop(partition, ticket, turn);
+    partitionReplicas.drop(partition, ticket, turn);
   }
 
   @Override
   public Ballot floor(int partition) {
-    return copies.floor(partition);
+    return replicaTable.floor(partition);
   }
 
   @Override
@@ -386,7 +395,7 @@ public final class RegisterMachine
       case RegisterAlarm.SlowLaneDue _ -> proposer.slowLaneDue(turn);
       case RegisterAlarm.SettleDue _ -> settler.flush(turn);
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
-      case RegisterAlarm.MergeDue _ -> partitionCopies.mergeDue(turn);
+      case RegisterAlarm.MergeDue _ -> partitionReplicas.mergeDue(turn);
       case RegisterAlarm.SweepDue _ -> expirySweeper.due(turn);
       case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
@@ -409,12 +418,12 @@ public final class RegisterMachine
       case Notice.Started() -> {
         proposer.started(turn.now());
         retention.observe(turn.now());
-        partitionCopies.adopt(turn);
+        partitionReplicas.adopt(turn);
         turn.wake(new RegisterAlarm.RepairDue(), PendingRepair.EVERY);
         turn.wake(new RegisterAlarm.PulseDue(), FreezeDetector.PULSE);
       }
       case Notice.MapAdopted _ -> {
-        partitionCopies.adopt(turn);
+        partitionReplicas.adopt(turn);
         trips.mapAdopted(turn);
       }
       case Notice.DiskMeasured(_, boolean isExhausted) -> replica.refuseValues(isExhausted);

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// @param old the voters before the move, in ring order; all voters if the partition is not moving
 /// @param target the voters after the move, in ring order; equal to `old` if it is not moving
 /// @param since for each node of [#all], in that order, the epoch in which it joined the set; an
-///   earlier copy on that node is void
+///   earlier replica on that node is void
 /// @param forced the epoch in which the partition was forced to go on with a survivor; 0 for never
 /// @param reunited the epoch in which a voter last came back that the partition had gone on
 ///   without; 0 for never
@@ -81,9 +81,9 @@ public record ReplicaSet(
     return successor(next, old, target, forced, still);
   }
 
-  /// A voter with a damaged copy leaves the old voters, and joins again as a new one if the target
-  /// lists it. A majority of the others must then agree, and every earlier quorum contained one of
-  /// these.
+  /// A voter with a damaged replica leaves the old voters, and joins again as a new one if the
+  /// target lists it. A majority of the others must then agree, and every earlier quorum contained
+  /// one of these.
   public ReplicaSet readmitting(long next, NodeId node, List<NodeId> to) {
     List<NodeId> left = without(node, old);
     List<Absent> missing = absent.stream().filter(each -> !each.node.equals(node)).toList();
@@ -95,8 +95,8 @@ public record ReplicaSet(
     return voters.stream().filter(voter -> !voter.equals(node)).toList();
   }
 
-  /// An absent voter that votes again keeps the epoch in which it first joined. So its copy stays
-  /// valid.
+  /// An absent voter that votes again keeps the epoch in which it first joined. So its replica
+  /// stays valid.
   private ReplicaSet successor(
       long next, List<NodeId> from, List<NodeId> to, long force, List<Absent> missing) {
     List<Long> entered =
@@ -117,7 +117,7 @@ public record ReplicaSet(
     return !absent.isEmpty() && returned(node).isPresent();
   }
 
-  /// Whether the copy of a node is needed: it votes, or the partition waits for it.
+  /// Whether the replica of a node is needed: it votes, or the partition waits for it.
   public boolean needs(NodeId node) {
     return contains(node) || isAbsent(node);
   }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 ///
 /// A node of weight w has w * tokens places on the ring, at hashes of its id, rounded down to the
 /// start of a partition. The first distinct nodes clockwise from the start of a partition store it.
-/// A node whose zone already has a copy is skipped if there is another zone.
+/// A node whose zone already has a replica is skipped if there is another zone.
 ///
 /// ## The order of nodes at one place
 ///
@@ -67,10 +67,10 @@ public final class Ring {
   }
 
   /// The target of every partition, by its number: see [#replicas(int, int)].
-  public List<List<NodeId>> replicas(int copies) {
+  public List<List<NodeId>> replicas(int replicas) {
     var sets = new ArrayList<List<NodeId>>(first.length);
     for (int partition = 0; partition < first.length; partition++) {
-      sets.add(replicas(partition, copies));
+      sets.add(replicas(partition, replicas));
     }
     return List.copyOf(sets);
   }
@@ -78,11 +78,11 @@ public final class Ring {
   /// The target of one partition, in ring order: primary, secondary, tertiary.
   ///
   /// Each lap around the ring takes at most one node from every zone. What is still missing is
-  /// taken on the next lap. So the copies are spread over zones as evenly as possible.
+  /// taken on the next lap. So the replicas are spread over zones as evenly as possible.
   ///
-  /// @param copies number of nodes to choose; if there are fewer, all of them
-  public List<NodeId> replicas(int partition, int copies) {
-    int wanted = Math.min(copies, members.size());
+  /// @param replicas number of nodes to choose; if there are fewer, all of them
+  public List<NodeId> replicas(int partition, int replicas) {
+    int wanted = Math.min(replicas, members.size());
     var chosen = new ArrayList<NodeId>(wanted);
     var taken = new boolean[members.size()];
     int[] free = zoneSizes.clone();

@@ -7,13 +7,13 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
-import io.trefoil.core.map.protocol.CopyReport;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.stabilization.client.Scrubber;
 import io.trefoil.core.stabilization.client.SurplusEraser;
 import io.trefoil.core.stabilization.client.SyncClient;
@@ -22,7 +22,7 @@ import io.trefoil.core.stabilization.client.WorkQueue;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -37,17 +37,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 
-/// Completes the copies of all partitions that this node votes for, proves that they equal the
-/// co-voters' copies, and detects when they no longer do
+/// Completes the replicas of all partitions that this node votes for, proves that they equal the
+/// co-voters' replicas, and detects when they no longer do
 /// (docs/internals/protocols/stabilization.md).
 ///
 /// Whenever the voters of a partition change, each voter compares bucket sums with a co-voter, and
-/// copies the buckets whose sums differ. The sums follow every write, so a copy is seldom read.
+/// copies the buckets whose sums differ. The sums follow every write, so a replica is seldom read.
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final SyncTable table;
   private final WorkQueue queue = new WorkQueue();
   private final PartitionScanner scanner;
@@ -64,11 +64,11 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   /// A stabilizer that has compared nothing yet.
   ///
   /// @param directory the voters of each partition, and which nodes are reachable
-  /// @param local this node's copies
+  /// @param local this node's replicas
   public Stabilizer(
       NodeId self,
       ClusterDirectory directory,
-      LocalCopies local,
+      LocalReplicas local,
       Pacer pacer,
       StabilizationSettings settings) {
     this.settings = settings;
@@ -84,24 +84,24 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     this.scrubber = new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory);
   }
 
-  /// What the next run may know of the copies, if this one writes nothing more.
-  public SavedCopies save() {
-    return new SavedCopies(settings.run(), scrubber.last(), table.save());
+  /// What the next run may know of the replicas, if this one writes nothing more.
+  public SavedReplicas save() {
+    return new SavedReplicas(settings.run(), scrubber.last(), table.save());
   }
 
   /// Takes over what was saved, before the first input. If there was another run since, that may
   /// have written and crashed, and nothing is taken over (!).
-  public void restore(SavedCopies saved) {
+  public void restore(SavedReplicas saved) {
     if (saved.run() + 1 == settings.run() || !settings.rules().contains(Rule.USE_SAVED_SUMS_ONCE)) {
-      saved.copies().forEach(table::restore);
+      saved.replicas().forEach(table::restore);
       scrubber.resumeBehind(saved.lastScrubbed());
     }
   }
 
-  /// The state of this node's copies, for the council.
+  /// The state of this node's replicas, for the council.
   ///
   /// @param epoch the map's epoch, which the report names
-  public CopyReport progress(long epoch) {
+  public ReplicaReport progress(long epoch) {
     return table.progress(epoch);
   }
 
@@ -110,12 +110,12 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return table.find(partition).filter(table::isComplete).isPresent();
   }
 
-  /// Whether this node's copy of a partition was complete at some time since it votes for it.
+  /// Whether this node's replica of a partition was complete at some time since it votes for it.
   public boolean wasComplete(int partition) {
     return table.wasComplete(partition);
   }
 
-  /// The partitions that this node votes for, and whose copy was not complete yet.
+  /// The partitions that this node votes for, and whose replica was not complete yet.
   public List<Integer> neverComplete() {
     if (neverComplete.isEmpty() || !local.damaged().isEmpty()) {
       neverComplete = Optional.of(table.neverComplete());
@@ -123,12 +123,12 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return neverComplete.get();
   }
 
-  /// Whether this node votes for a partition and knows that all voters hold equal copies.
+  /// Whether this node votes for a partition and knows that all voters hold equal replicas.
   public boolean isFullyReplicated(int partition) {
     return table.find(partition).filter(table::isFullyReplicated).isPresent();
   }
 
-  /// The sums that a comparison would use now without reading the copy; empty if it would read.
+  /// The sums that a comparison would use now without reading the replica; empty if it would read.
   public Optional<BucketSums> keptSums(int partition) {
     return table.find(partition).flatMap(table::sumsOf);
   }
@@ -160,8 +160,8 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     out.accept(WorkKind.ERASURE, eraser.backlog());
   }
 
-  /// Begins to erase copies that the council no longer needs, and no longer erases others. Copies
-  /// of partitions that this node votes for meanwhile stay.
+  /// Begins to erase replicas that the council no longer needs, and no longer erases others.
+  /// Replicas of partitions that this node votes for meanwhile stay.
   public void drop(
       List<Integer> surplus, Now now, Sink<StabilizationMessage, StabilizationAlarm, Void> out) {
     eraser.allow(surplus);
@@ -242,7 +242,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
           Notice.Leaving _,
           Notice.Stopped _,
           Notice.Restarting _ -> {
-        // Copies depend on the map alone.
+        // Replicas depend on the map alone.
       }
     }
   }

@@ -39,7 +39,7 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
   ///   disk goes back in time
   /// @param directory the voters of each partition
   /// @param clock decides which values have expired
-  /// @param gaps the partitions whose copy here is damaged or was never complete
+  /// @param gaps the partitions whose replica here is damaged or was never complete
   public WatchMachine(
       long run,
       ClusterDirectory directory,

@@ -38,7 +38,7 @@ public final class NotOffered {
               + " HPERSIST HGETEX HSETEX",
           "every node serves all keys; connect as to a single server",
           "CLUSTER ASKING SENTINEL ROLE REPLICAOF SLAVEOF FAILOVER" + " SYNC PSYNC REPLCONF",
-          "a majority of its copies has each write before the reply; for backups, use"
+          "a majority of its replicas has each write before the reply; for backups, use"
               + " 'trefoil backup'",
           "WAIT WAITAOF SAVE BGSAVE BGREWRITEAOF LASTSAVE DUMP RESTORE RESTORE-ASKING MIGRATE",
           "operators use the command 'trefoil', its tokens, and /q/metrics",

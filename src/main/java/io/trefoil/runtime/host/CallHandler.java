@@ -92,7 +92,7 @@ final class CallHandler {
     waiting.forEach(viewer -> viewer.accept(view));
   }
 
-  /// Only the council knows the copies. It need not be asked while it reports that all is well.
+  /// Only the council knows the replicas. It need not be asked while it reports that all is well.
   private void describeRing(Consumer<Object> answer) {
     ringViewers.add(answer);
     var summary = node.maps().summary();
@@ -209,8 +209,8 @@ final class CallHandler {
         .map(Event.Surveyed::nodeUsages)
         .orElseGet(
             () -> {
-              var copyReport = node.progress();
-              return List.of(new NodeUsage(node.id(), copyReport.keys(), copyReport.bytes()));
+              var replicaReport = node.progress();
+              return List.of(new NodeUsage(node.id(), replicaReport.keys(), replicaReport.bytes()));
             });
   }
 

@@ -260,7 +260,7 @@ public final class NodeVerticle extends AbstractVerticle {
         case Event.MemberChanged _, Event.Isolated _, Event.LeaseHeld _, Event.LeaseLost _ ->
             reportSoon();
         case Event.CopyFinished _ -> {
-          // The next tick sees it. A report looks at all unfinished copies, and thousands finish.
+          // The next tick sees it. A report looks at all unfinished replicas, and thousands finish.
         }
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
@@ -272,7 +272,7 @@ public final class NodeVerticle extends AbstractVerticle {
                 "its disk is an earlier copy, or another process has its identity. At the next"
                     + " start it has an empty store and a new identity, and copies its data from"
                     + " the others.");
-        case Event.CopyDamaged(int partition) -> warnOfDamage(List.of(partition));
+        case Event.ReplicaDamaged(int partition) -> warnOfDamage(List.of(partition));
         case Event.DeathRefuted(MemberState state) -> deathRefuted(state);
         case Event.OtherClusterMet(String name, Address address) ->
             LOG.errorf(
@@ -312,7 +312,8 @@ public final class NodeVerticle extends AbstractVerticle {
   private static void warnOfDamage(List<Integer> partitions) {
     if (!partitions.isEmpty()) {
       LOG.errorf(
-          "This node's copy of partitions %s is damaged. It does not vote for them.", partitions);
+          "This node's replica of partitions %s is damaged. It does not vote for them.",
+          partitions);
     }
   }
 

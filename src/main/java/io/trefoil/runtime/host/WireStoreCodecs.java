@@ -18,7 +18,7 @@ public final class WireStoreCodecs {
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeVote)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeCouncilVote)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeMap)),
-        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeCopy)),
+        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeReplica)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeRemembered)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeSaved)));
   }

@@ -123,11 +123,11 @@ public final class NodeMetrics implements NodeListener {
     gauge("trefoil.lease", "1 if this node has a lease, so that it may vote", lease);
     gauge(
         "trefoil.partitions.damaged",
-        "Partitions whose copy on this node is damaged, so that it does not vote for them",
+        "Partitions whose replica on this node is damaged, so that it does not vote for them",
         damaged);
     gauge(
         "trefoil.stable",
-        "1 if every partition is on all its nodes with complete and equal copies, otherwise 0",
+        "1 if every partition is on all its nodes with complete and equal replicas, otherwise 0",
         stable);
     gauge(
         "trefoil.pending.keys",
@@ -256,7 +256,7 @@ public final class NodeMetrics implements NodeListener {
           Event.OtherClusterMet _,
           Event.ReplicaServed _,
           Event.Step _,
-          Event.CopyDamaged _,
+          Event.ReplicaDamaged _,
           Event.CopyFinished _,
           Event.OrderAnswered _,
           Event.Surveyed _,

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Puts into sentences what every node sees for itself: members, the map, the state of the copies.
-/// These entries are not reported to peers, or each would be there once for every node.
+/// Puts into sentences what every node sees for itself: members, the map, the state of the
+/// replicas. These entries are not reported to peers, or each would be there once for every node.
 final class ClusterChronicle {
 
   private final LongSupplier millis;
@@ -26,10 +26,10 @@ final class ClusterChronicle {
 
   /// From good to bad.
   private enum Phase {
-    STABLE(Severity.INFO, "The cluster is stable: all copies are complete and in their places."),
+    STABLE(Severity.INFO, "The cluster is stable: all replicas are complete and in their places."),
     MOVING(Severity.INFO, "Data is moving between the members."),
-    LACKING(Severity.WARNING, "Some keys lack a copy; all keys are available."),
-    UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their copies are away.");
+    LACKING(Severity.WARNING, "Some keys lack a replica; all keys are available."),
+    UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their replicas are away.");
 
     final Severity severity;
     final String sentence;

@@ -57,7 +57,7 @@ final class NodeChronicle {
 
   private enum Frequent {
     COPIED("copied", Severity.INFO, "%s has copied %,d partition%s."),
-    DAMAGED("damaged", Severity.ERROR, "%s has found damage in its copy of %,d partition%s."),
+    DAMAGED("damaged", Severity.ERROR, "%s has found damage in its replica of %,d partition%s."),
     OTHER_VERSION(
         "other-version",
         Severity.WARNING,
@@ -87,7 +87,7 @@ final class NodeChronicle {
   void announced(Event event) {
     switch (event) {
       case Event.CopyFinished _ -> count(Frequent.COPIED);
-      case Event.CopyDamaged _ -> count(Frequent.DAMAGED);
+      case Event.ReplicaDamaged _ -> count(Frequent.DAMAGED);
       case Event.OtherVersionKept _ -> count(Frequent.OTHER_VERSION);
       case Event.Isolated(boolean isolated) -> set(Trouble.ISOLATED, isolated);
       case Event.LeaseLost _ -> set(Trouble.LEASE, true);
@@ -127,7 +127,7 @@ final class NodeChronicle {
 
   /// Follows the disk, and ends the bursts and troubles that have become quiet.
   ///
-  /// @param isMoving whether partitions still move, so that more copies may follow
+  /// @param isMoving whether partitions still move, so that more replicas may follow
   void tick(boolean isDiskFull, boolean isMoving) {
     set(Trouble.DISK, isDiskFull);
     for (Trouble trouble : List.copyOf(troubles.keySet())) {

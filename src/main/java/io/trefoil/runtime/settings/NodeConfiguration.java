@@ -73,6 +73,6 @@ public record NodeConfiguration(
         node.memory(),
         node.membership(),
         node.policy(),
-        node.copies());
+        node.copyPolicy());
   }
 }

@@ -89,7 +89,7 @@ public final class SettingsReader {
         memory.registers(),
         membership(),
         policy(),
-        copies());
+        copyPolicy());
   }
 
   /// Debian and others give the machine's own name the address 127.0.1.1.
@@ -108,12 +108,12 @@ public final class SettingsReader {
   }
 
   private int replication() {
-    int copies = settings.cluster().replication();
-    Optional<String> refusal = Replication.refusalOf(copies);
+    int replicas = settings.cluster().replication();
+    Optional<String> refusal = Replication.refusalOf(replicas);
     if (refusal.isPresent()) {
       throw new InvalidSettingException(Replication.KEY, refusal.get());
     }
-    return copies;
+    return replicas;
   }
 
   /// How long outcomes are remembered if operations may be repeated for some time. It is twice as
@@ -290,7 +290,7 @@ public final class SettingsReader {
         MapPolicy.DEFAULT.movesAtOnce());
   }
 
-  private CopyPolicy copies() {
+  private CopyPolicy copyPolicy() {
     TrefoilSettings.Copy copy = settings.copy();
     return new CopyPolicy(copy.bytesPerSecond(), copy.sharePercent(), copy.scrubEvery());
   }

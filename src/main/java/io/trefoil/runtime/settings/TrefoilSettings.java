@@ -58,7 +58,7 @@ public interface TrefoilSettings {
   Recovery recovery();
 
   /// How long a member must be dead before its data moves to other nodes. It must be longer than
-  /// `lease`. After a crash all copies are there again after detection (about 2 s) + this delay +
+  /// `lease`. After a crash all replicas are there again after detection (about 2 s) + this delay +
   /// bytes / copy rate. A shorter delay also copies data for nodes that would have come back.
   @Bounds(min = "1s", max = "24h")
   @WithDefault("30s")
@@ -137,7 +137,7 @@ public interface TrefoilSettings {
     /// spaces. If not set: the host's name.
     Optional<String> name();
 
-    /// Failure domain of the node, 1 to 128 characters without spaces. The copies of a key are
+    /// Failure domain of the node, 1 to 128 characters without spaces. The replicas of a key are
     /// placed in different zones while there are enough zones.
     Optional<String> zone();
 
@@ -164,8 +164,9 @@ public interface TrefoilSettings {
     @Bounds(min = "1", max = "" + Partitions.MAX_COUNT)
     OptionalInt partitions();
 
-    /// Copies of each key in a new cluster: with 3 any one node may fail, with 5 any two. Five take
-    /// two thirds more disk space and disk writes. `trefoil replication` changes a running cluster.
+    /// Replicas of each key in a new cluster: with 3 any one node may fail, with 5 any two. Five
+    /// take two thirds more disk space and disk writes. `trefoil replication` changes a running
+    /// cluster.
     @WithDefault("3")
     int replication();
   }
@@ -300,8 +301,8 @@ public interface TrefoilSettings {
     @WithDefault("15")
     int sharePercent();
 
-    /// Time in which every partition is compared with its other copies once, to find silent damage.
-    /// A shorter time finds it sooner, but reads more: the node's data / this time.
+    /// Time in which every partition is compared with its other replicas once, to find silent
+    /// damage. A shorter time finds it sooner, but reads more: the node's data / this time.
     @Bounds(min = "10s", max = "90d")
     @WithDefault("1h")
     Duration scrubEvery();

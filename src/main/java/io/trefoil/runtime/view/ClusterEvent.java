@@ -72,7 +72,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
       case Event.LeaseLost() -> event("lease", "held", false);
       case Event.CouncilForced(long epoch, List<NodeId> council) ->
           event("council-forced", "epoch", epoch, "council", ids(council));
-      case Event.CopyDamaged(int partition) -> event("damaged", "partition", partition);
+      case Event.ReplicaDamaged(int partition) -> event("damaged", "partition", partition);
       case Event.CopyFinished(int partition, long epoch, long bytes) ->
           event("copied", "partition", partition, "epoch", epoch, "bytes", bytes);
       case Event.DiskOutdated(NodeId node) -> event("disk-outdated", "id", node.toString());

@@ -16,17 +16,17 @@ import java.util.function.Predicate;
 /// @param name the cluster's name, as configured
 /// @param id the cluster's id, 16 hexadecimal digits; empty while no map is known
 /// @param epoch the cluster map's version; 0 while none is known
-/// @param stable whether every partition is fully replicated, and no node has a surplus copy; false
-///   while no map is known
-/// @param replication how many copies each key should have; 0 while no map is known
+/// @param stable whether every partition is fully replicated, and no node has a surplus replica;
+///   false while no map is known
+/// @param replication how many replicas each key should have; 0 while no map is known
 /// @param council the members that decide on the next map, at most five
 /// @param steward the council member that proposes map changes; empty if there is none
 /// @param partitions how many partitions are in which state
 /// @param waitingFor the names of the members that unavailable partitions wait for, in order
 /// @param outage the keys that wait, and what ends the wait; empty if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 for never
-/// @param damaged the partitions whose copy on the asked node is damaged, so that it does not vote
-///   for them
+/// @param damaged the partitions whose replica on the asked node is damaged, so that it does not
+///   vote for them
 /// @param outdated the names of the members that came back with an earlier copy of their disk, and
 ///   do not vote
 /// @param awaited the names of the members that forced partitions went on without. What only their
@@ -56,11 +56,12 @@ public record ClusterView(
   /// addition.
   ///
   /// @param total all partitions; 0 while no map is known
-  /// @param fullyReplicated partitions whose copies are in their place, complete and equal
-  /// @param unverified partitions with enough copies, which have not all been compared yet or are
+  /// @param fullyReplicated partitions whose replicas are in their place, complete and equal
+  /// @param unverified partitions with enough replicas, which have not all been compared yet or are
   ///   not all in their place; also those of which the asked node knows nothing
   /// @param moving partitions whose voters are being replaced
-  /// @param underReplicated partitions with fewer complete copies than wanted, but with a majority
+  /// @param underReplicated partitions with fewer complete replicas than wanted, but with a
+  ///   majority
   /// @param unavailable partitions without a live majority
   /// @param forced partitions that continued with a single survivor, as
   ///   `trefoil.recovery.on-majority-loss` allows
@@ -76,7 +77,7 @@ public record ClusterView(
     /// Without a map there are no partitions.
     public static final PartitionCounts NONE = new PartitionCounts(0, 0, 0, 0, 0, 0, 0);
 
-    /// Counts a map's partitions. Only the council knows the copies. Without its report, one node
+    /// Counts a map's partitions. Only the council knows the replicas. Without its report, one node
     /// knows only which voters are alive.
     ///
     /// @param map the map in force, if there is one
@@ -147,8 +148,8 @@ public record ClusterView(
   /// @param zone its failure domain; empty if none was named
   /// @param version the highest protocol version it speaks; 0 if unknown
   /// @param primaries how many partitions it is the first voter of
-  /// @param replicas how many partitions need its copy, those included: it votes for them, or they
-  ///   wait for it
+  /// @param replicas how many partitions need a replica on it, those included: it votes for them,
+  ///   or they wait for it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
   /// @param bytes about how many bytes these keys and values take; empty while unknown
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new

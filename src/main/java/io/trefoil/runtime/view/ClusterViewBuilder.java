@@ -94,7 +94,7 @@ public final class ClusterViewBuilder {
   /// @param cluster the cluster's name
   /// @param self this node
   /// @param skewMillis its wall clock minus that of most peers
-  /// @param damaged the partitions of which its copy is damaged
+  /// @param damaged the partitions of which its replica is damaged
   public ClusterView build(
       String cluster, NodeId self, long skewMillis, Collection<Integer> damaged) {
     var forecast = map.map(known -> new OutageForecast(known, policy, this::isAlive, awayFor));
@@ -158,8 +158,8 @@ public final class ClusterViewBuilder {
         .toList();
   }
 
-  /// How many partitions each member is the first voter of, and how many need its copy: it votes
-  /// for them, or they wait for it.
+  /// How many partitions each member is the first voter of, and how many need a replica on it: it
+  /// votes for them, or they wait for it.
   private Map<NodeId, int[]> shares() {
     Map<NodeId, int[]> shares = new HashMap<>();
     for (ReplicaSet set : map.map(ClusterMap::replicaSets).orElse(List.of())) {

@@ -32,7 +32,7 @@ public record KeyView(Key key, long token, int partition, long epoch, List<Repli
   /// @param map the map in force, if there is one
   /// @param claimOf what membership knows about a node
   /// @param inspected the outcome of asking the voters
-  /// @param complete the nodes with a complete copy of the partition; empty while unknown
+  /// @param complete the nodes with a complete replica of the partition; empty while unknown
   public static KeyView of(
       Key key,
       Optional<ClusterMap> map,
@@ -68,7 +68,7 @@ public record KeyView(Key key, long token, int partition, long epoch, List<Repli
   ///   answer
   /// @param version the version of the record that it holds; empty if it holds none or did not
   ///   answer
-  /// @param complete whether its copy of the partition is complete, by its latest report to the
+  /// @param complete whether its replica of the partition is complete, by its latest report to the
   ///   council; empty while unknown
   /// @param deleted whether it holds the tombstone of a deleted key
   public record Replica(

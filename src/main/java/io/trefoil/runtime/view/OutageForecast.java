@@ -117,14 +117,14 @@ final class OutageForecast {
     }
     long bare = waiting.stream().filter(set -> set.old().stream().noneMatch(isAlive)).count();
     if (bare == waiting.size()) {
-      return endless("they have all copies");
+      return endless("they have all replicas");
     }
     String but =
         bare == 0 ? "" : " (" + percent(share(bare)) + " of the keys have none, and wait on)";
     boolean isEvictedFirst = policy.evictionDelay().compareTo(policy.survivorAfter()) < 0;
     return ending(
         isEvictedFirst ? policy.survivorAfter() : policy.evictionDelay(),
-        "the remaining copies go on alone" + but,
+        "the remaining replicas go on alone" + but,
         "but writes that only they have are then lost for good");
   }
 

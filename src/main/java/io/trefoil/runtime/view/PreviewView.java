@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 ///
 /// @param epoch the epoch of the map that this was computed from
 /// @param partitions how many partitions would get a new voter
-/// @param copies how many copies would be made
-/// @param total how many copies there would be afterwards
+/// @param newReplicas how many replicas would be made
+/// @param total how many replicas there would be afterwards
 /// @param bytes about how many bytes would be copied; empty while the nodes' usage is unknown
 /// @param peakToMeanBefore the largest number of partitions on a member now, divided by the mean
 /// @param peakToMeanAfter the same afterwards
@@ -31,7 +31,7 @@ import java.util.function.ToLongFunction;
 public record PreviewView(
     long epoch,
     int partitions,
-    int copies,
+    int newReplicas,
     int total,
     Optional<Long> bytes,
     double peakToMeanBefore,
@@ -87,7 +87,7 @@ public record PreviewView(
         .findFirst();
   }
 
-  /// The steward refuses to decommission a member that is needed for the copies.
+  /// The steward refuses to decommission a member that is needed for the replicas.
   private static Optional<String> refusal(ClusterMap map, String leaver) {
     long staying =
         map.members().stream()
@@ -96,7 +96,7 @@ public record PreviewView(
     return staying >= map.replication()
         ? Optional.empty()
         : Optional.of(
-            "without '%s' %d members would be left to keep %d copies"
+            "without '%s' %d members would be left to keep %d replicas"
                 .formatted(leaver, staying, map.replication()));
   }
 
@@ -105,9 +105,9 @@ public record PreviewView(
     return new PreviewView(
         map.epoch(),
         preview.partitions(),
-        preview.copies(),
+        preview.newReplicas(),
         preview.total(),
-        estimate(map, preview.copies(), nodeUsages, NodeUsage::bytes),
+        estimate(map, preview.newReplicas(), nodeUsages, NodeUsage::bytes),
         peakToMean(preview.shares()),
         preview.peakToMean(),
         preview.shares().stream()
@@ -115,7 +115,7 @@ public record PreviewView(
             .sorted(Comparator.comparing(Share::name))
             .toList(),
         refusal,
-        estimate(map, preview.copies(), nodeUsages, NodeUsage::keys),
+        estimate(map, preview.newReplicas(), nodeUsages, NodeUsage::keys),
         moves(preview));
   }
 
@@ -132,18 +132,18 @@ public record PreviewView(
         .toList();
   }
 
-  /// Estimates from the mean size of a copy.
+  /// Estimates from the mean size of a replica.
   private static Optional<Long> estimate(
-      ClusterMap map, int copies, List<NodeUsage> nodeUsages, ToLongFunction<NodeUsage> size) {
+      ClusterMap map, int newReplicas, List<NodeUsage> nodeUsages, ToLongFunction<NodeUsage> size) {
     List<NodeId> reported = nodeUsages.stream().map(NodeUsage::node).toList();
-    long copiesNow =
+    long replicasNow =
         map.replicaSets().stream()
             .mapToLong(set -> set.all().stream().filter(reported::contains).count())
             .sum();
     long all = nodeUsages.stream().mapToLong(size).sum();
-    return copiesNow == 0
+    return replicasNow == 0
         ? Optional.empty()
-        : Optional.of(Math.round((double) all / copiesNow * copies));
+        : Optional.of(Math.round((double) all / replicasNow * newReplicas));
   }
 
   private static double peakToMean(List<Preview.Share> shares) {
@@ -163,7 +163,7 @@ public record PreviewView(
 
   /// The change of one partition.
   ///
-  /// @param from the names of the members that would lose their copy
+  /// @param from the names of the members that would lose their replica
   /// @param to the names of those that would get one
   public record Move(int partition, List<String> from, List<String> to) {}
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /// Whether a node is ready for clients, with the reason.
 ///
 /// @param ready whether the node is in the cluster map, holds the council's lease and has complete
-///   copies. A ready node becomes unready only by its own isolation, by the loss of its lease or by
-///   its shutdown.
+///   replicas. A ready node becomes unready only by its own isolation, by the loss of its lease or
+///   by its shutdown.
 /// @param reason one sentence, also if it is ready
 /// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`,
 ///   `diskUsePercent` (100 if the node takes no new values), `bytesLeft` once it is known, `lease`,

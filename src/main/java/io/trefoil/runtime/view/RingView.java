@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /// The voters of each partition in one cluster map, for `GET /v1/cluster/ring`.
 ///
 /// @param epoch the map's epoch; 0 while no map is known, and then all else is empty
-/// @param replication how many copies each key should have
+/// @param replication how many replicas each key should have
 /// @param members in order of node id
 /// @param voters for each partition its voters in ring order, as indexes into `members`
 /// @param moving for each moving partition its future voters, as indexes into `members`
@@ -113,7 +113,7 @@ public record RingView(
   /// @param standing its place in the cluster map
   /// @param primaries how many partitions it is, or will be, the first voter of
   /// @param replicas how many partitions it votes for, or will vote for, including the primaries
-  /// @param share its part of all copies, from 0 to 1
+  /// @param share its part of all replicas, from 0 to 1
   public record Share(
       NodeId id,
       String name,

@@ -27,7 +27,7 @@ public enum ProblemKind {
   NOT_READY(503, OperationEffect.NONE, "This node is not ready"),
   NO_SUCH_MEMBER(404, OperationEffect.REFUSED, "No member has this name"),
   MEMBER_NEEDED(409, OperationEffect.REFUSED, "The cluster needs this member"),
-  REPLICATION_REFUSED(409, OperationEffect.REFUSED, "The number of copies cannot change now"),
+  REPLICATION_REFUSED(409, OperationEffect.REFUSED, "The replication factor cannot change now"),
   COUNCIL_NOT_LOST(409, OperationEffect.REFUSED, "The council cannot be forced"),
   NOT_SAFE_TO_STOP(503, OperationEffect.NONE, "The member cannot be stopped now"),
   STEWARD_SILENT(503, OperationEffect.UNKNOWN, "The steward did not answer"),

@@ -65,7 +65,7 @@ public enum FaultKind {
   DRAIN,
   /// A node is ordered to leave, and later leaves.
   LEAVE,
-  /// Three or five copies are ordered, and later the other number.
+  /// Three or five replicas are ordered, and later the other number.
   REPLICATE,
 
   /// A process announces that it will be back, stops, and is started again.

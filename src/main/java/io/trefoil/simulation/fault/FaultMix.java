@@ -140,7 +140,7 @@ public enum FaultMix {
       FaultKind.SLOW_DISK,
       FaultKind.FAILING_DISK),
   /// The same, and nodes change their addresses, links flap, disks lose parts of their content,
-  /// strangers send false messages, the number of copies changes, and some nodes are of the next
+  /// strangers send false messages, the number of replicas changes, and some nodes are of the next
   /// release.
   MAYHEM(
       Duration.ofSeconds(2),

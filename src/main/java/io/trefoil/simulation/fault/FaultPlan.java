@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 /// @param faults in the order of their times
 public record FaultPlan(List<Timed> faults) {
 
-  private static final int COPIES = 3;
+  private static final int REPLICAS = 3;
   private static final long MIN_LENGTH_NANOS = Duration.ofMillis(50).toNanos();
 
   /// A fault and its time.
@@ -35,7 +35,7 @@ public record FaultPlan(List<Timed> faults) {
         FaultKind faultKind = mix.kinds().get(random.nextInt(mix.kinds().size()));
         long end = at + random.nextLong(MIN_LENGTH_NANOS, mix.maxLength().toNanos());
         boolean losesData = faultKind == FaultKind.WIPE || faultKind == FaultKind.DECAY;
-        boolean isFirst = hosts >= COPIES && faults.stream().noneMatch(FaultPlan::losesData);
+        boolean isFirst = hosts >= REPLICAS && faults.stream().noneMatch(FaultPlan::losesData);
         if (!losesData || mix.changesMaps() || isFirst) {
           add(faults, at, end, faultKind.draw(random, hosts));
         }

@@ -11,9 +11,9 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -23,13 +23,13 @@ import java.util.TreeMap;
 final class DiskImage {
 
   private final RegisterTable registers;
-  private final NavigableMap<Integer, PartitionCopy> copies = new TreeMap<>();
+  private final NavigableMap<Integer, PartitionReplica> replicas = new TreeMap<>();
   private final NavigableMap<NodeId, MapWrite.Remembered> stores = new TreeMap<>();
   private GenesisVote genesisVote = GenesisVote.NONE;
   private CouncilVote councilVote = CouncilVote.NONE;
   private WriteCounter writes = new WriteCounter(0);
   private boolean isVoid;
-  private Optional<SavedCopies> saved = Optional.empty();
+  private Optional<SavedReplicas> saved = Optional.empty();
   private Optional<ClusterMap> map = Optional.empty();
 
   DiskImage() {
@@ -43,7 +43,7 @@ final class DiskImage {
   /// An independent copy.
   DiskImage copy() {
     var other = new DiskImage(registers.copy());
-    other.copies.putAll(copies);
+    other.replicas.putAll(replicas);
     other.stores.putAll(stores);
     other.genesisVote = genesisVote;
     other.councilVote = councilVote;
@@ -62,11 +62,11 @@ final class DiskImage {
     return map;
   }
 
-  List<PartitionCopy> copies() {
-    return List.copyOf(copies.values());
+  List<PartitionReplica> replicas() {
+    return List.copyOf(replicas.values());
   }
 
-  Optional<SavedCopies> saved() {
+  Optional<SavedReplicas> saved() {
     return saved;
   }
 
@@ -94,7 +94,7 @@ final class DiskImage {
     writes.add(write);
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> write(change);
-      case Write.AtStop(SavedCopies last) -> saved = Optional.of(last);
+      case Write.AtStop(SavedReplicas last) -> saved = Optional.of(last);
       case Write.OfMap(GenesisVote vote) -> genesisVote = vote;
       case Write.OfMap(CouncilVote vote) -> councilVote = vote;
       case Write.OfMap(MapWrite.Remembered store) -> stores.put(store.node(), store);
@@ -111,15 +111,15 @@ final class DiskImage {
     switch (write) {
       case RegisterWrite.Changed(int partition, Key key, _, Register register) ->
           registers.put(partition, key, register);
-      case RegisterWrite.Collected(PartitionCopy copy, Key key, _) -> {
-        registers.remove(copy.partition(), key);
-        copies.put(copy.partition(), copy);
+      case RegisterWrite.Collected(PartitionReplica replica, Key key, _) -> {
+        registers.remove(replica.partition(), key);
+        replicas.put(replica.partition(), replica);
       }
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
-      case RegisterWrite.Copied(var kept, var erased) -> {
+      case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
         erased.forEach(registers::erase);
-        erased.forEach(copies::remove);
-        kept.forEach(copy -> copies.put(copy.partition(), copy));
+        erased.forEach(replicas::remove);
+        kept.forEach(replica -> replicas.put(replica.partition(), replica));
       }
     }
   }

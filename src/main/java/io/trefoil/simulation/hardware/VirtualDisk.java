@@ -122,7 +122,7 @@ public final class VirtualDisk {
         true,
         durable.votes(),
         durable.map(),
-        durable.copies(),
+        durable.replicas(),
         List.copyOf(damaged),
         durable.saved());
   }
@@ -161,7 +161,7 @@ public final class VirtualDisk {
   public void write(Write write) {
     pending.add(write);
     latest.write(write);
-    if (write instanceof Write.OfRegister(RegisterWrite.Copied(_, var erased))) {
+    if (write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased))) {
       erased.forEach(unreadable::remove);
       erased.forEach(damaged::remove);
     }

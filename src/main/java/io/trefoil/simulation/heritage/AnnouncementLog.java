@@ -70,7 +70,7 @@ final class AnnouncementLog implements Observer {
           Event.KeysListed _,
           Event.OfWatch _,
           Event.ListingFailed _,
-          Event.CopyDamaged _,
+          Event.ReplicaDamaged _,
           Event.CopyFinished _,
           Event.OtherVersionKept _,
           Event.PacketRejected _,

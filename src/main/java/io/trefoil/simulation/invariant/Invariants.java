@@ -39,7 +39,7 @@ public final class Invariants {
     return TimeIsRight.holds(world);
   }
 
-  /// The record of each key that has a value, in a cluster with equal copies.
+  /// The record of each key that has a value, in a cluster with equal replicas.
   public static Map<Key, Record> records(World world) {
     Map<Key, Record> records = new TreeMap<>();
     long wallMillis = VirtualClock.trueMillis(world.nanos());
@@ -60,8 +60,8 @@ public final class Invariants {
 
   /// Checks a cluster whose nodes all say that it is stable, while clients and faults go on.
   public static void whileStable(World world) {
-    CopiesAreEqual.missing(AtRest.of(world), VirtualClock.trueMillis(world.nanos()))
-        .ifPresent(what -> world.violated(CopiesAreEqual.STABLE_RULE, what));
+    ReplicasAreEqual.missing(AtRest.of(world), VirtualClock.trueMillis(world.nanos()))
+        .ifPresent(what -> world.violated(ReplicasAreEqual.STABLE_RULE, what));
     checkSums(world);
   }
 
@@ -69,13 +69,14 @@ public final class Invariants {
   public static void atRest(World world) {
     var cluster = AtRest.of(world);
     ViewsAgree.violation(cluster).ifPresent(what -> world.violated(ViewsAgree.RULE, what));
-    CopiesAreEqual.violation(cluster).ifPresent(what -> world.violated(CopiesAreEqual.RULE, what));
+    ReplicasAreEqual.violation(cluster)
+        .ifPresent(what -> world.violated(ReplicasAreEqual.RULE, what));
     NoSurplus.violation(cluster).ifPresent(what -> world.violated(NoSurplus.RULE, what));
     checkSums(world);
   }
 
   private static void checkSums(World world) {
-    CopiesAreEqual.wrongSums(AtRest.of(world))
-        .ifPresent(what -> world.violated(CopiesAreEqual.SUMS_RULE, what));
+    ReplicasAreEqual.wrongSums(AtRest.of(world))
+        .ifPresent(what -> world.violated(ReplicasAreEqual.SUMS_RULE, what));
   }
 }

@@ -7,7 +7,7 @@ import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.World;
@@ -32,9 +32,9 @@ final class SavedSumsAreTrue implements Observer {
     if (effect instanceof Effect.Persist(_, Write write)) {
       if (stopped.contains(host.number())) {
         world.violated(RULE, host + " still writes " + write);
-      } else if (write instanceof Write.AtStop(SavedCopies saved)) {
+      } else if (write instanceof Write.AtStop(SavedReplicas saved)) {
         stopped.add(host.number());
-        saved.copies().forEach(copy -> check(host, copy));
+        saved.replicas().forEach(replica -> check(host, replica));
       }
     }
   }
@@ -46,17 +46,17 @@ final class SavedSumsAreTrue implements Observer {
     }
   }
 
-  private void check(Host host, SavedCopies.Copy copy) {
+  private void check(Host host, SavedReplicas.Entry replica) {
     List<StoredRegister> held =
-        host.disk().latest(copy.partition()).entrySet().stream()
-            .map(row -> new StoredRegister(row.getKey(), row.getValue()).copiedIn(copy.epoch()))
+        host.disk().latest(replica.partition()).entrySet().stream()
+            .map(row -> new StoredRegister(row.getKey(), row.getValue()).copiedIn(replica.epoch()))
             .toList();
     long keys =
         held.stream()
             .flatMap(row -> row.register().record().flatMap(Record::value).stream())
             .count();
-    if (!copy.sums().equals(BucketSums.EMPTY.plus(held)) || copy.keys() != keys) {
-      world.violated(RULE, host + " saves " + copy + ", and has " + keys + " keys");
+    if (!replica.sums().equals(BucketSums.EMPTY.plus(held)) || replica.keys() != keys) {
+      world.violated(RULE, host + " saves " + replica + ", and has " + keys + " keys");
     }
   }
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 /// @param peakToMean keys on the fullest node divided by the average per node
 /// @param repaired from the crash of one node until every partition is fully replicated without it,
 ///   including the eviction delay; empty if the limit was reached first
-/// @param wrongCopies keys without equal copies on all their voters afterwards
-/// @param surplusCopies copies on other nodes
+/// @param wrongReplicas keys without equal replicas on all their voters afterwards
+/// @param surplusReplicas replicas on other nodes
 /// @param events the number of inputs that nodes handled
 /// @param virtualTime the virtual length of the run
 public record StoreRow(
@@ -26,7 +26,7 @@ public record StoreRow(
     int notDone,
     double peakToMean,
     Optional<Duration> repaired,
-    int wrongCopies,
-    long surplusCopies,
+    int wrongReplicas,
+    long surplusReplicas,
     long events,
     Duration virtualTime) {}

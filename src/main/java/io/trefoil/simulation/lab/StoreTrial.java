@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/// Measures the whole store: nodes start, keys are written, one node crashes, and its copies are
+/// Measures the whole store: nodes start, keys are written, one node crashes, and its replicas are
 /// replaced. Tokens and times are the product's defaults.
 public final class StoreTrial {
 
@@ -93,7 +93,7 @@ public final class StoreTrial {
     world.apply(new Fault.Crash(random.nextInt(nodes)));
     Optional<Duration> repaired = await(this::isStable);
     world.run(Duration.ofSeconds(5));
-    int wrong = wrongCopies();
+    int wrong = wrongReplicas();
     return new StoreRow(
         nodes,
         keys,
@@ -103,7 +103,7 @@ public final class StoreTrial {
         peak,
         repaired,
         wrong,
-        world.running().stream().mapToLong(host -> host.disk().keys()).sum() - copies(),
+        world.running().stream().mapToLong(host -> host.disk().keys()).sum() - replicas(),
         world.events(),
         Duration.ofNanos(world.nanos()));
   }
@@ -155,7 +155,7 @@ public final class StoreTrial {
     return counts.getMax() / counts.getAverage();
   }
 
-  private int wrongCopies() {
+  private int wrongReplicas() {
     ClusterMap map = world.running().getFirst().node().map().orElseThrow();
     Map<NodeId, Host> hosts = new LinkedHashMap<>();
     world.running().forEach(host -> hosts.put(host.id(), host));
@@ -181,7 +181,7 @@ public final class StoreTrial {
     return wrong;
   }
 
-  private long copies() {
+  private long replicas() {
     return (long) keys * ClusterMap.DEFAULT_REPLICATION;
   }
 

@@ -97,8 +97,8 @@ public sealed interface Fault {
   /// if it reaches no steward, it is lost.
   record Order(int host, Standing standing) implements Fault {}
 
-  /// The operator orders another number of copies of each key.
-  record Replicate(int copies) implements Fault {}
+  /// The operator orders another number of replicas of each key.
+  record Replicate(int replicas) implements Fault {}
 
   /// A process announces that it stops, for good or for a while, and stops a moment later.
   record Stop(int host, boolean forGood) implements Fault {}

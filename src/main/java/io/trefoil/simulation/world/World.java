@@ -274,7 +274,7 @@ public final class World {
       case Fault.FreeDisk(int host) -> fill(hosts.get(host), Host.ROOMY);
       case Fault.Decay(int host) -> hosts.get(host).disk.decay(eventLoop.disks);
       case Fault.Order(int host, Standing standing) -> order(hosts.get(host).name(), standing);
-      case Fault.Replicate(int copies) -> order(new Command.SetReplication(++asked, copies));
+      case Fault.Replicate(int replicas) -> order(new Command.SetReplication(++asked, replicas));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
     }

@@ -21,10 +21,10 @@ import java.util.List;
 /// @param links the quality of the network
 /// @param sync the longest time that a disk takes to make a write durable
 /// @param partitions the partitions of the ring
-/// @param replication copies of each key
+/// @param replication replicas of each key
 /// @param tokens ring tokens per unit of weight
 /// @param policy the rules for changes of the map
-/// @param copies the rules for copying
+/// @param copyPolicy the rules for copying
 /// @param production whether nodes remember as much, and for as long, as real ones
 public record WorldSettings(
     long seed,
@@ -36,7 +36,7 @@ public record WorldSettings(
     int replication,
     int tokens,
     MapPolicy policy,
-    CopyPolicy copies,
+    CopyPolicy copyPolicy,
     boolean production) {
 
   /// With a seed that is a multiple of this, a node records only a few pending keys.
@@ -91,7 +91,7 @@ public record WorldSettings(
         replication,
         tokens,
         policy,
-        copies,
+        copyPolicy,
         production);
   }
 
@@ -107,14 +107,24 @@ public record WorldSettings(
         replication,
         tokens,
         policy,
-        copies,
+        copyPolicy,
         production);
   }
 
   /// The same with other partitions.
   public WorldSettings with(Partitions other) {
     return new WorldSettings(
-        seed, hosts, seeds, links, sync, other, replication, tokens, policy, copies, production);
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        other,
+        replication,
+        tokens,
+        policy,
+        copyPolicy,
+        production);
   }
 
   /// The same with other rules for changes of the map.
@@ -129,7 +139,7 @@ public record WorldSettings(
         replication,
         tokens,
         other,
-        copies,
+        copyPolicy,
         production);
   }
 
@@ -149,10 +159,10 @@ public record WorldSettings(
         production);
   }
 
-  /// The same with another number of copies in the first map.
+  /// The same with another number of replicas in the first map.
   public WorldSettings withReplication(int count) {
     return new WorldSettings(
-        seed, hosts, seeds, links, sync, partitions, count, tokens, policy, copies, production);
+        seed, hosts, seeds, links, sync, partitions, count, tokens, policy, copyPolicy, production);
   }
 
   /// The same with another number of seeds.
@@ -167,7 +177,7 @@ public record WorldSettings(
         replication,
         tokens,
         policy,
-        copies,
+        copyPolicy,
         production);
   }
 
@@ -184,7 +194,7 @@ public record WorldSettings(
         replication,
         tokens,
         MapPolicy.DEFAULT,
-        copies,
+        copyPolicy,
         true);
   }
 
@@ -218,6 +228,6 @@ public record WorldSettings(
         production ? RegisterMemory.DEFAULT : memory(),
         MembershipSettings.DEFAULT,
         policy,
-        copies);
+        copyPolicy);
   }
 }

@@ -91,7 +91,7 @@ public final class CommitLoop implements AutoCloseable {
     submittedWrites++;
     if (write instanceof Write.OfRegister(RegisterWrite.OfKey change)) {
       pendingRegisters.put(change.key(), submittedWrites);
-    } else if (write instanceof Write.OfRegister(RegisterWrite.Copied(_, var erased))) {
+    } else if (write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased))) {
       erased.forEach(partition -> erasures.put(partition, submittedWrites));
     }
     turn.add(new PendingWrite(ticket, write));

@@ -15,7 +15,7 @@ public interface StoreListener {
   /// A page of registers was read.
   void scanned(long ticket, ScanPage scanPage);
 
-  /// A register is damaged, and with it this node's copy of the partition. The store remembers
+  /// A register is damaged, and with it this node's replica of the partition. The store remembers
   /// that.
   ///
   /// @param partition the partition

@@ -7,7 +7,7 @@ import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.RecoveredState;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.storage.MemoryStore;
 import io.trefoil.storage.StoreCodecs;
 import io.trefoil.storage.UnusableDirectoryException;
@@ -25,7 +25,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /// The state of the node itself: identity, run number, votes, cluster map, and what is known of its
-/// copies. The identity is made when the data directory is first used, and read ever after.
+/// replicas. The identity is made when the data directory is first used, and read ever after.
 ///
 /// The run number is raised, and durable, before the node sends its first packet. Ballots and
 /// refutations of two runs differ by it.
@@ -58,8 +58,8 @@ final class NodeStateTable {
   /// The names of damaged partitions begin with this; four bytes of partition follow.
   private static final byte[] DAMAGED = name("damaged/");
 
-  /// The names of copies begin with this; four bytes of partition follow.
-  private static final byte[] COPY = name("copy/");
+  /// The names of replicas begin with this; four bytes of partition follow.
+  private static final byte[] REPLICA = name("copy/");
 
   /// The names of what is remembered of other nodes begin with this; eight bytes of node id follow.
   private static final byte[] STORE = name("store/");
@@ -113,7 +113,7 @@ final class NodeStateTable {
         true,
         votes(),
         map(),
-        copies(),
+        replicas(),
         damaged(),
         Optional.ofNullable(get(SAVED)).map(codecs.saved().decode()));
   }
@@ -176,7 +176,7 @@ final class NodeStateTable {
     return Optional.ofNullable(get(MAP)).map(codecs.maps().decode());
   }
 
-  /// The name under which a partition's copy is marked as damaged.
+  /// The name under which a partition's replica is marked as damaged.
   static byte[] damage(int partition) {
     return ByteBuffer.allocate(DAMAGED.length + Integer.BYTES)
         .put(DAMAGED)
@@ -184,9 +184,12 @@ final class NodeStateTable {
         .array();
   }
 
-  /// The name of a partition's [PartitionCopy].
-  static byte[] copy(int partition) {
-    return ByteBuffer.allocate(COPY.length + Integer.BYTES).put(COPY).putInt(partition).array();
+  /// The name of a partition's [PartitionReplica].
+  static byte[] replica(int partition) {
+    return ByteBuffer.allocate(REPLICA.length + Integer.BYTES)
+        .put(REPLICA)
+        .putInt(partition)
+        .array();
   }
 
   private List<Integer> damaged() throws RocksDBException {
@@ -206,10 +209,10 @@ final class NodeStateTable {
     return stores;
   }
 
-  private List<PartitionCopy> copies() throws RocksDBException {
-    List<PartitionCopy> copies = new ArrayList<>();
-    each(COPY, entry -> copies.add(codecs.copies().decode().apply(entry.value())));
-    return copies;
+  private List<PartitionReplica> replicas() throws RocksDBException {
+    List<PartitionReplica> replicas = new ArrayList<>();
+    each(REPLICA, entry -> replicas.add(codecs.replicas().decode().apply(entry.value())));
+    return replicas;
   }
 
   private void each(byte[] prefix, Consumer<RocksIterator> reader) throws RocksDBException {

@@ -21,8 +21,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
-/// Reads registers. If one is damaged, this node's copy of its partition is marked as damaged, so
-/// that it is known after a restart. Any thread may use it.
+/// Reads registers. If one is damaged, this node's replica of its partition is marked as damaged,
+/// so that it is known after a restart. Any thread may use it.
 final class RegisterReader implements IndexScan.Source {
 
   private final RocksDatabase database;

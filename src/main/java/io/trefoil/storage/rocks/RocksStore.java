@@ -10,7 +10,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.DiskSpace;
@@ -38,7 +38,7 @@ import org.rocksdb.WriteBatch;
 ///
 /// After a loss of power the last entries of the log may be incomplete. They are dropped on
 /// opening; none of them was ever reported as durable. If the log is damaged elsewhere, the node
-/// does not start. If a table is damaged, the node loses its copy of the affected partitions.
+/// does not start. If a table is damaged, the node loses its replica of the affected partitions.
 public final class RocksStore implements Store {
 
   private static final Logger LOG = Logger.getLogger(RocksStore.class);
@@ -157,7 +157,7 @@ public final class RocksStore implements Store {
   /// Whether a write deletes whole partitions. Their rows in the index are found by reading the
   /// registers, so all earlier writes must be in the database by then.
   private static boolean erases(Write write) {
-    return write instanceof Write.OfRegister(RegisterWrite.Copied(_, List<Integer> erased))
+    return write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, List<Integer> erased))
         && !erased.isEmpty();
   }
 
@@ -260,31 +260,31 @@ public final class RocksStore implements Store {
         batch.put(RegisterKey.of(partition, key), codecs.registers().encode().apply(register));
         index.update(batch, partition, key, before, Indexed.of(register));
       }
-      case RegisterWrite.Collected(PartitionCopy copy, Key key, Indexed before) -> {
-        batch.delete(RegisterKey.of(copy.partition(), key));
-        index.update(batch, copy.partition(), key, before, Indexed.NOT);
-        put(batch, copy);
+      case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
+        batch.delete(RegisterKey.of(replica.partition(), key));
+        index.update(batch, replica.partition(), key, before, Indexed.NOT);
+        put(batch, replica);
       }
       case RegisterWrite.Unlisted(_, Key key) -> index.unlist(batch, key);
-      case RegisterWrite.Copied(List<PartitionCopy> kept, List<Integer> erased) -> {
+      case RegisterWrite.ReplicasChanged(List<PartitionReplica> kept, List<Integer> erased) -> {
         for (int partition : erased) {
           index.erase(batch, partition, reader::decode);
           reader.erased(partition);
           batch.deleteRange(RegisterKey.first(partition), RegisterKey.first(partition + 1));
-          batch.delete(database.node(), NodeStateTable.copy(partition));
+          batch.delete(database.node(), NodeStateTable.replica(partition));
           batch.delete(database.node(), NodeStateTable.damage(partition));
         }
-        for (PartitionCopy copy : kept) {
-          put(batch, copy);
+        for (PartitionReplica replica : kept) {
+          put(batch, replica);
         }
       }
     }
   }
 
-  private void put(WriteBatch batch, PartitionCopy copy) throws RocksDBException {
+  private void put(WriteBatch batch, PartitionReplica replica) throws RocksDBException {
     batch.put(
         database.node(),
-        NodeStateTable.copy(copy.partition()),
-        codecs.copies().encode().apply(copy));
+        NodeStateTable.replica(replica.partition()),
+        codecs.replicas().encode().apply(replica));
   }
 }

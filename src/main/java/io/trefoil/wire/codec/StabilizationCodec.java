@@ -8,7 +8,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
@@ -22,7 +22,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// Encodes and decodes the messages by which a partition's voters compare and repair their copies.
+/// Encodes and decodes the messages by which a partition's voters compare and repair their
+/// replicas.
 public final class StabilizationCodec {
 
   private StabilizationCodec() {}
@@ -55,8 +56,8 @@ public final class StabilizationCodec {
     };
   }
 
-  private static StabilizationProto.CompareCopies encode(Compare compare) {
-    return StabilizationProto.CompareCopies.newBuilder()
+  private static StabilizationProto.CompareReplicas encode(Compare compare) {
+    return StabilizationProto.CompareReplicas.newBuilder()
         .setPartition(compare.partition())
         .setEpoch(compare.epoch())
         .setRun(compare.run())
@@ -66,7 +67,7 @@ public final class StabilizationCodec {
         .build();
   }
 
-  private static Compare decode(long number, StabilizationProto.CompareCopies wire)
+  private static Compare decode(long number, StabilizationProto.CompareReplicas wire)
       throws UndecodableException {
     unless(wire.getRun() > 0, "run");
     return new Compare(
@@ -79,9 +80,9 @@ public final class StabilizationCodec {
         fewKeys(wire.getWithoutList()));
   }
 
-  private static StabilizationProto.ComparedCopies encode(Compared compared) {
+  private static StabilizationProto.ComparedReplicas encode(Compared compared) {
     var wire =
-        StabilizationProto.ComparedCopies.newBuilder()
+        StabilizationProto.ComparedReplicas.newBuilder()
             .setRun(compared.run())
             .addAllSums(encode(compared.sums()))
             .addAllSuspects(texts(compared.suspects()));
@@ -91,7 +92,7 @@ public final class StabilizationCodec {
     return wire.build();
   }
 
-  private static Compared decode(long number, StabilizationProto.ComparedCopies wire)
+  private static Compared decode(long number, StabilizationProto.ComparedReplicas wire)
       throws UndecodableException {
     unless(wire.getRun() > 0, "run");
     return new Compared(
@@ -189,37 +190,37 @@ public final class StabilizationCodec {
   }
 
   /// Encodes what a clean stop saves.
-  public static StorageProto.SavedCopies encode(SavedCopies saved) {
-    var wire = StorageProto.SavedCopies.newBuilder();
-    for (SavedCopies.Copy copy : saved.copies()) {
-      wire.addCopies(
-          StorageProto.SavedCopy.newBuilder()
-              .setPartition(copy.partition())
-              .setEpoch(copy.epoch())
-              .addAllSums(encode(copy.sums()))
-              .setLoose(copy.loose())
-              .setKeys(copy.keys())
-              .setBytes(copy.bytes())
-              .addAllSuspects(texts(copy.suspects())));
+  public static StorageProto.SavedReplicas encode(SavedReplicas saved) {
+    var wire = StorageProto.SavedReplicas.newBuilder();
+    for (SavedReplicas.Entry replica : saved.replicas()) {
+      wire.addReplicas(
+          StorageProto.SavedReplica.newBuilder()
+              .setPartition(replica.partition())
+              .setEpoch(replica.epoch())
+              .addAllSums(encode(replica.sums()))
+              .setLoose(replica.loose())
+              .setKeys(replica.keys())
+              .setBytes(replica.bytes())
+              .addAllSuspects(texts(replica.suspects())));
     }
     return wire.setRun(saved.run()).setLastScrubbed(saved.lastScrubbed()).build();
   }
 
   /// Decodes what a clean stop has saved.
-  public static SavedCopies decode(StorageProto.SavedCopies wire) throws UndecodableException {
-    List<SavedCopies.Copy> copies = new ArrayList<>();
-    for (StorageProto.SavedCopy copy : wire.getCopiesList()) {
-      copies.add(
-          new SavedCopies.Copy(
-              ModelCodec.partition(copy.getPartition()),
-              ModelCodec.epoch(copy.getEpoch()),
-              sums(copy.getSumsList()),
-              copy.getLoose(),
-              copy.getKeys(),
-              copy.getBytes(),
-              keys(copy.getSuspectsList())));
+  public static SavedReplicas decode(StorageProto.SavedReplicas wire) throws UndecodableException {
+    List<SavedReplicas.Entry> replicas = new ArrayList<>();
+    for (StorageProto.SavedReplica replica : wire.getReplicasList()) {
+      replicas.add(
+          new SavedReplicas.Entry(
+              ModelCodec.partition(replica.getPartition()),
+              ModelCodec.epoch(replica.getEpoch()),
+              sums(replica.getSumsList()),
+              replica.getLoose(),
+              replica.getKeys(),
+              replica.getBytes(),
+              keys(replica.getSuspectsList())));
     }
-    return new SavedCopies(wire.getRun(), wire.getLastScrubbed(), copies);
+    return new SavedReplicas(wire.getRun(), wire.getLastScrubbed(), replicas);
   }
 
   private static List<String> texts(List<Key> keys) {

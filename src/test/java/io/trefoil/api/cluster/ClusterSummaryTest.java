@@ -22,7 +22,7 @@ class ClusterSummaryTest {
           """
       ALIVE ALIVE ALIVE | 9   | 0 | 0 | ok       | All 3 members are alive; all keys are available
       DEAD ALIVE ALIVE  | 9   | 0 | 0 | warning  | n1 is dead; all keys are available.
-      ALIVE             | 9   | 0 | 0 | warning  | Each key has at most 1 of 3 copies;
+      ALIVE             | 9   | 0 | 0 | warning  | Each key has at most 1 of 3 replicas;
       ALIVE ALIVE ALIVE | 9   | 5 | 0 | warning  | Data is moving;
       ALIVE ALIVE       | 100 | 5 | 0 | critical | n1 and n2 are out of disk space;
       DEAD DEAD ALIVE   | 100 | 5 | 3 | critical | 30 % of the keys are unavailable.

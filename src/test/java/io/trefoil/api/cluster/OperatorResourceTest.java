@@ -131,12 +131,12 @@ class OperatorResourceTest extends ApiTest {
   }
 
   @Test
-  void onlyAPossibleNumberOfCopiesIsOrdered() {
+  void onlyAPossibleNumberOfReplicasIsOrdered() {
     String path = "/v1/cluster/replication";
-    assertProblem(request().body("{\"copies\": 4}").post(path).then(), 400, "bad-request", "none")
-        .body("detail", containsString("'copies' is 4; a key has 3 copies"));
+    assertProblem(request().body("{\"replicas\": 4}").post(path).then(), 400, "bad-request", "none")
+        .body("detail", containsString("'replicas' is 4; a key has 3 replicas"));
     request().body("{}").post(path).then().statusCode(400);
-    request().body("{\"copies\": 5}").post(path).then().statusCode(204);
+    request().body("{\"replicas\": 5}").post(path).then().statusCode(204);
     assertEquals(List.of("replication 5 8000"), node.commands());
   }
 

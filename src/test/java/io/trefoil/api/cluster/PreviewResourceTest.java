@@ -34,7 +34,7 @@ class PreviewResourceTest extends ApiTest {
         .header("Trefoil-Coordinator", "node-a")
         .body("epoch", equalTo(7))
         .body("partitions", equalTo(9))
-        .body("copies", equalTo(10))
+        .body("newReplicas", equalTo(10))
         .body("total", equalTo(48))
         .body("bytes", equalTo(4096))
         .body("keys", equalTo(512))

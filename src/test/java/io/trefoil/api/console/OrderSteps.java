@@ -32,7 +32,7 @@ final class OrderSteps {
     assertEquals("active", field(console, "standing"));
 
     propose(page, "Decommission").click();
-    assertThat(dialog).containsText(Pattern.compile("is draining|holds no copies"));
+    assertThat(dialog).containsText(Pattern.compile("is draining|holds no replicas"));
     close(page);
     propose(page, "Recommission").click();
     assertThat(dialog).containsText("node-4 is active again");
@@ -40,7 +40,7 @@ final class OrderSteps {
     console.awaitStable();
 
     propose(page, "Decommission").click();
-    assertThat(dialog).containsText("node-4 holds no copies any more");
+    assertThat(dialog).containsText("node-4 holds no replicas any more");
     assertEquals("0", field(console, "replicas"));
     close(page);
     propose(page, "Prepare stop").click();
@@ -50,7 +50,7 @@ final class OrderSteps {
     assertThat(page.getByLabel("Recommission node-4")).hasCount(0);
 
     page.getByLabel("Decommission node-3").click();
-    assertThat(dialog).containsText("2 members would be left to keep 3 copies");
+    assertThat(dialog).containsText("2 members would be left to keep 3 replicas");
     assertThat(dialog.locator(".danger")).hasCount(0);
   }
 

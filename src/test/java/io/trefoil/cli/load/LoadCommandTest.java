@@ -281,7 +281,7 @@ class LoadCommandTest {
   }
 
   @Test
-  void theCopyOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
+  void theReplicaOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
       throws IOException, InterruptedException {
     ProcessBuilder command =
         new ProcessBuilder(

@@ -54,8 +54,8 @@ class LabCommandTest {
     String line = "lab store --nodes 5 --keys 300 --partitions 64 --json";
     assertEquals(0, captured.run(line.split(" ")), captured.out());
     JsonNode row = new ObjectMapper().readTree(captured.out());
-    assertEquals(0, row.path("notDone").asInt() + row.path("wrongCopies").asInt());
-    assertEquals(0, row.path("surplusCopies").asInt());
+    assertEquals(0, row.path("notDone").asInt() + row.path("wrongReplicas").asInt());
+    assertEquals(0, row.path("surplusReplicas").asInt());
     assertTrue(row.path("repairedSeconds").asDouble() > 30, "the eviction delay is in it");
     assertEquals(2, captured.run("lab", "store", "--nodes", "3"));
     assertEquals(2, captured.run("lab", "store", "--partitions", "63"));

@@ -203,14 +203,14 @@ class ListingMachineTest {
   }
 
   @Test
-  void aDamagedCopyDoesNotCountForItsPartition() {
+  void aDamagedReplicaDoesNotCountForItsPartition() {
     hold("a", value(1), 1, 2);
     int partition = ListingNetwork.PARTITIONS.of(new Key("a"));
     net.site(1).unreadable.add(partition);
     assertEquals(List.of("a"), names(list(ALL, Optional.empty(), 10)));
     net.site(3).crash();
     assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
-    assertTrue(net.site(1).events.contains(new Event.CopyDamaged(partition)));
+    assertTrue(net.site(1).events.contains(new Event.ReplicaDamaged(partition)));
   }
 
   @Test

@@ -17,7 +17,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.CopyDamage;
+import io.trefoil.core.register.protocol.ReplicaDamage;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.hardware.LinkQuality;
@@ -59,7 +59,7 @@ final class ListingNetwork
   }
 
   /// One node: its registers outlive its process.
-  final class Site extends Host implements ClusterDirectory, CopyDamage {
+  final class Site extends Host implements ClusterDirectory, ReplicaDamage {
 
     final RegisterTable disk = new RegisterTable();
     final SortedSet<Integer> damaged = new TreeSet<>();

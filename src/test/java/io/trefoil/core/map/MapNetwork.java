@@ -6,7 +6,6 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
@@ -21,6 +20,7 @@ import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -106,7 +106,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     /// What the others make of it when it does not run.
     public Presence down = Presence.DEAD;
 
-    /// The partitions of which its copy is not complete.
+    /// The partitions of which its replica is not complete.
     public List<Integer> behind = List.of();
 
     /// The seeds that this node is configured with.
@@ -246,8 +246,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     }
 
     @Override
-    public CopyReport progress() {
-      return new CopyReport(epoch(), behind, List.of(), List.of(), List.of(), keys, keys * 10);
+    public ReplicaReport progress() {
+      return new ReplicaReport(epoch(), behind, List.of(), List.of(), List.of(), keys, keys * 10);
     }
   }
 }

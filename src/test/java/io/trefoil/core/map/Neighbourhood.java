@@ -1,12 +1,12 @@
 package io.trefoil.core.map;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.NodeView;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import java.time.Duration;
@@ -21,7 +21,7 @@ public final class Neighbourhood implements NodeView {
   /// Nodes that membership has not found yet. Only the map has their addresses.
   final List<NodeId> unfound = new ArrayList<>();
 
-  CopyReport copyReport = CopyReport.nothing(1);
+  ReplicaReport replicaReport = ReplicaReport.nothing(1);
   boolean isolated;
   public boolean isSteady;
   private long looks;
@@ -73,7 +73,7 @@ public final class Neighbourhood implements NodeView {
   }
 
   @Override
-  public CopyReport progress() {
-    return copyReport;
+  public ReplicaReport progress() {
+    return replicaReport;
   }
 }

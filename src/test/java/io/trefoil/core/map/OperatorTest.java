@@ -64,7 +64,7 @@ final class OperatorTest {
     assertEquals(Standing.ACTIVE, member.standing());
   }
 
-  /// Its copies take long to move, and its machine restarts meanwhile.
+  /// Its replicas take long to move, and its machine restarts meanwhile.
   @Test
   void aLeavingMemberThatWasAwayGoesOnLeaving() {
     var network = network(4);
@@ -80,11 +80,11 @@ final class OperatorTest {
   }
 
   @Test
-  void aMemberNeededForThreeCopiesCannotLeave() {
+  void aMemberNeededForThreeReplicasCannotLeave() {
     var network = network(3);
     network.site(2).command(new Command.Decommission(7, "node-1"));
     network.run(2_000);
-    var refusal = "without 'node-1' 2 members would be left to keep 3 copies";
+    var refusal = "without 'node-1' 2 members would be left to keep 3 replicas";
     assertTrue(network.site(2).events.contains(new Event.OrderAnswered(7, Optional.of(refusal))));
   }
 

@@ -6,7 +6,6 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
@@ -20,6 +19,7 @@ import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -33,9 +33,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /// Measures what the steward of a large cluster computes while little happens: one planning round,
-/// which is due every [MapMachine#ROUND], and one copy report taken, of which each member sends at
-/// least one every few seconds. Run its `main`; it prints the medians in milliseconds of processor
-/// time.
+/// which is due every [MapMachine#ROUND], and one replica report taken, of which each member sends
+/// at least one every few seconds. Run its `main`; it prints the medians in milliseconds of
+/// processor time.
 ///
 /// Three states are measured: all members alive; one dead, but not for long enough to be evicted;
 /// one node asking to join, whose map is not decided yet.
@@ -149,7 +149,7 @@ final class SteadyStateCost implements NodeView {
   }
 
   private void report(MapMember from) {
-    var nothing = CopyReport.nothing(map.epoch());
+    var nothing = ReplicaReport.nothing(map.epoch());
     var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), tickets);
     take(new Input.Heard<>(new Peer(from.id(), from.address()), report));
   }
@@ -191,7 +191,7 @@ final class SteadyStateCost implements NodeView {
   }
 
   @Override
-  public CopyReport progress() {
-    return CopyReport.nothing(map.epoch());
+  public ReplicaReport progress() {
+    return ReplicaReport.nothing(map.epoch());
   }
 }

@@ -24,7 +24,7 @@ class WriteCounterTest {
   /// Others remember 11 writes. The earlier copy of the disk has 10, and a process that runs on it
   /// writes something before it ends.
   @Test
-  void anEarlierCopyOfADiskDoesNotCatchUp() {
+  void anEarlierReplicaOfADiskDoesNotCatchUp() {
     var copy = new WriteCounter(10);
     copy.add(VOTE);
     copy.add(VOTE);

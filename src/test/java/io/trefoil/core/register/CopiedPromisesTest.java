@@ -148,7 +148,7 @@ class CopiedPromisesTest {
     network.pass(1);
   }
 
-  /// Node 3 copies the key from a voter, until its copy counts as complete. Only the voter that
+  /// Node 3 copies the key from a voter, until its replica counts as complete. Only the voter that
   /// accepted "c" is silent.
   private void copy(int source) {
     int silent = network.site(3).voters().target().contains(RegisterNetwork.id(1)) ? 1 : 0;

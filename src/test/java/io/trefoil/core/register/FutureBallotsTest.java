@@ -25,10 +25,10 @@ class FutureBallotsTest {
 
   private final RegisterNetwork network = new RegisterNetwork(3, Rule.ALL);
 
-  /// The promise keeps the record out of the copy of node 0, until the key is written above it. The
-  /// others would refuse such a ballot of a client as too far ahead.
+  /// The promise keeps the record out of the replica of node 0, until the key is written above it.
+  /// The others would refuse such a ballot of a client as too far ahead.
   @Test
-  void aPromiseKeepsNoCopyIncomplete() {
+  void aPromiseKeepsNoReplicaIncomplete() {
     network.site(0).crash();
     write(new Operation.Put(KEY, Value.of(new byte[1]), new Condition.Always()));
     var future = HybridTimestamp.ofMillis(RegisterNetwork.WALL_MILLIS + AHEAD_MILLIS);

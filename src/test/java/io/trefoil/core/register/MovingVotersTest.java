@@ -34,7 +34,7 @@ class MovingVotersTest {
   private static final ReplicaSet FIRST = ReplicaSet.of(1, ids(0, 1, 2));
 
   @Test
-  void aNewVoterErasesRegistersThatBelongToNoCopy() {
+  void aNewVoterErasesRegistersThatBelongToNoReplica() {
     RegisterNetwork network = written();
     network.site(3).leave(KEY, network.site(0).register(KEY));
     network.site(3).adopt(FIRST.moving(2, ids(0, 1, 3)));
@@ -42,14 +42,14 @@ class MovingVotersTest {
   }
 
   @Test
-  void aCopyThatNeverLeftIsKept() {
+  void aReplicaThatNeverLeftIsKept() {
     RegisterNetwork network = written();
     network.site(1).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3));
     assertTrue(network.site(1).register(KEY).record().isPresent());
   }
 
   @Test
-  void anErasedCopyStaysErasedAfterARestart() {
+  void anErasedReplicaStaysErasedAfterARestart() {
     RegisterNetwork network = written();
     network.site(2).adopt(FIRST.moving(2, ids(0, 1, 3)).moved(3).moving(4, ids(0, 1, 2)));
     network.site(2).start();

@@ -20,7 +20,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -154,7 +154,7 @@ final class RegisterNetwork
   /// One node, its disk, and what it knows of the others.
   final class Site extends Host implements SinglePartition {
     private final RegisterTable disk = new RegisterTable();
-    private final Map<Integer, PartitionCopy> copies = new LinkedHashMap<>();
+    private final Map<Integer, PartitionReplica> replicas = new LinkedHashMap<>();
     private ReplicaSet voters = ReplicaSet.of(1, List.of(id(0), id(1), id(2)));
 
     /// Whether the council has found its disk up to date.
@@ -177,7 +177,7 @@ final class RegisterNetwork
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
               RegisterMemory.of(memoryBytes),
-              List.copyOf(copies.values()),
+              List.copyOf(replicas.values()),
               interpreter,
               rules);
       clock = new HybridClock(id, runs);
@@ -217,7 +217,7 @@ final class RegisterNetwork
           .anyMatch(stored -> stored.key().equals(key));
     }
 
-    /// Puts a register on the disk that belongs to no copy there.
+    /// Puts a register on the disk that belongs to no replica there.
     void leave(Key key, Register register) {
       disk.put(0, key, register);
     }
@@ -262,16 +262,16 @@ final class RegisterNetwork
     protected void written(RegisterWrite write) {
       switch (write) {
         case RegisterWrite.Changed(_, Key key, _, Register register) -> disk.put(0, key, register);
-        case RegisterWrite.Collected(PartitionCopy copy, Key key, _) -> {
+        case RegisterWrite.Collected(PartitionReplica replica, Key key, _) -> {
           disk.remove(0, key);
-          copies.put(copy.partition(), copy);
+          replicas.put(replica.partition(), replica);
         }
         case RegisterWrite.Unlisted(_, Key key) -> disk.unlist(key);
-        case RegisterWrite.Copied(var kept, var erased) -> {
+        case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
           if (!erased.isEmpty()) {
             disk.erase(0);
           }
-          kept.forEach(copy -> copies.put(copy.partition(), copy));
+          kept.forEach(replica -> replicas.put(replica.partition(), replica));
         }
       }
     }

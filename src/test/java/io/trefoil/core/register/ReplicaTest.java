@@ -42,7 +42,7 @@ class ReplicaTest {
   }
 
   @Test
-  void aDamagedCopyAcceptsNothing() {
+  void aDamagedReplicaAcceptsNothing() {
     network.site(0).ask(machine -> machine.damage(0));
     assertEquals(List.of(new WrongEpoch(ROUND, 0)), answers(0, new KeyLocation(KEY, 0, 1)));
   }

@@ -85,9 +85,9 @@ class ReunionTest {
     assertEquals(Optional.of("b"), read(Set.of(0, 1, 3, 4)));
   }
 
-  /// It compares its copy with a voter whose record is another one than that of node 0.
+  /// It compares its replica with a voter whose record is another one than that of node 0.
   @Test
-  void aThirdRecordKeepsNoCopyIncomplete() {
+  void aThirdRecordKeepsNoReplicaIncomplete() {
     Register third = Register.accepting(OLDEST, Record.of(new Version(OLDEST), value("c")));
     network.site(1).install(KEY, third);
     network.run(3_000);
@@ -97,7 +97,7 @@ class ReunionTest {
 
   /// Node 0 has promised more than it accepted, to a proposer that crashed.
   @Test
-  void aPromiseOfTheSurvivorKeepsNoCopyIncomplete() {
+  void aPromiseOfTheSurvivorKeepsNoReplicaIncomplete() {
     network.propose(4, new Operation.Delete(KEY, new Condition.Present()));
     network.deliver(packet -> to(packet) == 0 || to(packet) == 3);
     network.packets.clear();
@@ -116,14 +116,14 @@ class ReunionTest {
   /// Another voter only promised something, and that keeps the record here out. To accept the
   /// newest record again does not help, because that is the older one of node 0.
   @Test
-  void aPromiseWithoutARecordKeepsNoCopyIncomplete() {
+  void aPromiseWithoutARecordKeepsNoReplicaIncomplete() {
     network.site(1).install(KEY, Register.EMPTY.promising(Ballot.lowestOf(3)));
     network.run(3_000);
     assertEquals(Optional.of(1L), network.machine(1).takeDurableTicket());
     assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
   }
 
-  /// Node 0 repairs the key before node 1 has compared its copy.
+  /// Node 0 repairs the key before node 1 has compared its replica.
   @Test
   void aRecordThatIsOnlyRepairedDoesNotReplaceANewerOne() {
     network.site(0).ask(machine -> machine.rewrite(KEY));

@@ -24,7 +24,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -67,20 +67,20 @@ final class Turmoil
   /// @param untilNanos the last time at which it may be repeated
   private record Repeated(long call, Operation operation, long untilNanos) {}
 
-  /// A page of others' copies on its way to a node, good for one epoch.
+  /// A page of others' replicas on its way to a node, good for one epoch.
   private record Page(Site to, long epoch, List<StoredRegister> entries, Ballot floor) {}
 
-  private record Disk(Map<Key, Register> registers, Optional<PartitionCopy> copy) {
+  private record Disk(Map<Key, Register> registers, Optional<PartitionReplica> replica) {
     static final Disk EMPTY = new Disk(Map.of(), Optional.empty());
 
     Disk after(RegisterWrite write) {
       return switch (write) {
         case RegisterWrite.Changed(_, Key key, _, Register changed) ->
-            new Disk(with(key, changed), copy);
-        case RegisterWrite.Collected(PartitionCopy raised, Key key, _) ->
+            new Disk(with(key, changed), replica);
+        case RegisterWrite.Collected(PartitionReplica raised, Key key, _) ->
             new Disk(with(key, Register.EMPTY), Optional.of(raised));
         case RegisterWrite.Unlisted _ -> this;
-        case RegisterWrite.Copied(var kept, var erased) ->
+        case RegisterWrite.ReplicasChanged(var kept, var erased) ->
             new Disk(erased.isEmpty() ? registers : Map.of(), kept.stream().findFirst());
       };
     }
@@ -331,14 +331,14 @@ final class Turmoil
 
     @Override
     protected RegisterMachine boot() {
-      var copies = disk.copy().stream().toList();
+      var replicas = disk.replica().stream().toList();
       var settings =
           new RegisterSettings(
               100,
               Duration.ofMillis(1),
               IDEMPOTENCY,
               RegisterMemory.DEFAULT,
-              copies,
+              replicas,
               new ToyInterpreter(),
               rules);
       return new RegisterMachine(

@@ -50,7 +50,7 @@ final class RingTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "1, 1", "2, 2", "3, 3", "4, 3"})
-  void aSetIsAsLargeAsTheClusterUpToTheCopiesWanted(int nodes, int expected) {
+  void aSetIsAsLargeAsTheClusterUpToTheReplicasWanted(int nodes, int expected) {
     for (var set : sets(members(nodes, nodes), 3)) {
       assertEquals(expected, set.size());
       assertEquals(expected, new LinkedHashSet<>(set).size());
@@ -59,7 +59,7 @@ final class RingTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void copiesLieInThreeZonesWhereThereAreThree(long seed) {
+  void replicasLieInThreeZonesWhereThereAreThree(long seed) {
     var members = members(seed, 10, 3);
     for (var set : sets(members, 3)) {
       assertEquals(List.of(1L, 1L, 1L), perZone(members, set));
@@ -68,7 +68,7 @@ final class RingTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void fiveCopiesInThreeZonesSurviveTheLossOfOne(long seed) {
+  void fiveReplicasInThreeZonesSurviveTheLossOfOne(long seed) {
     var members = members(seed, 12, 3);
     for (var set : sets(members, 5)) {
       assertEquals(List.of(1L, 2L, 2L), perZone(members, set));
@@ -112,8 +112,8 @@ final class RingTest {
     assertThrows(Check.Broken.class, () -> new Ring(List.of(), PARTITIONS, 0));
   }
 
-  private static List<List<NodeId>> sets(List<RingMember> members, int copies) {
-    return new Ring(members, PARTITIONS, 64).replicas(copies);
+  private static List<List<NodeId>> sets(List<RingMember> members, int replicas) {
+    return new Ring(members, PARTITIONS, 64).replicas(replicas);
   }
 
   private static List<Long> perZone(List<RingMember> members, List<NodeId> set) {

@@ -60,7 +60,7 @@ class CopyPaceTest {
 
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void missingCopiesComeFirstAndTheOthersGoOn(boolean hasClients) {
+  void missingReplicasComeFirstAndTheOthersGoOn(boolean hasClients) {
     ReplicaSet[] sets = new ReplicaSet[4_000];
     Arrays.fill(sets, 0, 2_000, ReplicaSet.of(1, ids(2)));
     Arrays.fill(sets, 2_000, 4_000, JOINING);
@@ -73,7 +73,7 @@ class CopyPaceTest {
     }
 
     long scrubbed = net.site(2).counted.keySet().stream().filter(each -> each < 2_000).count();
-    assertTrue(scrubbed > 1 && scrubbed < 500, scrubbed + " beside 1,500 missing copies");
+    assertTrue(scrubbed > 1 && scrubbed < 500, scrubbed + " beside 1,500 missing replicas");
   }
 
   /// Questions are repeated after 1.6 s at most. A pause for the whole wait would take 5 s.
@@ -89,7 +89,7 @@ class CopyPaceTest {
     assertEquals(20, received());
   }
 
-  /// Under load two copies always differ a little. If each answer to a slow comparison made the
+  /// Under load two replicas always differ a little. If each answer to a slow comparison made the
   /// source compare too, the two nodes would never stop.
   @Test
   void aDifferenceSoonAfterASlowComparisonStartsNoOtherOne() {
@@ -108,10 +108,10 @@ class CopyPaceTest {
     assertTrue(net.site(1).isFullyReplicated(0));
   }
 
-  /// Node 1 erased all its surplus copies in one commit, and the writes of clients waited for it.
+  /// Node 1 erased all its surplus replicas in one commit, and the writes of clients waited for it.
   @ParameterizedTest
   @CsvSource({"4000, 10, 1", "1, 33000, 8", "1, 10, 32", "2, 1000000, 1"})
-  void fewCopiesAreErasedAtOnce(int registers, int valueBytes, int atOnce) {
+  void fewReplicasAreErasedAtOnce(int registers, int valueBytes, int atOnce) {
     eraseSurplus(100, registers, valueBytes, false);
     assertEquals(atOnce, net.site(1).dropped.size());
     net.run(Duration.ofSeconds(2));
@@ -126,7 +126,7 @@ class CopyPaceTest {
     assertEquals(1_000 - net.site(1).dropped.size(), backlog(1).get(WorkKind.ERASURE), 1.0);
   }
 
-  /// The new map may need the copies, although this node does not vote for them.
+  /// The new map may need the replicas, although this node does not vote for them.
   @Test
   void anotherMapEndsThePermissionToErase() {
     eraseSurplus(100, 1, 33_000, false);
@@ -182,6 +182,6 @@ class CopyPaceTest {
   }
 
   private int received() {
-    return net.site(2).disk.values().stream().mapToInt(copy -> copy.size()).sum();
+    return net.site(2).disk.values().stream().mapToInt(replica -> replica.size()).sum();
   }
 }

@@ -38,7 +38,7 @@ class ReturningVoterTest {
   }
 
   @Test
-  void onlyItsOwnCopyAndOnePageAreRead() {
+  void onlyItsOwnReplicaAndOnePageAreRead() {
     returnAndWait();
 
     for (int node = 1; node <= 3; node++) {
@@ -80,7 +80,7 @@ class ReturningVoterTest {
   }
 
   /// Node 3 has a record that is on its way to the disks of the others. If they said that they have
-  /// it, node 3 would not repair it, and their crashes would leave one copy.
+  /// it, node 3 would not repair it, and their crashes would leave one replica.
   @Test
   void aWriteThatIsNotDurableIsInNoAnswer() {
     net.site(3).put(0, "missed", value(1, 1, 10));

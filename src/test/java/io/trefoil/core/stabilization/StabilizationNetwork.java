@@ -6,7 +6,7 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.map.protocol.CopyReport;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -23,8 +23,8 @@ import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
@@ -114,7 +114,7 @@ public final class StabilizationNetwork
   }
 
   /// One node: its disk outlives its process.
-  public final class Site extends Host implements ClusterDirectory, LocalCopies {
+  public final class Site extends Host implements ClusterDirectory, LocalReplicas {
     final Map<Integer, NavigableMap<Key, Register>> disk = new TreeMap<>();
     final Map<Integer, Ballot> floors = new TreeMap<>();
     final Set<Integer> pending = new TreeSet<>();
@@ -222,12 +222,12 @@ public final class StabilizationNetwork
       return false;
     }
 
-    /// The council allows this node to erase its copies of these partitions.
+    /// The council allows this node to erase its replicas of these partitions.
     void allowToDrop(List<Integer> partitions) {
       machine.orElseThrow().drop(partitions, now(), this::perform);
     }
 
-    CopyReport progress() {
+    ReplicaReport progress() {
       return machine.orElseThrow().progress(1);
     }
 
@@ -283,7 +283,7 @@ public final class StabilizationNetwork
             floors.merge(
                 partition,
                 floor,
-                (ours, theirs) -> new PartitionCopy(partition, 1, ours).raised(theirs).floor());
+                (ours, theirs) -> new PartitionReplica(partition, 1, ours).raised(theirs).floor());
             for (StoredRegister entry : entries) {
               Register theirs = entry.register();
               Register mine = held(partition).getOrDefault(entry.key(), Register.EMPTY);

@@ -25,7 +25,7 @@ class StabilizerRunsTest {
   private static final int PARTITIONS = 4;
 
   @Test
-  void afterTheFaultsAllCopiesAreEqual() {
+  void afterTheFaultsAllReplicasAreEqual() {
     for (long seed : Seeds.some(300).toArray()) {
       run(seed);
     }

@@ -47,7 +47,7 @@ class StabilizerTest {
   }
 
   @Test
-  void copiesThatDifferBecomeEqual() {
+  void replicasThatDifferBecomeEqual() {
     net.map(STABLE);
     net.site(1).put(0, "a", value(1, 1, 10));
     net.site(2).put(0, "a", value(1, 5, 10));
@@ -79,7 +79,7 @@ class StabilizerTest {
   }
 
   @Test
-  void aFounderThatWasRestartedComparesItsCopies() {
+  void aFounderThatWasRestartedComparesItsReplicas() {
     start(1, 2, 3);
     net.map(STABLE);
     net.site(1).put(0, "a", value(1, 1, 10));
@@ -94,7 +94,7 @@ class StabilizerTest {
 
   /// A voter that was cut off and not restarted does not know that it lacks something.
   @Test
-  void aCopyWithTooManyPendingKeysIsComparedAsAWhole() {
+  void aReplicaWithTooManyPendingKeysIsComparedAsAWhole() {
     net.scrubEvery = Duration.ofSeconds(100);
     start(1, 2, 3);
     net.map(STABLE, STABLE);
@@ -108,7 +108,7 @@ class StabilizerTest {
 
   /// Eight at a time, and each of them twice, would take 100 s.
   @Test
-  void manySuchCopiesAreComparedWithoutDelay() {
+  void manySuchReplicasAreComparedWithoutDelay() {
     overflow(400);
     net.run(Duration.ofSeconds(20));
 
@@ -117,7 +117,7 @@ class StabilizerTest {
   }
 
   @Test
-  void copiesThatStayOverflowedDoNotBlockTheOthers() {
+  void replicasThatStayOverflowedDoNotBlockTheOthers() {
     overflow(40);
     Set<Integer> hot = IntStream.range(0, 20).boxed().collect(Collectors.toSet());
     hot.forEach(partition -> net.site(1).overflowedNanos.put(partition, Long.MAX_VALUE));
@@ -151,7 +151,7 @@ class StabilizerTest {
 
   /// Nothing else finds its damage and its left-over tombstones, or counts its keys.
   @Test
-  void oneVoterAloneReadsItsCopy() {
+  void oneVoterAloneReadsItsReplica() {
     net.map(ReplicaSet.of(1, ids(1)));
     net.site(1).put(0, "a", value(1, 1, 10));
     net.site(1).overflowed.add(0);
@@ -252,7 +252,7 @@ class StabilizerTest {
     assertEquals(List.of(0), net.site(3).progress().unequal());
   }
 
-  /// The copy of a third voter was damaged. If that of the second one is damaged as well, the
+  /// The replica of a third voter was damaged. If that of the second one is damaged as well, the
   /// partition goes on with the one that is about to leave, and it lacked a chosen record.
   @Test
   void aDepartingVoterCatchesUpIfOnlyTwoOldVotersAreLeft() {
@@ -412,7 +412,7 @@ class StabilizerTest {
     assertEquals(32, mostSessions(10));
   }
 
-  /// A new voter reads empty copies, so many of its sessions are open.
+  /// A new voter reads empty replicas, so many of its sessions are open.
   @Test
   void noMoreThanEightFullPagesAreAskedFor() {
     net.map(Collections.nCopies(200, MOVING).toArray(ReplicaSet[]::new));
@@ -465,7 +465,7 @@ class StabilizerTest {
     assertTrue(compares() > 0);
   }
 
-  /// The most sessions of a node whose copies have values of this size, as the source's have.
+  /// The most sessions of a node whose replicas have values of this size, as the source's have.
   private static int mostSessions(int valueBytes) {
     StabilizationNetwork two = new StabilizationNetwork(7, 2);
     two.map(Collections.nCopies(200, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
@@ -512,14 +512,14 @@ class StabilizerTest {
   }
 
   @Test
-  void copyThatCannotBeReadIsNeitherCompleteNorASource() {
+  void replicaThatCannotBeReadIsNeitherCompleteNorASource() {
     net.scrubEvery = Duration.ofSeconds(2);
     net.map(STABLE);
     start(1, 2, 3);
     net.run(Duration.ofSeconds(5));
     net.site(2).unreadable.add(0);
     net.run(Duration.ofSeconds(5));
-    assertEquals(List.of(new Event.CopyDamaged(0)), net.events);
+    assertEquals(List.of(new Event.ReplicaDamaged(0)), net.events);
     assertEquals(List.of(0), net.site(2).progress().behind());
     net.site(1).crash();
     net.site(3).crash();
@@ -550,7 +550,7 @@ class StabilizerTest {
   }
 
   @Test
-  void pendingKeysKeepACopyOpen() {
+  void pendingKeysKeepAReplicaOpen() {
     net.map(STABLE);
     net.site(1).pending.add(0);
     start(1, 2, 3);
@@ -562,7 +562,7 @@ class StabilizerTest {
   }
 
   @Test
-  void equalCopiesAreToldWithTheTimeTheyWereReadAt() {
+  void equalReplicasAreToldWithTheTimeTheyWereReadAt() {
     net.map(STABLE);
     start(1, 2, 3);
     net.run(Duration.ofSeconds(5));

@@ -83,9 +83,9 @@ class ResumptionTest extends WatchFixture {
     assertEquals(change("a", 2).version(), lastChange().version());
   }
 
-  /// As in a decommission: most nodes get new copies, but each partition only one.
+  /// As in a decommission: most nodes get new replicas, but each partition only one.
   @Test
-  void aWatcherGoesOnAfterNodesHaveGotNewCopies() {
+  void aWatcherGoesOnAfterNodesHaveGotNewReplicas() {
     var other = new AtomicReference<>(ReplicaSet.of(1, nodes(2, 3, 4)));
     voters = ReplicaSet.of(1, nodes(1, 3, 4));
     directory =
@@ -210,7 +210,7 @@ class ResumptionTest extends WatchFixture {
   }
 
   @Test
-  void aWatcherGoesOnFromThreeCopiesToFiveOfWhichTwoAreSilent() {
+  void aWatcherGoesOnFromThreeReplicasToFiveOfWhichTwoAreSilent() {
     String position = positionAfterA();
     voters = voters.moving(2, nodes(1, 2, 3, 4, 5)).moved(3);
     handle(new Input.Told<>(new Notice.MapAdopted(3)));

@@ -111,7 +111,7 @@ class WatchMachineTest extends WatchFixture {
   /// All nodes have lost power. Node 1 alone has a record that the watcher does not find when it
   /// lists the keys. The others copy it before their logs count, so no log will show it.
   @Test
-  void aWatcherBeginsAnewWhenMostVotersHaveCompletedTheirCopies() {
+  void aWatcherBeginsAnewWhenMostVotersHaveCompletedTheirReplicas() {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     for (int node = 2; node <= 3; node++) {
@@ -353,7 +353,7 @@ class WatchMachineTest extends WatchFixture {
         kept, WatchPosition.parse(position).orElseThrow().marks().get(new NodeId(3)).after());
   }
 
-  /// Node 1 has left and returned. Its log still has "a", but its copy is a new one, and "a" may
+  /// Node 1 has left and returned. Its log still has "a", but its replica is a new one, and "a" may
   /// have changed in between.
   @Test
   void whatAVoterReportedBeforeItLeftDoesNotCount() {

@@ -25,7 +25,7 @@ import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Refused;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.TestCluster;
@@ -84,9 +84,9 @@ class NodeVerticleTest {
 
     var settings = new StoreSettings(folder.resolve("a"), "orchard", 0);
     try (var store = RocksStore.open(settings, WireStoreCodecs.create(), new SecureRandom())) {
-      SavedCopies saved = store.recovered().saved().orElseThrow();
+      SavedReplicas saved = store.recovered().saved().orElseThrow();
       assertEquals(store.recovered().run() - 1, saved.run());
-      assertFalse(saved.copies().isEmpty());
+      assertFalse(saved.replicas().isEmpty());
     }
   }
 

@@ -22,7 +22,7 @@ class ChroniclesTest {
       new ClusterChronicle(() -> millis, entry -> told.add(entry.sentence()));
 
   @Test
-  void thousandsOfCopiesAreOneLine() {
+  void thousandsOfReplicasAreOneLine() {
     var node = new NodeChronicle("a", () -> millis, entry -> told.add(entry.sentence()));
     told.clear();
     for (int i = 0; i < 3_000; i++) {
@@ -82,8 +82,8 @@ class ChroniclesTest {
     }
     assertEquals(
         List.of(
-            "Some keys lack a copy; all keys are available.",
-            "The cluster is stable: all copies are complete and in their places."),
+            "Some keys lack a replica; all keys are available.",
+            "The cluster is stable: all replicas are complete and in their places."),
         told);
   }
 }

@@ -155,7 +155,7 @@ class SettingsReaderTest {
     assertEquals(Engine.ROCKSDB, plan.engine());
     assertEquals(SyncPolicy.ALWAYS, plan.sync());
     assertEquals(256L << 20, plan.reserveBytes());
-    assertEquals(CopyPolicy.DEFAULT, plan.node().copies());
+    assertEquals(CopyPolicy.DEFAULT, plan.node().copyPolicy());
     assertEquals(MembershipSettings.DEFAULT, plan.node().membership());
     assertEquals(Path.of("data"), plan.dataDir());
     assertEquals(Rule.ALL, plan.rules());
@@ -209,7 +209,7 @@ class SettingsReaderTest {
     assertEquals(Engine.MEMORY, plan.engine());
     assertEquals(SyncPolicy.every(Duration.ofMillis(20)), plan.sync());
     assertEquals(0, plan.reserveBytes());
-    assertEquals(new CopyPolicy(1_024, 30, Duration.ofDays(1)), plan.node().copies());
+    assertEquals(new CopyPolicy(1_024, 30, Duration.ofDays(1)), plan.node().copyPolicy());
     assertEquals(Duration.ofSeconds(1), plan.node().membership().period());
     assertEquals(Duration.ofSeconds(3), plan.node().membership().suspicion().min());
     assertEquals(Duration.ofMinutes(5), plan.node().policy().evictionDelay());
@@ -255,7 +255,7 @@ class SettingsReaderTest {
           quarkus.http.port | 70000 | is 70000; it must be between 0 and 65535.
           trefoil.peer.port | -1 | is -1; it must be between 0 and 65535.
           trefoil.cluster.partitions | 1000 | is 1000; it must be a power of two, such as 512.
-          trefoil.cluster.replication | 4 | is 4; a key has 3 copies, to survive one failure, \
+          trefoil.cluster.replication | 4 | is 4; a key has 3 replicas, to survive one failure, \
           or 5, to survive two.
           trefoil.cluster.partitions | 0 | is 0; it must be between 1 and 1048576.
           trefoil.cluster.seeds | a:1,b | is wrong: 'b' is not of the form host:port.

@@ -34,7 +34,7 @@ class OutageForecastTest {
     assertEquals(Optional.of(599L), outage.secondsLeft());
     assertEquals(
         "25 % of the keys wait for n1 and n2 until enough of them return, or for about"
-            + " 10 min more, when the remaining copies go on alone; 'trefoil decommission"
+            + " 10 min more, when the remaining replicas go on alone; 'trefoil decommission"
             + " n1 --lost && trefoil decommission n2 --lost' ends the wait now,"
             + " but writes that only they have are then lost for good.",
         outage.sentence());
@@ -56,7 +56,7 @@ class OutageForecastTest {
   }
 
   @Test
-  void noCommandHelpsKeysWithoutACopy() {
+  void noCommandHelpsKeysWithoutAReplica() {
     assertEquals(List.of(), outage(6, 7, 8).orElseThrow().commands());
     assertTrue(
         outage(1, 2, 6, 7, 8).orElseThrow().sentence().contains("25 % of the keys have none"));

@@ -20,7 +20,7 @@ class PreviewViewTest {
   @Test
   void whatWouldBeRefusedIsNotPromised() {
     assertEquals(
-        Optional.of("without 'n3' 2 members would be left to keep 3 copies"), refusal(map(3)));
+        Optional.of("without 'n3' 2 members would be left to keep 3 replicas"), refusal(map(3)));
     assertEquals(Optional.empty(), refusal(map(4)));
   }
 

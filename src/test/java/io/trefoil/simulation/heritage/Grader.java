@@ -10,7 +10,7 @@ import java.util.List;
 final class Grader {
 
   private static final int NODES = 10;
-  private static final int COPIES_AND_COORDINATOR = 4;
+  private static final int REPLICAS_AND_COORDINATOR = 4;
 
   private final DebugLog log;
 
@@ -58,17 +58,18 @@ final class Grader {
             .filter(key -> !key.equals("invalidKey"))
             .toList();
     assertEquals(operations, keys.size());
-    assertEquals(COPIES_AND_COORDINATOR * operations, log.grep(outcome).size());
+    assertEquals(REPLICAS_AND_COORDINATOR * operations, log.grep(outcome).size());
     for (String key : keys) {
-      assertEquals(COPIES_AND_COORDINATOR, log.grep(outcome, e -> e.isOf(key)).size(), key);
+      assertEquals(REPLICAS_AND_COORDINATOR, log.grep(outcome, e -> e.isOf(key)).size(), key);
     }
   }
 
   private void deletes() {
     everyKey("CREATE OPERATION", "create success", 100);
     everyKey("DELETE OPERATION", "delete success", 50);
-    assertEquals(COPIES_AND_COORDINATOR, log.grep("delete fail", e -> e.isOf("invalidKey")).size());
-    assertEquals(COPIES_AND_COORDINATOR, log.grep("delete fail").size());
+    assertEquals(
+        REPLICAS_AND_COORDINATOR, log.grep("delete fail", e -> e.isOf("invalidKey")).size());
+    assertEquals(REPLICAS_AND_COORDINATOR, log.grep("delete fail").size());
   }
 
   private void failAndRepair(String operation, String kind) {

@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A correct cluster at rest breaks no rule. A wrong map or a missing copy is reported.
+/// A correct cluster at rest breaks no rule. A wrong map or a missing replica is reported.
 class AtRestTest {
 
   private static final Key KEY = new Key("k");
@@ -71,18 +71,18 @@ class AtRestTest {
   @Test
   void votersThatDifferFromTheRingAreReported() {
     AtRest cluster = AtRest.of(world);
-    String what = CopiesAreEqual.violation(withFirstTwoVotersOnly(cluster)).orElseThrow();
+    String what = ReplicasAreEqual.violation(withFirstTwoVotersOnly(cluster)).orElseThrow();
     assertTrue(what.contains("the ring wants"), what);
   }
 
   @Test
-  void aCopyThatLacksAKeyIsReported() {
+  void aReplicaThatLacksAKeyIsReported() {
     AtRest cluster = AtRest.of(world);
     int partition = cluster.map().partitions().of(KEY);
     int last = number(cluster.map().replicaSet(partition).old().getLast());
     world.apply(new Fault.Split(List.of(List.of(last))));
     write(number(cluster.map().replicaSet(partition).old().getFirst()));
-    String what = CopiesAreEqual.violation(AtRest.of(world)).orElseThrow();
+    String what = ReplicasAreEqual.violation(AtRest.of(world)).orElseThrow();
     assertTrue(what.contains("key k: it holds null, should hold Register"), what);
   }
 
@@ -96,7 +96,7 @@ class AtRestTest {
     assertEquals(List.of(), world.violations(), "it is too new");
     world.run(Duration.ofSeconds(25));
     Invariants.whileStable(world);
-    assertEquals(CopiesAreEqual.STABLE_RULE, world.violations().getFirst().rule());
+    assertEquals(ReplicasAreEqual.STABLE_RULE, world.violations().getFirst().rule());
   }
 
   @Test
@@ -108,11 +108,11 @@ class AtRestTest {
     disk.write(new Write.OfRegister(new RegisterWrite.Changed(partition, KEY, register)));
     disk.sync();
     Invariants.atRest(world);
-    assertEquals(CopiesAreEqual.SUMS_RULE, world.violations().getFirst().rule());
+    assertEquals(ReplicasAreEqual.SUMS_RULE, world.violations().getFirst().rule());
   }
 
   @Test
-  void aCopyOnANonVoterIsReported() {
+  void aReplicaOnANonVoterIsReported() {
     write(0);
     world.run(Duration.ofSeconds(5));
     AtRest cluster = AtRest.of(world);

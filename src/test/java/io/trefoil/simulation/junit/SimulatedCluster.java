@@ -215,7 +215,7 @@ public final class SimulatedCluster {
 
   /// Lets time pass until the map's members are the running nodes, and all of them know that every
   /// key is fully replicated. With a dead node this includes its eviction. With fewer running nodes
-  /// than copies it never happens.
+  /// than replicas it never happens.
   public void awaitStable() {
     await("the cluster is stable", () -> running().stream().allMatch(this::isStable));
   }

@@ -24,14 +24,14 @@ class StoreTrialTest {
   private static final double PEAK_TO_MEAN = 1.10 + 3 / Math.sqrt(3.0 * KEYS / NODES);
 
   @Test
-  void manyNodesShareTheKeysEvenlyAndReplaceTheCopiesOfOneThatDied() {
+  void manyNodesShareTheKeysEvenlyAndReplaceTheReplicasOfOneThatDied() {
     StoreRow row = StoreTrial.run(SEED, NODES, KEYS, PARTITIONS);
     assertTrue(row.whole().orElseThrow().compareTo(Duration.ofSeconds(60)) < 0, row::toString);
     assertEquals(0, row.notDone(), row::toString);
     assertTrue(row.peakToMean() > 1 && row.peakToMean() <= PEAK_TO_MEAN, row::toString);
     assertTrue(row.repaired().orElseThrow().compareTo(Duration.ofSeconds(90)) < 0, row::toString);
-    assertEquals(0, row.wrongCopies(), row::toString);
-    assertEquals(0, row.surplusCopies(), row::toString);
+    assertEquals(0, row.wrongReplicas(), row::toString);
+    assertEquals(0, row.surplusReplicas(), row::toString);
   }
 
   @Test

@@ -17,7 +17,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.simulation.Cluster;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Counts the copies that any node goes through after a clean stop. The scrub takes one at each
+/// Counts the replicas that any node goes through after a clean stop. The scrub takes one at each
 /// start.
 @Tag("simulation")
 class CleanRestartTest {
@@ -139,7 +139,7 @@ class CleanRestartTest {
 
   /// The saved sums also outlive the two changes of the voters.
   @Test
-  void eachCopyOfALostNodeCostsOneScanAndEachKeyOneRead() {
+  void eachReplicaOfALostNodeCostsOneScanAndEachKeyOneRead() {
     fill(1, 5, Rule.ALL);
     stop(0, 1, 2, 3, 4);
     start();
@@ -189,7 +189,7 @@ class CleanRestartTest {
     assertScans(1);
   }
 
-  /// With the sums of the clean stop, all copies would look equal.
+  /// With the sums of the clean stop, all replicas would look equal.
   @RuleTest(Rule.USE_SAVED_SUMS_ONCE)
   void aWriteBetweenACleanStopAndACrashReachesAllVoters(Set<Rule> rules) {
     fill(1, 3, rules);
@@ -225,8 +225,8 @@ class CleanRestartTest {
     VirtualDisk disk = cluster.world.host(2).disk();
     for (int partition = 0; partition < partitions; partition++) {
       Key key = disk.latest(partition).firstKey();
-      var copy = PartitionCopy.entering(partition, 1);
-      disk.write(new Write.OfRegister(new RegisterWrite.Collected(copy, key, Indexed.NOT)));
+      var replica = PartitionReplica.entering(partition, 1);
+      disk.write(new Write.OfRegister(new RegisterWrite.Collected(replica, key, Indexed.NOT)));
       disk.sync();
     }
     for (int run = 1; run <= partitions; run++) {

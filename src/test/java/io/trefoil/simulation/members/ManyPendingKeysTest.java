@@ -41,7 +41,7 @@ class ManyPendingKeysTest {
     return Seeds.some(3).map(seed -> seed * WorldSettings.FEW_PENDING_EVERY);
   }
 
-  /// It is not restarted, so it does not compare its copies by itself.
+  /// It is not restarted, so it does not compare its replicas by itself.
   @ParameterizedTest
   @MethodSource("seeds")
   void keysThatAreNoLongerRecordedDoNotWaitForTheScrub(long seed) {

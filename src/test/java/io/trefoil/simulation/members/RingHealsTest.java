@@ -45,7 +45,7 @@ class RingHealsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void threeCopiesStandAgainAfterANodeDies(long seed) {
+  void threeReplicasStandAgainAfterANodeDies(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 5));
     write(cluster, 0);
     cluster.crash(4);
@@ -97,7 +97,7 @@ class RingHealsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void damagedCopyIsReplaced(long seed) {
+  void damagedReplicaIsReplaced(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 4));
     write(cluster, 0);
     cluster.world.apply(new Fault.Crash(1));
@@ -105,7 +105,8 @@ class RingHealsTest {
     cluster.world.apply(new Fault.Restart(1));
     readAll(cluster, "0");
     awaitStable(cluster);
-    assertTrue(cluster.said.stream().anyMatch(said -> said.event() instanceof Event.CopyDamaged));
+    assertTrue(
+        cluster.said.stream().anyMatch(said -> said.event() instanceof Event.ReplicaDamaged));
     assertTrue(cluster.node(1).registers().damaged().isEmpty());
     readAll(cluster, "0");
   }
@@ -162,7 +163,7 @@ class RingHealsTest {
 
   private static void awaitStable(Cluster cluster) {
     cluster.await(SOON, "it is stable", () -> isStable(cluster));
-    assertEqualCopies(cluster);
+    assertEqualReplicas(cluster);
   }
 
   /// Whether all running nodes have one map with exactly these members, and know that it is stable.
@@ -183,7 +184,7 @@ class RingHealsTest {
 
   /// Requires that each key is stored on exactly its three voters, with equal content. Each voter
   /// removes a tombstone at its own time, so some may still have one.
-  private static void assertEqualCopies(Cluster cluster) {
+  private static void assertEqualReplicas(Cluster cluster) {
     ClusterMap map = cluster.node(up(cluster).getFirst().number()).map().orElseThrow();
     for (int key = 0; key < KEYS; key++) {
       int partition = map.partitions().of(key(key));

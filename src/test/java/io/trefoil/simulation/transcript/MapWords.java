@@ -1,11 +1,11 @@
 package io.trefoil.simulation.transcript;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapDelta;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ record MapWords(Names names) {
       case MapMessage.Advanced m ->
           "Advanced from map " + m.delta().base() + " to " + delta(m.delta());
       case MapMessage.Report m ->
-          "Report " + names.number(m.number()) + ": " + progress(m.copyReport());
+          "Report " + names.number(m.number()) + ": " + progress(m.replicaReport());
       case MapMessage.ReportAnswer m ->
           "ReportAnswer "
               + names.number(m.number())
@@ -48,7 +48,7 @@ record MapWords(Names names) {
           "Outdated" + (m.isDispensable() ? ", and the others can do without it" : "");
       case MapMessage.Order m -> "Order " + m.number() + ": " + m.name() + " " + m.standing();
       case MapMessage.Answered m -> "Answered " + m.number() + m.refusal().orElse("");
-      case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.copies();
+      case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.replicas();
       case MapMessage.MayStop m -> "MayStop " + m.number() + ": " + m.name();
       case MapMessage.Survey m -> "Survey " + m.number() + " of " + m.partition();
       case MapMessage.Surveyed m -> "Surveyed " + m.number() + " " + m.nodeUsages() + m.complete();
@@ -98,14 +98,14 @@ record MapWords(Names names) {
     return names.nodes(set.old()) + (!set.isMoving() ? "" : " to " + names.nodes(set.target()));
   }
 
-  private static String progress(CopyReport copyReport) {
+  private static String progress(ReplicaReport replicaReport) {
     return "epoch "
-        + copyReport.epoch()
-        + list(", behind ", copyReport.behind())
-        + list(", unequal ", copyReport.unequal())
-        + list(", surplus ", copyReport.surplus())
+        + replicaReport.epoch()
+        + list(", behind ", replicaReport.behind())
+        + list(", unequal ", replicaReport.unequal())
+        + list(", surplus ", replicaReport.surplus())
         + ", "
-        + copyReport.keys()
+        + replicaReport.keys()
         + " keys";
   }
 

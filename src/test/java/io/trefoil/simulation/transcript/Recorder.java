@@ -84,7 +84,7 @@ final class Recorder implements Observer {
       case Message.OfMembership _ -> "membership";
       case Message.OfMap _ -> "map";
       case Message.OfRegister _ -> "registers";
-      case Message.OfStabilization _ -> "copies";
+      case Message.OfStabilization _ -> "replicas";
       case Message.OfListing _ -> "listings";
       case Message.OfWatch _ -> "watchers";
       case Message.OfReport _ -> "reports";
@@ -110,7 +110,7 @@ final class Recorder implements Observer {
           Event.CouncilForced _ ->
           "map";
       case Event.ReplicaServed _, Event.OtherVersionKept _ -> "registers";
-      case Event.CopyDamaged _, Event.CopyFinished _ -> "copies";
+      case Event.ReplicaDamaged _, Event.CopyFinished _ -> "replicas";
       case Event.KeysListed _, Event.ListingFailed _ -> "listings";
       case Event.OfWatch _ -> "watchers";
       case Event.Step _ -> "steps";

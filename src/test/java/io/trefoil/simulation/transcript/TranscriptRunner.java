@@ -49,7 +49,7 @@ final class TranscriptRunner {
                 quiet.replication(),
                 quiet.tokens(),
                 quiet.policy(),
-                quiet.copies(),
+                quiet.copyPolicy(),
                 false),
             NodeFactory.following(Rule.ALL));
     this.names = new Names(world);

@@ -30,7 +30,7 @@ final class Words {
       case Message.OfMembership(var inner) -> membership.of(inner);
       case Message.OfMap(var inner) -> maps.of(inner);
       case Message.OfRegister(var inner) -> registers.of(inner);
-      case Message.OfStabilization(var inner) -> copy(inner);
+      case Message.OfStabilization(var inner) -> stabilization(inner);
       case Message.OfListing(var listing) -> listing.toString();
       case Message.OfWatch(var watch) -> watch.toString();
       case Message.OfReport(var report) -> report.toString();
@@ -49,7 +49,7 @@ final class Words {
           "served " + e.kind().label() + " " + e.key() + (e.success() ? "" : ", which failed");
       case Event.OtherVersionKept e -> "has kept version " + e.version() + " of " + e.key();
       case Event.CopyFinished e -> "has copied partition " + e.partition();
-      case Event.CopyDamaged e -> "lost a part of partition " + e.partition();
+      case Event.ReplicaDamaged e -> "lost a part of partition " + e.partition();
       case Event.OrderAnswered _,
           Event.CouncilForced _,
           Event.Surveyed _,
@@ -69,7 +69,7 @@ final class Words {
     };
   }
 
-  private String copy(StabilizationMessage message) {
+  private String stabilization(StabilizationMessage message) {
     return switch (message) {
       case StabilizationMessage.Compare m ->
           "Compare partition " + m.partition() + " in epoch " + m.epoch() + sums(m.sums());

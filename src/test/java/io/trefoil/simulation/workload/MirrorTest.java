@@ -28,12 +28,13 @@ class MirrorTest {
 
   private static final int NODES = 3;
 
-  /// So many that comparing all copies takes a while.
+  /// So many that comparing all replicas takes a while.
   private static final Partitions PARTITIONS = new Partitions(1_024);
 
   /// Only node 0 accepts some writes. Then all nodes lose power. A client begins to watch as soon
-  /// as each partition has one complete copy. It lists the keys, and does not find all of these
-  /// writes. The other nodes copy them before their own copies are complete, so no log shows them.
+  /// as each partition has one complete replica. It lists the keys, and does not find all of these
+  /// writes. The other nodes copy them before their own replicas are complete, so no log shows
+  /// them.
   @ParameterizedTest
   @MethodSource("seeds")
   void aWatcherLearnsWhatOneNodeAloneHadWhenAllLostPower(long seed) {
@@ -50,7 +51,7 @@ class MirrorTest {
     List.of(0, 1, 2).forEach(node -> cluster.world.apply(new Fault.Restart(node)));
     cluster.run(Duration.ofMillis(100));
     cluster.await(
-        Duration.ofSeconds(20), "one copy is complete", () -> isEachOnceComplete(cluster));
+        Duration.ofSeconds(20), "one replica is complete", () -> isEachOnceComplete(cluster));
 
     Mirror mirror =
         new Mirror(

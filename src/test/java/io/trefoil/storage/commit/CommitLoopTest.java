@@ -163,7 +163,7 @@ class CommitLoopTest {
   }
 
   private static Write erasing(int partition) {
-    return new Write.OfRegister(new RegisterWrite.Copied(List.of(), List.of(partition)));
+    return new Write.OfRegister(new RegisterWrite.ReplicasChanged(List.of(), List.of(partition)));
   }
 
   @Test

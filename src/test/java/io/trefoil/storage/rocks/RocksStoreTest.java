@@ -17,9 +17,9 @@ import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.IndexCodecs;
@@ -97,7 +97,7 @@ class RocksStoreTest extends StoreContract {
 
   @Test
   void whatAStopSavesIsThereForOneStart() throws IOException {
-    var saved = new SavedCopies(1, 7, List.of());
+    var saved = new SavedReplicas(1, 7, List.of());
     store.commit(List.of(new Write.AtStop(saved)), true);
 
     assertEquals(Optional.of(saved), reopen().recovered().saved());
@@ -350,7 +350,7 @@ class RocksStoreTest extends StoreContract {
     assertEquals(List.of(1), reopen().recovered().damaged());
   }
 
-  /// Otherwise a list could lack the keys of a partition whose copy still counts for the node.
+  /// Otherwise a list could lack the keys of a partition whose replica still counts for the node.
   @Test
   void aDamagedPartitionIsNotLeftOutBeforeTheNodeKnowsOfIt() throws Exception {
     store.commit(List.of(Samples.write(1, "apple", 1), Samples.write(2, "pear", 2)), true);
@@ -411,9 +411,10 @@ class RocksStoreTest extends StoreContract {
     StoreSettings settings = new StoreSettings(directory, CLUSTER, reserve);
     store = RocksStore.open(settings, codecs, new SecureRandom());
     store.commit(List.of(Samples.write(1, "apple", 1)), true);
-    PartitionCopy copy = PartitionCopy.entering(1, 1);
+    PartitionReplica replica = PartitionReplica.entering(1, 1);
     store.commit(
-        List.of(new Write.OfRegister(new RegisterWrite.Collected(copy, APPLE, Indexed.NOT))), true);
+        List.of(new Write.OfRegister(new RegisterWrite.Collected(replica, APPLE, Indexed.NOT))),
+        true);
   }
 
   @Test

@@ -15,7 +15,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.IndexCodecs;
@@ -61,7 +61,7 @@ class StoreCheckTest {
     assertEquals(List.of(), inspect().messages());
     commit(
         new Write.OfRegister(
-            new RegisterWrite.Collected(PartitionCopy.entering(0, 1), key, Indexed.of(row))));
+            new RegisterWrite.Collected(PartitionReplica.entering(0, 1), key, Indexed.of(row))));
     assertEquals(List.of(), inspect().messages());
     assertEquals(0, inspect().registers());
   }

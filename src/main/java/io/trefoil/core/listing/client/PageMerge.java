@@ -61,7 +61,7 @@ final class PageMerge {
   }
 
   /// Whether a quorum of every partition has answered that has enough live voters with a sound
-  /// copy.
+  /// replica.
   boolean hasAllAvailable() {
     return uncovered().noneMatch(this::isAvailable);
   }

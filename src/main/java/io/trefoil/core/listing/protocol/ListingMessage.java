@@ -25,7 +25,7 @@ public sealed interface ListingMessage {
   /// @param keys all that have a value, up to `end`, and the deleted ones whose deletion may not be
   ///   chosen yet
   /// @param end the last key that was looked at; empty if there are no more
-  /// @param damaged the partitions for which the answer does not count, because their copy is
+  /// @param damaged the partitions for which the answer does not count, because their replica is
   ///   damaged
   record HeldKeys(
       long number, long epoch, List<HeldKey> keys, Optional<Key> end, List<Integer> damaged)

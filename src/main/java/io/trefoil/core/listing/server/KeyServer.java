@@ -12,7 +12,7 @@ import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.CopyDamage;
+import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class KeyServer {
   private static final int MAX_KEYS = 2_000;
 
   private final ClusterDirectory directory;
-  private final CopyDamage copies;
+  private final ReplicaDamage replicas;
   private final Set<Rule> rules;
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
   private long tickets;
@@ -40,10 +40,10 @@ public final class KeyServer {
   /// A question that is being worked on.
   private record Reading(Peer from, ListKeys question, long epoch) {}
 
-  public KeyServer(ClusterDirectory directory, CopyDamage copies, Set<Rule> rules) {
+  public KeyServer(ClusterDirectory directory, ReplicaDamage replicas, Set<Rule> rules) {
     this.rules = rules;
     this.directory = directory;
-    this.copies = copies;
+    this.replicas = replicas;
   }
 
   /// A node asks for keys.
@@ -61,11 +61,11 @@ public final class KeyServer {
   }
 
   private boolean isDamaged(KeyScope scope) {
-    return scope instanceof KeyScope.OfPartition(int partition) && copies.isDamaged(partition);
+    return scope instanceof KeyScope.OfPartition(int partition) && replicas.isDamaged(partition);
   }
 
-  /// The disk has read them. If another map came into force meanwhile, copies may have been erased
-  /// while they were read. Then they are read again.
+  /// The disk has read them. If another map came into force meanwhile, replicas may have been
+  /// erased while they were read. Then they are read again.
   public void scanned(long ticket, List<StoredRegister> registers, boolean last, ListingTurn turn) {
     Reading reading = readings.remove(ticket);
     if (reading.epoch() != directory.epoch()) {
@@ -79,15 +79,15 @@ public final class KeyServer {
             .filter(held -> !held.isDeleted() || rules.contains(Rule.NAME_OPEN_DELETIONS))
             .toList();
     Optional<Key> end = last ? Optional.empty() : Optional.of(registers.getLast().key());
-    List<Integer> damaged = List.copyOf(copies.damaged());
+    List<Integer> damaged = List.copyOf(replicas.damaged());
     long number = reading.question().number();
     turn.send(reading.from(), new HeldKeys(number, reading.epoch(), keys, end, damaged));
   }
 
   /// Something cannot be read. From now on the disk leaves that partition out.
   public void unreadable(long ticket, int partition, ListingTurn turn) {
-    if (copies.damage(partition)) {
-      turn.announce(new Event.CopyDamaged(partition));
+    if (replicas.damage(partition)) {
+      turn.announce(new Event.ReplicaDamaged(partition));
     }
     Reading reading = readings.remove(ticket);
     asked(reading.from(), reading.question(), turn);

@@ -6,13 +6,13 @@ import io.trefoil.core.map.consensus.DurabilityBarrier;
 import io.trefoil.core.map.consensus.LeaseGrants;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
-import io.trefoil.core.map.planner.CopyReports;
 import io.trefoil.core.map.planner.LivenessSnapshot;
 import io.trefoil.core.map.planner.LivenessTracker;
 import io.trefoil.core.map.planner.MapPlanner;
 import io.trefoil.core.map.planner.MapPlanner.Absences;
 import io.trefoil.core.map.planner.PendingOrders;
 import io.trefoil.core.map.planner.PlannerInput;
+import io.trefoil.core.map.planner.ReplicaReports;
 import io.trefoil.core.map.planner.ReplicationAudit;
 import io.trefoil.core.map.planner.StopReservations;
 import io.trefoil.core.map.planner.TargetSets;
@@ -70,7 +70,7 @@ public final class Council {
   private final CouncilPaxos paxos;
   private final MapPlanner planner;
   private final TargetSets targets = new TargetSets();
-  private final CopyReports reports = new CopyReports();
+  private final ReplicaReports reports = new ReplicaReports();
   private final LivenessTracker livenessTracker = new LivenessTracker();
   private final PendingOrders pendingOrders = new PendingOrders();
   private final StopReservations reservations = new StopReservations();
@@ -199,7 +199,7 @@ public final class Council {
     return map.filter(known -> known.contains(node)).isPresent();
   }
 
-  /// A node reports its copies and how far its store has come.
+  /// A node reports its replicas and how far its store has come.
   ///
   /// @param mayGrant whether the council has confirmed this node. Else its disk may be an earlier
   ///   copy, which does not know what forbids a lease
@@ -231,7 +231,7 @@ public final class Council {
   /// Whether a majority of the council has confirmed a process. The tickets of an older council do
   /// not count: after its members have left, one ticket would be a majority.
   private static boolean isConfirmed(Report report, ClusterMap inForce) {
-    return report.copyReport().epoch() == inForce.epoch()
+    return report.replicaReport().epoch() == inForce.epoch()
         && report.tickets().size() * 2 > inForce.council().size();
   }
 
@@ -253,7 +253,7 @@ public final class Council {
     boolean granted =
         mayGrant
             && grants.grant(
-                from.id(), report.copyReport().epoch(), paxos.unfinished(), turn.nanos());
+                from.id(), report.replicaReport().epoch(), paxos.unfinished(), turn.nanos());
     answer(from, report, granted, reports.droppable(from.id(), map.get()), turn);
   }
 
@@ -350,7 +350,7 @@ public final class Council {
     return new Surveyed(question.number(), reports.nodeUsages(), complete, stores.outdated(), each);
   }
 
-  /// State of all copies, computed from the reports to this member.
+  /// State of all replicas, computed from the reports to this member.
   public ReplicationHealth summary() {
     return health.summary();
   }

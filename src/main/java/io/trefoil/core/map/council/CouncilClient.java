@@ -7,7 +7,6 @@ import io.trefoil.core.map.consensus.DurabilityBarrier;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMessage.Report;
@@ -16,6 +15,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.map.protocol.MapWrite.Confirmed;
 import io.trefoil.core.map.protocol.NodeView;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Reports this node's copies to the council members. Their answers carry the lease, the state of
-/// all copies, and the copies that this node may delete.
+/// Reports this node's replicas to the council members. Their answers carry the lease, the state of
+/// all replicas, and the replicas that this node may delete.
 public final class CouncilClient {
 
   /// How long a starting node waits for nodes that it has not found yet. By then, nodes with a
@@ -138,7 +138,7 @@ public final class CouncilClient {
   }
 
   /// Sends a report if one is due, and announces a lease that has ended. Forgets the state of all
-  /// copies if the steward has not repeated it for the length of a lease.
+  /// replicas if the steward has not repeated it for the length of a lease.
   ///
   /// @param hasOrders whether an order waits for the steward, which may have a new ticket
   public void round(boolean hasOrders, MapTurn turn) {
@@ -148,16 +148,16 @@ public final class CouncilClient {
     if (turn.nanos() - healthNanos > memory.toNanos()) {
       health = ReplicationHealth.NONE;
     }
-    var copyReport = view.progress();
+    var replicaReport = view.progress();
     boolean unchanged =
-        last.filter(report -> report.copyReport().equals(copyReport))
+        last.filter(report -> report.replicaReport().equals(replicaReport))
                 .filter(report -> report.store().equals(view.store()))
                 .filter(report -> report.tickets().equals(ticketsOf(map.get().council())))
                 .isPresent()
             && mayVote(turn.now());
-    boolean busy = hasOrders || moving || !copyReport.isFullyReplicated() || !unchanged;
+    boolean busy = hasOrders || moving || !replicaReport.isFullyReplicated() || !unchanged;
     if (busy || turn.nanos() - sent.lastEntry().getValue().at.nanos() >= pause.toNanos()) {
-      report(map.get(), copyReport, turn);
+      report(map.get(), replicaReport, turn);
     }
     announce(turn);
   }
@@ -346,7 +346,8 @@ public final class CouncilClient {
     return isConfirmed() && lease.isHeld(map.get().council(), now);
   }
 
-  /// State of all copies, from the steward's last answer; [ReplicationHealth#NONE] if that is old.
+  /// State of all replicas, from the steward's last answer; [ReplicationHealth#NONE] if that is
+  /// old.
   public ReplicationHealth summary() {
     return health;
   }
@@ -356,7 +357,7 @@ public final class CouncilClient {
     return steward;
   }
 
-  /// The copies that can be deleted here, if the steward has answered since the last call. Each
+  /// The replicas that can be deleted here, if the steward has answered since the last call. Each
   /// answer replaces the earlier ones.
   public Optional<List<Integer>> takeDroppable() {
     var taken = droppable;
@@ -364,10 +365,10 @@ public final class CouncilClient {
     return taken;
   }
 
-  private void report(ClusterMap to, CopyReport copyReport, MapTurn turn) {
+  private void report(ClusterMap to, ReplicaReport replicaReport, MapTurn turn) {
     sent.put(++number, new Sent(turn.now(), to.epoch()));
     sent.values().removeIf(old -> turn.nanos() - old.at.nanos() > 4 * pause.toNanos());
-    var report = new Report(number, copyReport, view.store(), ticketsOf(to.council()));
+    var report = new Report(number, replicaReport, view.store(), ticketsOf(to.council()));
     last = Optional.of(report);
     to.council().forEach(member -> outbox.send(member, report, turn));
   }

@@ -56,7 +56,8 @@ public final class OrderClient {
       case Command.Recommission(long number, var name) ->
           new Order(number, name, Standing.ACTIVE, ticket);
       case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, ticket);
-      case Command.SetReplication(long number, int copies) -> new Replicate(number, copies, ticket);
+      case Command.SetReplication(long number, int replicas) ->
+          new Replicate(number, replicas, ticket);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->
           new MayStop(number, name, ticket, isDryRun);
       case Command.Survey(long number, int partition, boolean withConditions) ->

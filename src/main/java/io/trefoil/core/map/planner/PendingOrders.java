@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// asked repeats an order until then, also to another steward. When it gives up, the operator is
 /// told so, and the steward forgets the order.
 ///
-/// Of different orders about a member, or about the number of copies, the last one counts. The
+/// Of different orders about a member, or about the number of replicas, the last one counts. The
 /// others are refused when they are repeated: an operator who takes an order back must not see it
 /// carried out later.
 public final class PendingOrders {
@@ -31,11 +31,11 @@ public final class PendingOrders {
   /// More are not kept. A further one is not heard until another is forgotten. Its node repeats it.
   static final int MAX_PENDING = 1_000;
 
-  private static final String COPIES = "the number of copies";
+  private static final String REPLICAS = "the number of replicas";
 
   private final TreeMap<String, Standing> byName = new TreeMap<>();
   private final Map<Given, Heard> heard = new LinkedHashMap<>();
-  private OptionalInt copies = OptionalInt.empty();
+  private OptionalInt replicas = OptionalInt.empty();
 
   /// @param by the node that repeats the order
   private record Given(NodeId by, long number) {}
@@ -51,9 +51,9 @@ public final class PendingOrders {
     }
   }
 
-  /// The number of copies that the map after this one should have.
+  /// The number of replicas that the map after this one should have.
   public int replication(ClusterMap map) {
-    return copies.orElse(map.replication());
+    return replicas.orElse(map.replication());
   }
 
   /// The standing that each member should get, by member name.
@@ -66,8 +66,8 @@ public final class PendingOrders {
     heard.values().removeIf(known -> nanos - known.nanos > MEMORY.toNanos());
     var subjects = heard.values().stream().map(Heard::subject).toList();
     byName.keySet().removeIf(name -> !subjects.contains(quoted(name)));
-    if (!subjects.contains(COPIES)) {
-      copies = OptionalInt.empty();
+    if (!subjects.contains(REPLICAS)) {
+      replicas = OptionalInt.empty();
     }
   }
 
@@ -97,7 +97,7 @@ public final class PendingOrders {
     return Optional.empty();
   }
 
-  /// The same for an order about the number of copies.
+  /// The same for an order about the number of replicas.
   public Optional<Answered> heard(
       NodeId by, Replicate order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
     var given = new Given(by, order.number());
@@ -105,16 +105,16 @@ public final class PendingOrders {
     if (isNew && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
-    boolean isFulfilled = order.copies() == map.replication();
+    boolean isFulfilled = order.replicas() == map.replication();
     var refusal =
         replacement(given)
-            .or(() -> refusal(order.copies(), map))
+            .or(() -> refusal(order.replicas(), map))
             .or(() -> isNew && !isFulfilled ? tooManyAway(map, snapshot) : Optional.empty());
     if (refusal.isPresent()) {
       return Optional.of(new Answered(order.number(), refusal));
     }
-    remember(given, new Heard(COPIES, Integer.toString(order.copies()), nanos, false));
-    copies = isFulfilled ? OptionalInt.empty() : OptionalInt.of(order.copies());
+    remember(given, new Heard(REPLICAS, Integer.toString(order.replicas()), nanos, false));
+    replicas = isFulfilled ? OptionalInt.empty() : OptionalInt.of(order.replicas());
     return Optional.of(new Answered(order.number(), Optional.empty())).filter(_ -> isFulfilled);
   }
 
@@ -163,7 +163,7 @@ public final class PendingOrders {
   /// allows, because another steward's orders may have been carried out.
   public void inForce(ClusterMap map) {
     if (replication(map) == map.replication() || refusal(replication(map), map).isPresent()) {
-      copies = OptionalInt.empty();
+      replicas = OptionalInt.empty();
     }
     map.members().forEach(member -> byName.remove(member.name(), member.standing()));
     byName.keySet().removeIf(name -> map.members().stream().noneMatch(m -> m.name().equals(name)));
@@ -204,7 +204,7 @@ public final class PendingOrders {
     return wanted != Standing.LEAVING || staying >= needed
         ? Optional.empty()
         : Optional.of(
-            "without '%s' %d members would be left to keep %d copies"
+            "without '%s' %d members would be left to keep %d replicas"
                 .formatted(name, staying, needed));
   }
 
@@ -216,7 +216,7 @@ public final class PendingOrders {
                 wanted <= Math.max(staying, map.replication())
                     ? Optional.empty()
                     : Optional.of(
-                        "%d copies need %d active members, but the cluster has %d"
+                        "%d replicas need %d active members, but the cluster has %d"
                             .formatted(wanted, wanted, staying)));
   }
 

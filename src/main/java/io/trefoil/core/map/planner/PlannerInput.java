@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 ///
 /// @param map the map in force
 /// @param snapshot which nodes are alive
-/// @param reports the state of the nodes' copies
+/// @param reports the state of the nodes' replicas
 /// @param silent whether the given voters certainly hold no lease, so that a partition may go on
 ///   without them
 /// @param outdated whether a node came back with an earlier copy of its disk, and cannot vote
 /// @param orders the operator's orders, by member name
-/// @param replication the number of copies that the operator wants
+/// @param replication the number of replicas that the operator wants
 public record PlannerInput(
     ClusterMap map,
     LivenessSnapshot snapshot,
-    CopyReports reports,
+    ReplicaReports reports,
     Predicate<Collection<NodeId>> silent,
     Predicate<NodeId> outdated,
     Map<String, Standing> orders,

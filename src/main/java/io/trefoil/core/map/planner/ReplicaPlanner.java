@@ -18,9 +18,10 @@ import java.util.stream.IntStream;
 
 /// The rules for the voters of each partition. Pure.
 ///
-/// A move ends when the copies of all target voters are complete. If an old voter is not alive and
-/// a new one is complete, a majority of complete copies is enough (!). A majority would always be
-/// safe. But if the old copy were dropped before the new one is complete, a copy would be missing.
+/// A move ends when the replicas of all target voters are complete. If an old voter is not alive
+/// and a new one is complete, a majority of complete replicas is enough (!). A majority would
+/// always be safe. But if the old replica were dropped before the new one is complete, a replica
+/// would be missing.
 final class ReplicaPlanner {
 
   private final MapPolicy policy;
@@ -116,8 +117,9 @@ final class ReplicaPlanner {
       return set;
     }
 
-    /// Whether a forced partition still waits for the copy of an absent voter. It does not if the
-    /// voter is lost, if it returned without a copy, or if it votes again and all copies are equal.
+    /// Whether a forced partition still waits for the replica of an absent voter. It does not if
+    /// the voter is lost, if it returned without a replica, or if it votes again and all replicas
+    /// are equal.
     private boolean isAwaited(int partition, ReplicaSet set, Absent absent) {
       NodeId node = absent.node();
       if (standings.getOrDefault(node, Standing.LOST) == Standing.LOST) {
@@ -131,10 +133,10 @@ final class ReplicaPlanner {
           || !input.reports().holdsNothing(node, partition, set.epoch());
     }
 
-    /// A voter whose copy is damaged, and which may therefore join its replica set again as a new
-    /// voter. If it is an old voter, a majority of the others must be alive and complete (!): both
-    /// of two, or three of four. Otherwise a quorum of the others could lack a write that the
-    /// damaged copy had accepted.
+    /// A voter whose replica is damaged, and which may therefore join its replica set again as a
+    /// new voter. If it is an old voter, a majority of the others must be alive and complete (!):
+    /// both of two, or three of four. Otherwise a quorum of the others could lack a write that the
+    /// damaged replica had accepted.
     ///
     /// The same holds for one of two voters whose disk is outdated. It does not vote, and keeps its
     /// disk until the other one can do without it.
@@ -150,12 +152,12 @@ final class ReplicaPlanner {
           .findFirst();
     }
 
-    /// The nodes that go on as survivors when damaged copies prevent a quorum.
+    /// The nodes that go on as survivors when damaged replicas prevent a quorum.
     ///
-    /// If exactly half of the old voters have sound copies, these voters go on: each earlier quorum
-    /// contained one of them. They cannot prove that they have everything, because to compare their
-    /// copies with a majority, they would need a damaged one. If all old voters have damaged
-    /// copies, their successors go on.
+    /// If exactly half of the old voters have sound replicas, these voters go on: each earlier
+    /// quorum contained one of them. They cannot prove that they have everything, because to
+    /// compare their replicas with a majority, they would need a damaged one. If all old voters
+    /// have damaged replicas, their successors go on.
     private List<NodeId> soundInstead(int partition, ReplicaSet set) {
       var sound = set.old().stream().filter(node -> !isDamaged(node, partition, set)).toList();
       if (sound.isEmpty()) {
@@ -169,7 +171,7 @@ final class ReplicaPlanner {
       return areStuck ? sound : List.of();
     }
 
-    /// Goes on with some voters, without a quorum of the old ones. A node with a damaged copy is
+    /// Goes on with some voters, without a quorum of the old ones. A node with a damaged replica is
     /// not among the next voters, so that it can join again as a new one. Those that are copying
     /// stay: they may have what the survivors missed.
     private ReplicaSet goOnWith(List<NodeId> left, int partition, ReplicaSet set) {
@@ -225,8 +227,8 @@ final class ReplicaPlanner {
     }
 
     /// Continues with the voters that are left, if they are alive, the others certainly hold no
-    /// lease, and no majority can return with its disks (!). If the copies of all voters are lost
-    /// or damaged, their successors continue. If only those that are left have damaged copies, or
+    /// lease, and no majority can return with its disks (!). If the replicas of all voters are lost
+    /// or damaged, their successors continue. If only those that are left have damaged replicas, or
     /// cannot vote because their disks are outdated, the partition waits for the others.
     private ReplicaSet survive(int partition, ReplicaSet set) {
       var left = hasNone(set.old(), partition, set) ? successors(partition, set) : left(set);
@@ -245,7 +247,7 @@ final class ReplicaPlanner {
       return survivable ? goOnWith(left, partition, set) : set;
     }
 
-    /// Whether the copies of all these voters are lost or damaged.
+    /// Whether the replicas of all these voters are lost or damaged.
     private boolean hasNone(List<NodeId> voters, int partition, ReplicaSet set) {
       return voters.stream()
           .allMatch(
@@ -253,9 +255,9 @@ final class ReplicaPlanner {
     }
 
     /// The nodes that go on if no old voter can. These are the new voters, if every majority of
-    /// them has a complete copy: later writes are on one of them, too. So the choice waits while
+    /// them has a complete replica: later writes are on one of them, too. So the choice waits while
     /// one of them is away for a short time (!). Otherwise they are the absent voters that have
-    /// returned with their copies.
+    /// returned with their replicas.
     private List<NodeId> successors(int partition, ReplicaSet set) {
       var joined =
           set.target().stream()
@@ -285,9 +287,9 @@ final class ReplicaPlanner {
       return !standings.get(node).isGone() && !isDamaged(node, partition, set);
     }
 
-    /// The members that may return with a sound copy. A new voter that is still copying does not
+    /// The members that may return with a sound replica. A new voter that is still copying does not
     /// count (!): if the survivor were lost, too, the partition would go on with an almost empty
-    /// copy.
+    /// replica.
     private List<NodeId> notLost(int partition, ReplicaSet set) {
       return standings.keySet().stream()
           .filter(node -> rules.contains(Rule.REUNITE) && standings.get(node) != Standing.LOST)

@@ -8,13 +8,13 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Set;
 
-/// Computes the state of all copies from the map, the reports, and which nodes are alive. Pure.
-/// While copies are made it runs twice a second over all partitions, so it uses plain lists.
+/// Computes the state of all replicas from the map, the reports, and which nodes are alive. Pure.
+/// While replicas are made it runs twice a second over all partitions, so it uses plain lists.
 public final class ReplicationAudit {
 
   private final ClusterMap map;
   private final LivenessSnapshot snapshot;
-  private final CopyReports reports;
+  private final ReplicaReports reports;
   private final Set<NodeId> silent;
   private final List<List<NodeId>> targets;
 
@@ -23,7 +23,7 @@ public final class ReplicationAudit {
   public ReplicationAudit(
       ClusterMap map,
       LivenessSnapshot snapshot,
-      CopyReports reports,
+      ReplicaReports reports,
       Set<NodeId> silent,
       List<List<NodeId>> targets) {
     this.map = map;
@@ -43,7 +43,7 @@ public final class ReplicationAudit {
     public static final Findings NONE = new Findings(List.of(), ReplicationHealth.NONE);
   }
 
-  /// The state of all partitions. The surplus copies of a node that is gone do not matter: if it
+  /// The state of all partitions. The surplus replicas of a node that is gone do not matter: if it
   /// returns, it deletes them.
   public Findings findings() {
     var surplus = reports.surplus(snapshot::isAlive);
@@ -78,7 +78,7 @@ public final class ReplicationAudit {
     if (isFullyReplicated(partition, set) && !hasSurplus) {
       return PartitionCondition.FULLY_REPLICATED;
     }
-    return hasEnoughCopies(partition, set)
+    return hasEnoughReplicas(partition, set)
         ? PartitionCondition.UNVERIFIED
         : PartitionCondition.UNDER_REPLICATED;
   }
@@ -105,14 +105,14 @@ public final class ReplicationAudit {
         && set.absent().stream().anyMatch(absent -> snapshot.isAlive(absent.node()));
   }
 
-  /// Whether as many voters are alive as there should be copies, apart from those that reported an
-  /// incomplete copy. A voter that has not reported yet is not known to lack anything.
-  private boolean hasEnoughCopies(int partition, ReplicaSet set) {
-    int copies = 0;
+  /// Whether as many voters are alive as there should be replicas, apart from those that reported
+  /// an incomplete replica. A voter that has not reported yet is not known to lack anything.
+  private boolean hasEnoughReplicas(int partition, ReplicaSet set) {
+    int replicas = 0;
     for (NodeId node : set.all()) {
-      copies += snapshot.isAlive(node) && !reports.isBehind(node, partition, set.epoch()) ? 1 : 0;
+      replicas += snapshot.isAlive(node) && !reports.isBehind(node, partition, set.epoch()) ? 1 : 0;
     }
-    return copies >= Math.max(set.old().size(), targets.get(partition).size());
+    return replicas >= Math.max(set.old().size(), targets.get(partition).size());
   }
 
   private boolean hasQuorum(int partition, ReplicaSet set) {
@@ -120,7 +120,7 @@ public final class ReplicationAudit {
         && (!set.isMoving() || isQuorum(partition, set.epoch(), set.target()));
   }
 
-  /// Whether a majority of the voters votes. A voter with a damaged copy does not.
+  /// Whether a majority of the voters votes. A voter with a damaged replica does not.
   private boolean isQuorum(int partition, long epoch, List<NodeId> voters) {
     int voting = 0;
     for (NodeId node : voters) {

@@ -13,22 +13,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What would be missing if only some members stayed: quorums of complete copies, the council's
+/// What would be missing if only some members stayed: quorums of complete replicas, the council's
 /// majority, and space for new values. Pure.
 final class StopCheck {
 
   private final ClusterMap map;
-  private final CopyReports reports;
+  private final ReplicaReports reports;
   private final TreeSet<NodeId> staying;
 
-  /// Members that stay and have a needed copy that is not complete.
+  /// Members that stay and have a needed replica that is not complete.
   private final TreeSet<NodeId> incomplete = new TreeSet<>();
 
   /// Members that are needed and do not stay.
   private final TreeSet<NodeId> away = new TreeSet<>();
 
   /// @param staying the members that would go on running
-  StopCheck(ClusterMap map, CopyReports reports, TreeSet<NodeId> staying) {
+  StopCheck(ClusterMap map, ReplicaReports reports, TreeSet<NodeId> staying) {
     this.map = map;
     this.reports = reports;
     this.staying = staying;
@@ -48,7 +48,7 @@ final class StopCheck {
     }
     var parts = new ArrayList<String>();
     if (partitions > 0) {
-      parts.add(partitions + " partitions would be left without a quorum of complete copies");
+      parts.add(partitions + " partitions would be left without a quorum of complete replicas");
     }
     if (!hasCouncil()) {
       parts.add("the council would be left without a majority");
@@ -124,7 +124,7 @@ final class StopCheck {
   private String causes() {
     var names = new ArrayList<String>();
     away.forEach(node -> names.add(name(node) + " is away"));
-    incomplete.forEach(node -> names.add(name(node) + " has copies to complete"));
+    incomplete.forEach(node -> names.add(name(node) + " has replicas to complete"));
     return names.isEmpty() ? "" : "; " + String.join(", ", names);
   }
 

@@ -33,7 +33,7 @@ public final class StopReservations {
       MayStop question,
       ClusterMap map,
       LivenessSnapshot snapshot,
-      CopyReports reports,
+      ReplicaReports reports,
       long nanos) {
     String name = question.name();
     var member =
@@ -67,9 +67,9 @@ public final class StopReservations {
   }
 
   /// Whether the cluster can do without a node for good: the old voters of every partition have a
-  /// quorum of complete copies without it, and the council its majority.
+  /// quorum of complete replicas without it, and the council its majority.
   public static boolean isDispensable(
-      NodeId node, ClusterMap map, LivenessSnapshot snapshot, CopyReports reports) {
+      NodeId node, ClusterMap map, LivenessSnapshot snapshot, ReplicaReports reports) {
     var staying = new TreeSet<NodeId>();
     map.members().stream().map(MapMember::id).filter(snapshot::isAlive).forEach(staying::add);
     staying.remove(node);

@@ -24,12 +24,12 @@ public final class TargetSets {
       List<RingMember> ringMembers,
       Partitions partitions,
       int tokens,
-      int copies,
+      int replicas,
       List<List<NodeId>> sets) {
 
     boolean isOf(List<RingMember> active, ClusterMap shape) {
       return shape.tokens() == tokens
-          && shape.replication() == copies
+          && shape.replication() == replicas
           && shape.partitions().equals(partitions)
           && active.equals(ringMembers);
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param clusterId 64-bit random number, drawn with the first map
 /// @param epoch 1 for the first map; each later map has a higher one
 /// @param partitions how the ring is divided
-/// @param replication number of copies that each key should have
+/// @param replication number of replicas that each key should have
 /// @param tokens ring tokens per unit of weight
 /// @param members in order of node id; the constructor sorts them
 /// @param council the members that decide the next map, at most five
@@ -31,10 +31,10 @@ public record ClusterMap(
     List<ReplicaSet> replicaSets,
     long forced) {
 
-  /// Number of copies of each key by default.
+  /// Number of replicas of each key by default.
   public static final int DEFAULT_REPLICATION = 3;
 
-  /// The other number of copies. Every key is then served after any two failures.
+  /// The other number of replicas. Every key is then served after any two failures.
   public static final int HIGH_REPLICATION = 5;
 
   /// Ring tokens of a node of weight 1.
@@ -60,11 +60,11 @@ public record ClusterMap(
     this(clusterId, epoch, partitions, replication, tokens, members, council, replicaSets, 0);
   }
 
-  /// Why an operator cannot choose this number of copies; empty if that is possible.
+  /// Why an operator cannot choose this number of replicas; empty if that is possible.
   public static Optional<String> refusalOf(int replication) {
     return replication == DEFAULT_REPLICATION || replication == HIGH_REPLICATION
         ? Optional.empty()
-        : Optional.of("a key has 3 copies, to survive one failure, or 5, to survive two");
+        : Optional.of("a key has 3 replicas, to survive one failure, or 5, to survive two");
   }
 
   /// Whether the map is consistent: one replica set for each partition, no duplicate ids, a
@@ -103,7 +103,7 @@ public record ClusterMap(
     return Optional.empty();
   }
 
-  /// Whether a node is a member. Other nodes hold no copies and only coordinate operations.
+  /// Whether a node is a member. Other nodes hold no replicas and only coordinate operations.
   public boolean contains(NodeId id) {
     return member(id).isPresent();
   }
@@ -124,10 +124,10 @@ public record ClusterMap(
         clusterId, epoch + 1, partitions, replication, tokens, nodes, deciders, sets, forced);
   }
 
-  /// The same map with another number of copies. The replica sets move there in later maps.
-  public ClusterMap withReplication(int copies) {
+  /// The same map with another number of replicas. The replica sets move there in later maps.
+  public ClusterMap withReplication(int replicas) {
     return new ClusterMap(
-        clusterId, epoch, partitions, copies, tokens, members, council, replicaSets, forced);
+        clusterId, epoch, partitions, replicas, tokens, members, council, replicaSets, forced);
   }
 
   /// This map after the changes of a delta.

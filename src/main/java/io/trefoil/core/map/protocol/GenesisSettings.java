@@ -15,7 +15,7 @@ import java.util.List;
 ///
 /// @param seeds number of configured seeds, resolved or not; 1 or more
 /// @param partitions how the ring is divided
-/// @param replication copies of each key, 1 or more
+/// @param replication replicas of each key, 1 or more
 /// @param tokens ring tokens per unit of weight, 1 or more
 public record GenesisSettings(int seeds, Partitions partitions, int replication, int tokens) {
 
@@ -25,7 +25,7 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
   /// Refuses counts below 1.
   public GenesisSettings {
     Check.that(seeds >= 1, "there is at least one seed");
-    Check.that(replication >= 1, "there is at least one copy of each key");
+    Check.that(replication >= 1, "there is at least one replica of each key");
     Check.that(tokens >= 1, "a ringMember has at least one token");
   }
 

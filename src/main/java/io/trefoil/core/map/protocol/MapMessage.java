@@ -107,13 +107,13 @@ public sealed interface MapMessage {
   /// @param number the question's
   record Advanced(MapDelta delta, long number) implements MapMessage {}
 
-  /// To every council member, regularly: the state of the sender's copies, and a request for a
+  /// To every council member, regularly: the state of the sender's replicas, and a request for a
   /// lease.
   ///
   /// @param number counts the reports of one process, from a random number on
   /// @param store how far the sender's store has come
   /// @param tickets the tickets that the council members gave to the sender
-  record Report(long number, CopyReport copyReport, StoreProgress store, List<Long> tickets)
+  record Report(long number, ReplicaReport replicaReport, StoreProgress store, List<Long> tickets)
       implements MapMessage {}
 
   /// How far a node's store has come.
@@ -143,9 +143,9 @@ public sealed interface MapMessage {
   /// @param number the report's number
   /// @param granted whether the reporter may vote for one lease time, counted from when it sent the
   ///   report
-  /// @param health the state of all copies
-  /// @param droppable surplus copies that the reporter can delete, in rising order: it does not
-  ///   vote for these partitions, and the copies of all voters are complete
+  /// @param health the state of all replicas
+  /// @param droppable surplus replicas that the reporter can delete, in rising order: it does not
+  ///   vote for these partitions, and the replicas of all voters are complete
   /// @param steward the steward, as far as the sender knows
   /// @param ticket a random number of the sender, for the next reports: they show that the reporter
   ///   gets its answers
@@ -167,11 +167,11 @@ public sealed interface MapMessage {
   ///   none. It shows that the sender is a node that gets its answers
   record Order(long number, String name, Standing standing, long ticket) implements MapMessage {}
 
-  /// To the steward, for an operator: keep so many copies of each key.
+  /// To the steward, for an operator: keep so many replicas of each key.
   ///
   /// @param number counts the sender's commands
   /// @param ticket as in [Order]
-  record Replicate(long number, int copies, long ticket) implements MapMessage {}
+  record Replicate(long number, int replicas, long ticket) implements MapMessage {}
 
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
@@ -182,7 +182,7 @@ public sealed interface MapMessage {
   record MayStop(long number, String name, long ticket, boolean isDryRun) implements MapMessage {}
 
   /// To the steward, for an operator: how much does every node store, and which nodes have a
-  /// complete copy of this partition?
+  /// complete replica of this partition?
   ///
   /// @param number counts the sender's commands
   /// @param partition below 0 for none

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// The operator's settings for changes of the map.
 ///
 /// @param evictionDelay how long a member must be dead before its partitions move to others; longer
-///   means fewer unneeded copies, and more time with a copy missing. Must be above `lease`
+///   means fewer unneeded replicas, and more time with a replica missing. Must be above `lease`
 /// @param seatDelay how long a council member must be dead before another one replaces it
 /// @param lease how long a node votes without an answer from a majority of the council; shorter
 ///   means that a cut-off node stops earlier, and that a slow network stops more nodes
@@ -42,9 +42,9 @@ public record MapPolicy(
 
   /// What happens to a partition if most of its voters are evicted.
   public enum MajorityLoss {
-    /// After `survivorAfter` the remaining voter goes on alone, and its copy is copied to others.
-    /// Writes that only the evicted voters had are missing until these return with their disks. The
-    /// partition is marked as forced.
+    /// After `survivorAfter` the remaining voter goes on alone, and its replica is copied to
+    /// others. Writes that only the evicted voters had are missing until these return with their
+    /// disks. The partition is marked as forced.
     SURVIVOR,
     /// The partition waits until enough of them return.
     WAIT

@@ -24,6 +24,6 @@ public interface NodeView {
   /// How far this node's store has come.
   StoreProgress store();
 
-  /// The state of this node's copies.
-  CopyReport progress();
+  /// The state of this node's replicas.
+  ReplicaReport progress();
 }

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 /// What would move if the members changed, computed from the map alone.
 ///
 /// @param moves the partitions that would get another voter, in their order
-/// @param total number of all copies: partitions times replication
+/// @param total number of all replicas: partitions times replication
 /// @param peakToMean the largest number of partitions on a member, divided by the mean
 /// @param shares how many partitions each member would store, in order of node id
 public record Preview(List<Handover> moves, int total, double peakToMean, List<Share> shares) {
 
   /// The change of one partition.
   ///
-  /// @param from the members that would lose their copy
+  /// @param from the members that would lose their replica
   /// @param to the members that would get one
   public record Handover(int partition, List<NodeId> from, List<NodeId> to) {}
 
@@ -27,8 +27,8 @@ public record Preview(List<Handover> moves, int total, double peakToMean, List<S
     return moves.size();
   }
 
-  /// How many copies would be made.
-  public int copies() {
+  /// How many replicas would be made.
+  public int newReplicas() {
     return moves.stream().mapToInt(move -> move.to().size()).sum();
   }
 

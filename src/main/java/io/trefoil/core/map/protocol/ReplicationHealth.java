@@ -1,6 +1,6 @@
 package io.trefoil.core.map.protocol;
 
-/// The state of all copies, as a council member computes it from the nodes' reports. Numbers of
+/// The state of all replicas, as a council member computes it from the nodes' reports. Numbers of
 /// partitions. Each partition is either fully replicated, unverified, under-replicated or
 /// unavailable.
 ///
@@ -8,10 +8,10 @@ package io.trefoil.core.map.protocol;
 /// @param total all partitions
 /// @param fullyReplicated partitions that are not moving, are on their target, and are equal on all
 ///   voters
-/// @param unverified partitions with enough copies that are not known to be equal yet, or are not
+/// @param unverified partitions with enough replicas that are not known to be equal yet, or are not
 ///   all in their place
 /// @param moving partitions that are moving to other voters
-/// @param underReplicated partitions that have a quorum, but fewer complete copies than wanted
+/// @param underReplicated partitions that have a quorum, but fewer complete replicas than wanted
 /// @param unavailable partitions without a quorum of voters that answer
 /// @param forced partitions that once went on with a survivor
 public record ReplicationHealth(

@@ -23,7 +23,7 @@ public sealed interface RegisterAlarm {
   /// Tombstones that every voter holds may be forgotten.
   record CollectionDue() implements RegisterAlarm {}
 
-  /// Records that a promise kept out of a copy are tried again.
+  /// Records that a promise kept out of a replica are tried again.
   record MergeDue() implements RegisterAlarm {}
 
   /// The node shows that it is not frozen.

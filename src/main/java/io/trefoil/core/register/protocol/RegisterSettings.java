@@ -14,7 +14,7 @@ import java.util.Set;
 ///   difference between clocks: the floor that replaces the tombstone refuses lower ballots
 /// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
 /// @param memory how much is kept in memory
-/// @param copies the partitions of which the disk holds a copy
+/// @param replicas the partitions of which the disk holds a replica
 /// @param interpreter runs the programs of calls
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
@@ -22,7 +22,7 @@ public record RegisterSettings(
     Duration collectAfter,
     Duration idempotency,
     RegisterMemory memory,
-    List<PartitionCopy> copies,
+    List<PartitionReplica> replicas,
     Interpreter interpreter,
     Set<Rule> rules) {
 

@@ -26,19 +26,20 @@ public sealed interface RegisterWrite {
   }
 
   /// A tombstone or an expired value that all voters hold is forgotten: the key's register is no
-  /// more, and the copy's floor says so.
+  /// more, and the replica's floor says so.
   ///
-  /// @param copy the partition as it is after that
+  /// @param replica the partition as it is after that
   /// @param before what the store's index says of the key
-  record Collected(PartitionCopy copy, Key key, Indexed before) implements OfKey {}
+  record Collected(PartitionReplica replica, Key key, Indexed before) implements OfKey {}
 
   /// The deletion of a key is known to be chosen: the index need not list the key any more.
   record Unlisted(int partition, Key key) implements RegisterWrite {}
 
-  /// Copies come, go on in a later epoch, or go.
+  /// Replicas come, go on in a later epoch, or go.
   ///
   /// @param kept as they are from now on
   /// @param erased the partitions all of whose registers go; those that are kept begin empty, the
   ///   others are forgotten as a whole
-  record Copied(List<PartitionCopy> kept, List<Integer> erased) implements RegisterWrite {}
+  record ReplicasChanged(List<PartitionReplica> kept, List<Integer> erased)
+      implements RegisterWrite {}
 }

@@ -18,9 +18,9 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
-import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.Replica;
+import io.trefoil.core.register.replica.ReplicaTable;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class ExpirySweeper {
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Proposer proposer;
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final IdempotencyTable idempotencyTable;
   private final KeySteps steps;
   private Proposer.Ending reading = (_, _) -> {};
@@ -88,7 +88,7 @@ public final class ExpirySweeper {
       ClusterDirectory directory,
       HybridClock clock,
       Proposer proposer,
-      CopyTable copies,
+      ReplicaTable replicaTable,
       IdempotencyTable idempotencyTable,
       Pacer pacer) {
     this.steps = new KeySteps(pacer, WorkKind.EXPIRY, new RegisterAlarm.SweepDue());
@@ -97,7 +97,7 @@ public final class ExpirySweeper {
     this.directory = directory;
     this.clock = clock;
     this.proposer = proposer;
-    this.copies = copies;
+    this.replicaTable = replicaTable;
   }
 
   /// How many seconds the round is behind the keys that are due now; 0 between two rounds.
@@ -160,8 +160,8 @@ public final class ExpirySweeper {
   /// Something cannot be read. From now on the disk leaves that partition out.
   public void unreadable(int partition, RegisterTurn turn) {
     reading.ended(false, turn);
-    if (copies.damage(partition)) {
-      turn.announce(new Event.CopyDamaged(partition));
+    if (replicaTable.damage(partition)) {
+      turn.announce(new Event.ReplicaDamaged(partition));
     }
   }
 

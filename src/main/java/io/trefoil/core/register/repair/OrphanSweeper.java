@@ -32,9 +32,9 @@ import java.util.Map;
 ///
 /// Large replies that their coordinator never released are orphans, too. A round drops them.
 ///
-/// Orphans are found when a copy is read from end to end: after each change of the voters, and with
-/// each scrub. All voters hold a tombstone, so only the first of them rewrites it. A promise is
-/// rewritten by each node that finds one. What cannot be removed now is found again by the next
+/// Orphans are found when a replica is read from end to end: after each change of the voters, and
+/// with each scrub. All voters hold a tombstone, so only the first of them rewrites it. A promise
+/// is rewritten by each node that finds one. What cannot be removed now is found again by the next
 /// scrub.
 public final class OrphanSweeper {
 
@@ -62,7 +62,7 @@ public final class OrphanSweeper {
     this.proposer = proposer;
   }
 
-  /// A part of a copy was read.
+  /// A part of a replica was read.
   public void read(int partition, List<StoredRegister> registers, Now now) {
     directory
         .replicaSet(partition)

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /// that they do not all do it.
 ///
 /// A voter that was away has missed many keys. They are repaired in [KeySteps]. Comparisons of
-/// copies clear such keys at less cost, so the pacer prefers them.
+/// replicas clear such keys at less cost, so the pacer prefers them.
 public final class PendingRepair {
 
   /// How often old pending keys are looked for.

@@ -1,3 +1,3 @@
 /// What brings registers back into order after failures: unfinished writes, orphaned tombstones,
-/// whole copies. Every repair is an ordinary operation of the coordinator.
+/// whole replicas. Every repair is an ordinary operation of the coordinator.
 package io.trefoil.core.register.repair;

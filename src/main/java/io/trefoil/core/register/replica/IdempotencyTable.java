@@ -26,12 +26,12 @@ import java.util.function.BiConsumer;
 /// comparison.
 public final class IdempotencyTable {
 
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final RegisterStore store;
   private final Retention retention;
 
-  public IdempotencyTable(CopyTable copies, RegisterStore store, Retention retention) {
-    this.copies = copies;
+  public IdempotencyTable(ReplicaTable replicaTable, RegisterStore store, Retention retention) {
+    this.replicaTable = replicaTable;
     this.store = store;
     this.retention = retention;
   }
@@ -108,7 +108,7 @@ public final class IdempotencyTable {
         row,
         (entry, later) -> {
           if (entry.unpersisted == 0 && isExpired(entry.key, entry.latest, later.now())) {
-            store.forget(entry, copies.of(entry.partition).orElseThrow(), later);
+            store.forget(entry, replicaTable.of(entry.partition).orElseThrow(), later);
           }
         },
         turn);
@@ -120,9 +120,9 @@ public final class IdempotencyTable {
         IdempotencyRow.keyOf(owner.key(), idempotency), owner.partition(), owner.epoch());
   }
 
-  /// Does nothing if the voters change, or the copy is found damaged, before the row is loaded.
+  /// Does nothing if the voters change, or the replica is found damaged, before the row is loaded.
   private void withRow(KeyLocation row, BiConsumer<Entry, RegisterTurn> then, RegisterTurn turn) {
-    if (copies.votingEpoch(row) == row.epoch()) {
+    if (replicaTable.votingEpoch(row) == row.epoch()) {
       store
           .find(row.key())
           .ifPresentOrElse(

@@ -7,7 +7,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.ByPartition;
 
 /// Counts the keys with a value on this node, and their bytes. The numbers follow each write, and
-/// are set whenever a whole copy is read. After a crash they begin at 0.
+/// are set whenever a whole replica is read. After a crash they begin at 0.
 public final class KeyCounter {
 
   private final ByPartition<Amount> byPartition = new ByPartition<>(Amount::new);
@@ -30,13 +30,13 @@ public final class KeyCounter {
     add(partition, Integer.signum(is) - Integer.signum(was), is - was);
   }
 
-  /// A whole copy was read.
+  /// A whole replica was read.
   public void count(int partition, long keys, long bytes) {
     Amount held = byPartition.of(partition);
     add(partition, keys - held.keys, bytes - held.bytes);
   }
 
-  /// A copy is gone.
+  /// A replica is gone.
   void clear(int partition) {
     count(partition, 0, 0);
   }

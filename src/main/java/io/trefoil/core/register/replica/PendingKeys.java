@@ -91,8 +91,8 @@ public final class PendingKeys {
     }
   }
 
-  /// A partition's copy was found equal on all voters after all that was accepted here by then, or
-  /// is gone.
+  /// A partition's replica was found equal on all voters after all that was accepted here by then,
+  /// or is gone.
   public void settle(int partition, long untilNanos) {
     overflowedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last);
     suspects.clear(partition, untilNanos);

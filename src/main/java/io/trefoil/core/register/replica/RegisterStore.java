@@ -11,8 +11,8 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.Indexed;
-import io.trefoil.core.register.protocol.LocalCopies.WriteListener;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.LocalReplicas.WriteListener;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
@@ -46,7 +46,7 @@ public final class RegisterStore {
       boolean isNews,
       List<Continuation> continuations) {}
 
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final Set<Rule> rules;
   private final KeyCounter counter;
   private final RegisterCache cache;
@@ -68,11 +68,15 @@ public final class RegisterStore {
   ///   much again
   /// @param cachedRegisters how many are kept at most, beside those that are being written
   public RegisterStore(
-      CopyTable copies, KeyCounter counter, Set<Rule> rules, long cacheBytes, int cachedRegisters) {
+      ReplicaTable replicaTable,
+      KeyCounter counter,
+      Set<Rule> rules,
+      long cacheBytes,
+      int cachedRegisters) {
     this.cache = new RegisterCache(cacheBytes, cachedRegisters);
     this.mostWaiting = cacheBytes;
     this.counter = counter;
-    this.copies = copies;
+    this.replicaTable = replicaTable;
     this.rules = rules;
   }
 
@@ -118,7 +122,7 @@ public final class RegisterStore {
     under.waiting().add(continuation);
   }
 
-  /// The disk has read a register. If its copy was erased meanwhile, it is read again.
+  /// The disk has read a register. If its replica was erased meanwhile, it is read again.
   public void fetched(long ticket, Register register, RegisterTurn turn) {
     Loading load = loaded(ticket);
     if (load.erasures() == erasuresOf(load.partition())) {
@@ -129,7 +133,7 @@ public final class RegisterStore {
     load.waiting().forEach(each -> each.resume(turn));
   }
 
-  /// The disk cannot read a register: the copy is damaged, unless it was erased meanwhile. The
+  /// The disk cannot read a register: the replica is damaged, unless it was erased meanwhile. The
   /// requests that waited go on, and find that out.
   public void unreadable(long ticket, RegisterTurn turn) {
     if (!rules.contains(Rule.ABSTAIN_WHEN_DAMAGED)) {
@@ -137,8 +141,8 @@ public final class RegisterStore {
       return;
     }
     Loading load = loaded(ticket);
-    if (load.erasures() == erasuresOf(load.partition()) && copies.damage(load.partition())) {
-      turn.announce(new Event.CopyDamaged(load.partition()));
+    if (load.erasures() == erasuresOf(load.partition()) && replicaTable.damage(load.partition())) {
+      turn.announce(new Event.ReplicaDamaged(load.partition()));
     }
     load.waiting().forEach(each -> each.resume(turn));
   }
@@ -213,13 +217,13 @@ public final class RegisterStore {
 
   /// Forgets a register that has nothing unwritten.
   ///
-  /// @param copy its partition from now on
-  void forget(Entry entry, PartitionCopy copy, RegisterTurn turn) {
+  /// @param replica its partition from now on
+  void forget(Entry entry, PartitionReplica replica, RegisterTurn turn) {
     writeBegan(entry, Register.EMPTY);
     cache.remove(entry);
     Record record = entry.latest.record().orElseThrow();
     write(
-        new RegisterWrite.Collected(copy, entry.key, Indexed.of(entry.latest)),
+        new RegisterWrite.Collected(replica, entry.key, Indexed.of(entry.latest)),
         _ -> {
           writeEnded(entry);
           if (record.value().isPresent()) {
@@ -240,8 +244,8 @@ public final class RegisterStore {
     return taken;
   }
 
-  /// Forgets all registers of a partition whose copy is being erased. An accept that is still being
-  /// written is answered all the same: it was accepted before.
+  /// Forgets all registers of a partition whose replica is being erased. An accept that is still
+  /// being written is answered all the same: it was accepted before.
   public void erase(int partition) {
     erasures.merge(partition, 1L, Long::sum);
     cache.removeAll(partition);
@@ -277,7 +281,7 @@ public final class RegisterStore {
     return WAITING_BYTES + register.memoryBytes();
   }
 
-  /// How often a partition's copy was erased in this run.
+  /// How often a partition's replica was erased in this run.
   public long erasuresOf(int partition) {
     return erasures.getOrDefault(partition, 0L);
   }

@@ -48,7 +48,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// The acceptor: one node's copies of the registers it votes for
+/// The acceptor: one node's replica of each register it votes for
 /// (docs/internals/protocols/registers.md).
 ///
 /// Prepares and accepts are checked against the newest state, in the order in which they arrive,
@@ -56,7 +56,7 @@ import java.util.function.BiConsumer;
 /// read does not wait for a sync, and does not show an accept that a crash could still undo.
 ///
 /// A replica votes only in the partition's epoch that it knows, only while it holds a lease, and
-/// begins no term at or below its copy's floor.
+/// begins no term at or below its replica's floor.
 public final class Replica {
 
   /// How long an expired value is kept, so that it has expired for every reader: much longer than
@@ -69,7 +69,7 @@ public final class Replica {
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Set<Rule> rules;
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final RegisterStore store;
   private final PendingKeys pending;
   private final TombstoneCollector collector;
@@ -88,7 +88,7 @@ public final class Replica {
       ClusterDirectory directory,
       HybridClock clock,
       Set<Rule> rules,
-      CopyTable copies,
+      ReplicaTable replicaTable,
       RegisterStore store,
       PendingKeys pending,
       IdempotencyTable idempotencyTable,
@@ -102,7 +102,7 @@ public final class Replica {
     this.clock = clock;
     this.directory = directory;
     this.rules = rules;
-    this.copies = copies;
+    this.replicaTable = replicaTable;
     this.store = store;
     this.pending = pending;
     this.idempotencyTable = idempotencyTable;
@@ -123,7 +123,7 @@ public final class Replica {
     if (!directory.mayVote(turn.now()) || IdempotencyRow.isRow(location.key())) {
       return;
     }
-    long epoch = copies.votingEpoch(location);
+    long epoch = replicaTable.votingEpoch(location);
     if (epoch == 0 || epoch != location.epoch() && rules.contains(Rule.REFUSE_OTHER_EPOCH)) {
       turn.send(from.peer(), new WrongEpoch(ask.roundId(), epoch));
       return;
@@ -178,7 +178,7 @@ public final class Replica {
 
   private boolean canVote(KeyLocation location, Now now) {
     return directory.mayVote(now)
-        && copies.votingEpoch(location) == location.epoch()
+        && replicaTable.votingEpoch(location) == location.epoch()
         && !store.isBehind();
   }
 
@@ -192,7 +192,9 @@ public final class Replica {
   /// A proposer reports which ballots a quorum or all voters hold.
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
-      if (pending.mayBeDeleted(each) && store.find(each.key()).isEmpty() && copies.votesFor(each)) {
+      if (pending.mayBeDeleted(each)
+          && store.find(each.key()).isEmpty()
+          && replicaTable.votesFor(each)) {
         store.load(
             each.partition(), each.key(), 0, later -> release(each, settle.holders(), later), turn);
       } else {
@@ -233,7 +235,7 @@ public final class Replica {
   private void collectionDue(Tombstone tombstone, RegisterTurn turn) {
     var location =
         new KeyLocation(tombstone.key(), tombstone.partition(), tombstone.ballot().epoch());
-    if (copies.votingEpoch(location) != location.epoch()) {
+    if (replicaTable.votingEpoch(location) != location.epoch()) {
       return;
     }
     Optional<Entry> found = store.find(tombstone.key());
@@ -323,7 +325,7 @@ public final class Replica {
     Ballot floor = ballot.max(new Ballot(ballot.epoch(), horizon, NodeId.NONE, 0));
     store.forget(
         entry,
-        copies.raise(entry.partition, rules.contains(Rule.RAISE_FLOOR) ? floor : Ballot.ZERO),
+        replicaTable.raise(entry.partition, rules.contains(Rule.RAISE_FLOOR) ? floor : Ballot.ZERO),
         turn);
   }
 
@@ -353,7 +355,7 @@ public final class Replica {
   private void promise(Entry entry, Caller from, Prepare prepare, RegisterTurn turn) {
     Register register = entry.latest;
     Ballot ballot = prepare.ballot();
-    Ballot floor = copies.floor(entry.partition);
+    Ballot floor = replicaTable.floor(entry.partition);
     Ballot bid = register.promised().max(floor);
     boolean isRepeated = ballot.equals(register.promised()) && ballot.above(register.accepted());
     if (!prepare.mayBeAhead() && isTooFarAhead(ballot, bid, turn.now())) {
@@ -381,7 +383,9 @@ public final class Replica {
     Register register = entry.latest;
     Ballot ballot = accept.proposal().ballot();
     Ballot floor =
-        ballot.sharesTermWith(register.accepted()) ? Ballot.ZERO : copies.floor(entry.partition);
+        ballot.sharesTermWith(register.accepted())
+            ? Ballot.ZERO
+            : replicaTable.floor(entry.partition);
     Ballot bid = register.promised().max(floor);
     boolean isRepeated = ballot.equals(register.accepted());
     if (!isRepeated && isTooFarAhead(ballot, bid, turn.now())) {
@@ -429,8 +433,8 @@ public final class Replica {
   /// Whether the record here is one that its partition went on without. It is first written again,
   /// or kept under another key.
   private boolean wouldBeLost(Entry entry, Record next, long wallMillis) {
-    return copies.isNewer(entry.partition, entry.latest, next, wallMillis)
-        || copies.isUnknownTo(entry.partition, entry.latest, next, wallMillis)
+    return replicaTable.isNewer(entry.partition, entry.latest, next, wallMillis)
+        || replicaTable.isUnknownTo(entry.partition, entry.latest, next, wallMillis)
             && !displaced.isKept(entry.key, entry.latest.record().orElseThrow());
   }
 
@@ -438,8 +442,8 @@ public final class Replica {
   /// cannot lock others out. The limit is counted from the wall clock or from the ballot to beat,
   /// whichever is later: a ballot that was accepted before the clocks were corrected must stay
   /// beatable. A repair is exempt. It may have to beat a promise that a single voter made to a
-  /// wrong clock; that voter's copy would otherwise stay incomplete until that time. An operation
-  /// that has to beat such a promise for a quorum says so.
+  /// wrong clock; that voter's replica would otherwise stay incomplete until that time. An
+  /// operation that has to beat such a promise for a quorum says so.
   private boolean isTooFarAhead(Ballot ballot, Ballot bid, Now now) {
     long reference = Math.max(clock.wallMillis(now), bid.at().millis());
     return ballot.at().millis() > reference + HybridClock.MAX_AHEAD_MILLIS;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What may still differ between a copy and its source, as the comparisons of one session narrow it
-/// down. Fetching a bucket makes the source go through its whole copy. So the keys that either side
-/// suspects are fetched first, and the sums are compared again.
+/// What may still differ between a replica and its source, as the comparisons of one session narrow
+/// it down. Fetching a bucket makes the source go through its whole replica. So the keys that
+/// either side suspects are fetched first, and the sums are compared again.
 ///
 /// A bucket is done when its sums were equal once. Only keys that were fetched in this session are
 /// left out of the sums (!). So each key of that bucket was fetched or found equal, whether the

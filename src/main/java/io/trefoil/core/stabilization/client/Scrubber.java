@@ -3,7 +3,7 @@ package io.trefoil.core.stabilization.client;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.OverflowDue;
@@ -26,7 +26,7 @@ public final class Scrubber {
   private final Duration every;
   private final SyncTable table;
   private final WorkQueue queue;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final ClusterDirectory directory;
   private int last = -1;
   private boolean isResumed;
@@ -35,7 +35,7 @@ public final class Scrubber {
       Duration every,
       SyncTable table,
       WorkQueue queue,
-      LocalCopies local,
+      LocalReplicas local,
       ClusterDirectory directory) {
     this.every = every;
     this.local = local;
@@ -85,7 +85,7 @@ public final class Scrubber {
   }
 
   /// Queues the partitions that overflowed while a voter was away, once the last ones have had
-  /// their turn. A copy that lacks keys needs two turns: to fetch them, and to be found equal.
+  /// their turn. A replica that lacks keys needs two turns: to fetch them, and to be found equal.
   public void overflowDue(StabilizationTurn turn) {
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
     if (!queue.has(WorkKind.DIFFERING) && turn.nanos() >= queue.catchingUpUntilNanos) {

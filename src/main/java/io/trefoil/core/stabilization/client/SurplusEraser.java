@@ -2,7 +2,7 @@ package io.trefoil.core.stabilization.client;
 
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/// Erases surplus copies, about a page at a time. The disk reads a copy to erase it, and the writes
-/// of clients wait behind that.
+/// Erases surplus replicas, about a page at a time. The disk reads a replica to erase it, and the
+/// writes of clients wait behind that.
 public final class SurplusEraser {
 
   private record Erasure(long bytes, long beganNanos) {}
 
   private final StabilizationSettings settings;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final SyncTable table;
   private final PartitionScanner scanner;
   private final Pacer pacer;
@@ -34,7 +34,7 @@ public final class SurplusEraser {
   /// An eraser that may not erase anything yet.
   public SurplusEraser(
       StabilizationSettings settings,
-      LocalCopies local,
+      LocalReplicas local,
       SyncTable table,
       PartitionScanner scanner,
       Pacer pacer) {
@@ -45,7 +45,7 @@ public final class SurplusEraser {
     this.pacer = pacer;
   }
 
-  /// Replaces the partitions whose copies may be erased. Those that this node votes for, or does
+  /// Replaces the partitions whose replicas may be erased. Those that this node votes for, or does
   /// not hold, are left out.
   public void allow(List<Integer> partitions) {
     allowed.clear();
@@ -58,7 +58,7 @@ public final class SurplusEraser {
         .forEach(allowed::add);
   }
 
-  /// Another map came into force. It may need the copies again, so the council must answer anew.
+  /// Another map came into force. It may need the replicas again, so the council must answer anew.
   public void mapAdopted() {
     allowed.clear();
   }
@@ -71,7 +71,7 @@ public final class SurplusEraser {
     }
   }
 
-  /// How many copies may be erased and are not gone yet.
+  /// How many replicas may be erased and are not gone yet.
   public int backlog() {
     return allowed.size() + erasing.size();
   }

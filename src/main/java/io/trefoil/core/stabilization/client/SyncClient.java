@@ -8,14 +8,14 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Comparing;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Fetching;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Installing;
 import io.trefoil.core.stabilization.client.SyncSession.Step.Reading;
-import io.trefoil.core.stabilization.copy.CopyDigest;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
+import io.trefoil.core.stabilization.copy.ReplicaDigest;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -40,14 +40,14 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The client's side of a session: reads its own copy, compares it with the source's, and copies
+/// The client's side of a session: reads its own replica, compares it with the source's, and copies
 /// what differs page by page ([Difference]). The next page is requested when the last one is
 /// durable.
 ///
 /// When the sums are equal, or all pages of the differing buckets are durable, everything that the
 /// source had accepted before the session is here. The reason: the source answers in the same epoch
-/// and after the question, and the copy that was read here before the question can only have grown
-/// since.
+/// and after the question, and the replica that was read here before the question can only have
+/// grown since.
 public final class SyncClient {
 
   /// Longer than a busy source takes: a question that crosses its answer has a page sent twice.
@@ -68,7 +68,7 @@ public final class SyncClient {
 
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final SyncTable table;
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
@@ -82,7 +82,7 @@ public final class SyncClient {
   public SyncClient(
       StabilizationSettings settings,
       ClusterDirectory directory,
-      LocalCopies local,
+      LocalReplicas local,
       SyncTable table,
       SyncSessions sessions,
       PartitionScanner scanner,
@@ -130,8 +130,8 @@ public final class SyncClient {
     }
   }
 
-  /// While the voters change, whole copies are missing, and no suspects are tried. Otherwise those
-  /// of the source become suspects here, too, because a third voter may lack them.
+  /// While the voters change, whole replicas are missing, and no suspects are tried. Otherwise
+  /// those of the source become suspects here, too, because a third voter may lack them.
   private void differs(SyncSession session, long mask, List<Key> theirs, StabilizationTurn turn) {
     int partition = session.state.partition;
     Set<Key> suspects = new LinkedHashSet<>(local.suspects(partition));
@@ -239,7 +239,7 @@ public final class SyncClient {
     if (kept.isPresent() && without.isEmpty()) {
       compare(session, new Comparing(kept.get(), without), turn);
     } else {
-      CopyDigest digest = table.beginDigest(session.state, without);
+      ReplicaDigest digest = table.beginDigest(session.state, without);
       session.hasReadAll |= digest.isWhole();
       read(
           session,
@@ -251,7 +251,7 @@ public final class SyncClient {
 
   private void read(
       SyncSession session,
-      CopyDigest digest,
+      ReplicaDigest digest,
       Consumer<StabilizationTurn> then,
       StabilizationTurn turn) {
     session.enter(new Reading(), turn);
@@ -291,7 +291,7 @@ public final class SyncClient {
       Consumer<StabilizationTurn> then,
       StabilizationTurn turn) {
     int partition = session.state.partition;
-    if (entries.isEmpty() && !PartitionCopy.raises(floor, local.floor(partition))) {
+    if (entries.isEmpty() && !PartitionReplica.raises(floor, local.floor(partition))) {
       then.accept(turn);
     } else {
       long ticket = scanner.ticket();
@@ -309,7 +309,7 @@ public final class SyncClient {
       compareAgain(session, turn);
     } else if (done.mask() != BucketSums.IDEMPOTENCY_ROWS && areSumsInDoubt(session)) {
       table.forgetSums(session.state);
-      CopyDigest anew = table.beginDigest(session.state, List.of());
+      ReplicaDigest anew = table.beginDigest(session.state, List.of());
       read(session, anew, later -> sessions.finish(session, later), turn);
     } else {
       sessions.finish(session, turn);
@@ -317,7 +317,7 @@ public final class SyncClient {
   }
 
   /// If buckets differed and fetching them changed nothing here, the disk may have silently lost
-  /// something. During a move that waits: the copies are compared again at its end.
+  /// something. During a move that waits: the replicas are compared again at its end.
   private boolean areSumsInDoubt(SyncSession session) {
     return !session.hasReadAll
         && !session.state.set.isMoving()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// One comparison of a local copy with a source's, and the copying of what is missing.
+/// One comparison of a local replica with a source's, and the copying of what is missing.
 final class SyncSession {
 
   /// That of its present comparison, so that no late answer to an earlier one counts.
@@ -28,10 +28,10 @@ final class SyncSession {
   /// The source's run at its first answer; 0 before.
   long sourceRun;
 
-  /// Whether it has read the whole copy.
+  /// Whether it has read the whole replica.
   boolean hasReadAll;
 
-  /// How many writes of the copy had begun before this session.
+  /// How many writes of the replica had begun before this session.
   final long writesBefore;
 
   /// Whether it has asked for a page which is not durable yet.
@@ -40,7 +40,7 @@ final class SyncSession {
   /// The step that a session has reached.
   sealed interface Step {
 
-    /// The local copy is being read.
+    /// The local replica is being read.
     record Reading() implements Step {}
 
     /// The source was asked for its sums.

@@ -6,7 +6,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
@@ -30,7 +30,7 @@ public final class SyncSessions {
   private static final Duration LEFT_PENDING = Duration.ofSeconds(1);
 
   private final ClusterDirectory directory;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final SyncTable table;
   private final WorkQueue queue;
   private final Pacer pacer;
@@ -41,7 +41,7 @@ public final class SyncSessions {
   public SyncSessions(
       StabilizationSettings settings,
       ClusterDirectory directory,
-      LocalCopies local,
+      LocalReplicas local,
       SyncTable table,
       WorkQueue queue,
       Pacer pacer) {
@@ -144,7 +144,7 @@ public final class SyncSessions {
     }
   }
 
-  /// Records that a source held an equal copy. Once that is known of all sources, the replica is
+  /// Records that a source held an equal replica. Once that is known of all sources, the replica is
   /// told. If that would clear old pending keys, the other sources are compared next.
   ///
   /// @param sinceNanos when the comparison began here

@@ -23,7 +23,7 @@ public final class WorkQueue {
   /// it from here.
   static final Duration RETRY = Duration.ofMillis(500);
 
-  /// How long a restarted voter counts as catching up after it has begun with a copy.
+  /// How long a restarted voter counts as catching up after it has begun with a replica.
   private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
   /// The kinds of comparisons, the most urgent first.

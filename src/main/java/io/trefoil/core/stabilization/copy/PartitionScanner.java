@@ -4,7 +4,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads this node's copies part by part, and draws the tickets under which the disk answers.
+/// Reads this node's replicas part by part, and draws the tickets under which the disk answers.
 public final class PartitionScanner {
 
   private final int partBytes;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
   private long tickets;
 
@@ -32,7 +32,7 @@ public final class PartitionScanner {
   private record Reading(int partition, Listener listener, Consumer<StabilizationTurn> damaged) {}
 
   /// @param partBytes the approximate size of a part
-  public PartitionScanner(int partBytes, LocalCopies local) {
+  public PartitionScanner(int partBytes, LocalReplicas local) {
     this.local = local;
     this.partBytes = partBytes;
   }
@@ -42,7 +42,7 @@ public final class PartitionScanner {
     return ++tickets;
   }
 
-  /// Reads the first part of a selection, or tells that the copy is damaged.
+  /// Reads the first part of a selection, or tells that the replica is damaged.
   public void read(
       Selection.InPartition selection,
       Listener listener,
@@ -67,7 +67,7 @@ public final class PartitionScanner {
     Reading reading = readings.remove(ticket);
     if (reading != null) {
       if (local.damage(reading.partition())) {
-        turn.announce(new Event.CopyDamaged(reading.partition()));
+        turn.announce(new Event.ReplicaDamaged(reading.partition()));
       }
       reading.damaged().accept(turn);
     }

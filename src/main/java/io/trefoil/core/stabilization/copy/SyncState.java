@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/// The state of this node's copy of a partition that it votes for, in one epoch of the voters: with
-/// which co-voters it has synced since this node's start. Synced with a co-voter means that
+/// The state of this node's replica of a partition that it votes for, in one epoch of the voters:
+/// with which co-voters it has synced since this node's start. Synced with a co-voter means that
 /// everything the co-voter had accepted is durable here.
 ///
 /// *Complete* means synced with a majority of the old voters, counting this node if it is one of
@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 /// It ends when a co-voter was restarted, which may have forgotten what was pending there, or when
 /// a comparison shows that something is missing here.
 ///
-/// A *sole voter* has no co-voter. It is its own source: its copy is always in sync, but it is read
-/// like all others, which finds damage and tombstones that were left over.
+/// A *sole voter* has no co-voter. It is its own source: its replica is always in sync, but it is
+/// read like all others, which finds damage and tombstones that were left over.
 public final class SyncState {
 
   private static final long FIRST_RUN = 1;
@@ -46,7 +46,7 @@ public final class SyncState {
     /// Its latest run that is known.
     long run = Long.MIN_VALUE;
 
-    /// Its run with which this copy is synced; empty while it is not.
+    /// Its run with which this replica is synced; empty while it is not.
     OptionalLong syncedRun = OptionalLong.empty();
 
     OptionalLong equalNanos = OptionalLong.empty();
@@ -63,9 +63,9 @@ public final class SyncState {
 
   /// The state before any comparison.
   ///
-  /// @param isTrusted whether the copy counts as complete without a comparison: a broken rule, for
-  ///   the simulator
-  /// @param unfinished has this partition while the copy is not both complete and in sync
+  /// @param isTrusted whether the replica counts as complete without a comparison: a broken rule,
+  ///   for the simulator
+  /// @param unfinished has this partition while the replica is not both complete and in sync
   SyncState(int partition, ReplicaSet set, NodeId self, boolean isTrusted, BitSet unfinished) {
     this.unfinished = unfinished;
     this.partition = partition;
@@ -83,10 +83,10 @@ public final class SyncState {
     update();
   }
 
-  /// The state of a copy whose node founded the cluster in this run. Nothing had been accepted
+  /// The state of a replica whose node founded the cluster in this run. Nothing had been accepted
   /// before, so there is nothing to compare. What a co-voter accepts is pending there until it is
   /// here, too. A co-voter that has been restarted since, and may have forgotten this, compares its
-  /// copies.
+  /// replicas.
   static SyncState ofFounder(int partition, ReplicaSet set, NodeId self, BitSet unfinished) {
     SyncState state = new SyncState(partition, set, self, true, unfinished);
     state.sources.forEach(source -> state.synced(source, FIRST_RUN));
@@ -99,7 +99,7 @@ public final class SyncState {
     return complete;
   }
 
-  /// Whether this copy must have everything. A departing voter need not be complete if the old
+  /// Whether this replica must have everything. A departing voter need not be complete if the old
   /// voters can lose any one of them. If one of three is lost, one of the other two has each chosen
   /// record. But after one of three was damaged, there are only two old voters. If one of these is
   /// damaged too, the last one must have everything (!).
@@ -169,7 +169,7 @@ public final class SyncState {
     update();
   }
 
-  /// Records that a source holds an equal copy.
+  /// Records that a source holds an equal replica.
   ///
   /// @param sinceNanos when the comparison began
   public void foundEqual(NodeId source, long sinceNanos) {

@@ -1,15 +1,15 @@
 package io.trefoil.core.stabilization.copy;
 
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.map.protocol.CopyReport;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
+import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
-import io.trefoil.core.stabilization.protocol.SavedCopies;
+import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -27,26 +27,26 @@ public final class SyncTable {
 
   private final NodeId self;
   private final ClusterDirectory directory;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final Set<Rule> rules;
-  private final Map<Integer, SyncState> copies = new LinkedHashMap<>();
+  private final Map<Integer, SyncState> replicas = new LinkedHashMap<>();
 
   private final KeptSums kept = new KeptSums();
 
-  /// The partitions of [#copies].
+  /// The partitions of [#replicas].
   private final BitSet voted = new BitSet();
 
-  /// Those whose copy is not both complete and in sync. Reports are made several times a second,
+  /// Those whose replica is not both complete and in sync. Reports are made several times a second,
   /// and need not look at the others.
   private final BitSet unfinished = new BitSet();
 
-  /// The epochs in which this node entered the replica sets of copies that were complete.
+  /// The epochs in which this node entered the replica sets of replicas that were complete.
   private final Map<Integer, Long> completed = new LinkedHashMap<>();
 
   /// Whether the node had a map when it started. Then others may have accepted what it lacks.
   private final boolean hasReturned;
 
-  public SyncTable(NodeId self, ClusterDirectory directory, LocalCopies local, Set<Rule> rules) {
+  public SyncTable(NodeId self, ClusterDirectory directory, LocalReplicas local, Set<Rule> rules) {
     this.self = self;
     this.directory = directory;
     this.local = local;
@@ -55,20 +55,20 @@ public final class SyncTable {
     local.listen(kept);
   }
 
-  /// The sums of a copy, if they are known without reading it.
+  /// The sums of a replica, if they are known without reading it.
   public Optional<BucketSums> sumsOf(SyncState state) {
     return kept.find(state.partition);
   }
 
-  /// Begins to find the sums that a copy has now, without some keys.
-  public CopyDigest beginDigest(SyncState state, List<Key> without) {
+  /// Begins to find the sums that a replica has now, without some keys.
+  public ReplicaDigest beginDigest(SyncState state, List<Key> without) {
     return kept.begin(state.partition, without);
   }
 
   /// Takes the next part of what a digest needs.
   ///
   /// @param last whether it is the last part
-  public void addToDigest(CopyDigest digest, List<StoredRegister> registers, boolean last) {
+  public void addToDigest(ReplicaDigest digest, List<StoredRegister> registers, boolean last) {
     digest.read(registers);
     local.read(digest.partition, registers);
     if (last && kept.end(digest)) {
@@ -76,23 +76,23 @@ public final class SyncTable {
     }
   }
 
-  /// How many writes of a copy have begun in this run.
+  /// How many writes of a replica have begun in this run.
   public long writes(SyncState state) {
     return kept.writes(state.partition);
   }
 
-  /// What is known of the copies once all writes so far are durable.
-  public List<SavedCopies.Copy> save() {
-    List<SavedCopies.Copy> saved = new ArrayList<>();
+  /// What is known of the replicas once all writes so far are durable.
+  public List<SavedReplicas.Entry> save() {
+    List<SavedReplicas.Entry> saved = new ArrayList<>();
     int room = MAX_SAVED_KEYS;
-    for (SyncState state : copies.values()) {
+    for (SyncState state : replicas.values()) {
       int partition = state.partition;
       Optional<BucketSums> sums = kept.latest(partition);
       if (sums.isPresent()) {
         List<Key> suspects = local.suspects(partition).stream().limit(room).toList();
         room -= suspects.size();
         saved.add(
-            new SavedCopies.Copy(
+            new SavedReplicas.Entry(
                 partition,
                 state.set.epoch(),
                 sums.get(),
@@ -105,21 +105,21 @@ public final class SyncTable {
     return saved;
   }
 
-  /// Takes over what the last run knew of a copy. To be called before the first write.
-  public void restore(SavedCopies.Copy saved) {
+  /// Takes over what the last run knew of a replica. To be called before the first write.
+  public void restore(SavedReplicas.Entry saved) {
     kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose());
     local.counted(saved.partition(), saved.keys(), saved.bytes());
     local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
   }
 
-  /// Has a copy read from disk for its next comparison.
+  /// Has a replica read from disk for its next comparison.
   public void forgetSums(SyncState state) {
     kept.forget(state.partition);
   }
 
-  /// The state of a partition's copy, if this node votes for the partition.
+  /// The state of a partition's replica, if this node votes for the partition.
   public Optional<SyncState> find(int partition) {
-    return Optional.ofNullable(copies.get(partition));
+    return Optional.ofNullable(replicas.get(partition));
   }
 
   /// The same, only if the voters' epoch is that one.
@@ -129,7 +129,7 @@ public final class SyncTable {
 
   /// The number of partitions that this node votes for.
   public int count() {
-    return copies.size();
+    return replicas.size();
   }
 
   /// The first partition after a given one, or the first of all; empty if there is none.
@@ -153,19 +153,19 @@ public final class SyncTable {
         find(partition)
             .filter(this::wasComplete)
             .ifPresent(state -> completed.put(state.partition, state.set.since(self)));
-        copies.remove(partition);
+        replicas.remove(partition);
         kept.enter(partition, epoch.orElse(0L));
         voted.set(partition, set.isPresent());
         int number = partition;
-        set.ifPresent(voters -> copies.put(number, copy(number, voters)));
+        set.ifPresent(voters -> replicas.put(number, newState(number, voters)));
       }
     }
     changed.sort(Comparator.comparingInt(this::rank));
     return changed;
   }
 
-  /// Whether a copy was complete at some time since this node entered the replica set, as far as
-  /// this run knows. From then on, any record that the copy gets counts as a new change.
+  /// Whether a replica was complete at some time since this node entered the replica set, as far as
+  /// this run knows. From then on, any record that the replica gets counts as a new change.
   public boolean wasComplete(int partition) {
     return find(partition).filter(this::wasComplete).isPresent();
   }
@@ -176,7 +176,7 @@ public final class SyncTable {
             && completed.getOrDefault(state.partition, 0L) == state.set.since(self);
   }
 
-  /// The partitions that this node votes for, and whose copy was not complete yet.
+  /// The partitions that this node votes for, and whose replica was not complete yet.
   public List<Integer> neverComplete() {
     return unfinishedOr(new BitSet()).stream()
         .filter(state -> !wasComplete(state))
@@ -184,8 +184,8 @@ public final class SyncTable {
         .toList();
   }
 
-  /// The state of all copies, for the council.
-  public CopyReport progress(long epoch) {
+  /// The state of all replicas, for the council.
+  public ReplicaReport progress(long epoch) {
     List<Integer> behind = new ArrayList<>();
     List<Integer> unequal = new ArrayList<>();
     List<Integer> damaged = new ArrayList<>();
@@ -200,7 +200,8 @@ public final class SyncTable {
         damaged.add(state.partition);
       }
     }
-    return new CopyReport(epoch, behind, unequal, surplus(), damaged, local.keys(), local.bytes());
+    return new ReplicaReport(
+        epoch, behind, unequal, surplus(), damaged, local.keys(), local.bytes());
   }
 
   /// The number of partitions that this node came to vote for after others did and has not copied
@@ -212,12 +213,12 @@ public final class SyncTable {
             .count();
   }
 
-  /// Whether a copy holds everything that was chosen before its epoch.
+  /// Whether a replica holds everything that was chosen before its epoch.
   public boolean isComplete(SyncState state) {
     return state.isComplete() && !local.isDamaged(state.partition);
   }
 
-  /// Whether all voters hold equal copies, as far as this node can tell.
+  /// Whether all voters hold equal replicas, as far as this node can tell.
   public boolean isFullyReplicated(SyncState state) {
     return isFullyReplicated(state, local.overdue());
   }
@@ -226,13 +227,13 @@ public final class SyncTable {
     return isComplete(state) && state.isInSync() && !overdue.get(state.partition);
   }
 
-  /// The copies that are unfinished, damaged, or of these partitions, in rising order.
+  /// The replicas that are unfinished, damaged, or of these partitions, in rising order.
   private List<SyncState> unfinishedOr(BitSet others) {
     BitSet wanted = (BitSet) unfinished.clone();
     wanted.or(others);
     local.damaged().forEach(wanted::set);
     wanted.and(voted);
-    return wanted.stream().mapToObj(copies::get).toList();
+    return wanted.stream().mapToObj(replicas::get).toList();
   }
 
   private int rank(int partition) {
@@ -245,7 +246,7 @@ public final class SyncTable {
     return surplus.stream().boxed().toList();
   }
 
-  private SyncState copy(int partition, ReplicaSet voters) {
+  private SyncState newState(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
       kept.startWith(partition, voters.epoch(), BucketSums.EMPTY, 0);
       return SyncState.ofFounder(partition, voters, self, unfinished);

@@ -10,15 +10,15 @@ import io.trefoil.core.ring.Token;
 import java.util.Arrays;
 import java.util.List;
 
-/// A summary of a partition's copy in 64 numbers. Keys fall into buckets by their hash. Each bucket
-/// has the sum of a hash of key and accepted ballot over its registers. The sums do not depend on
-/// the order. Two copies of which one lacks a register differ in that register's bucket, except
-/// with a probability of 2^-64.
+/// A summary of a partition's replica in 64 numbers. Keys fall into buckets by their hash. Each
+/// bucket has the sum of a hash of key and accepted ballot over its registers. The sums do not
+/// depend on the order. Two replicas of which one lacks a register differ in that register's
+/// bucket, except with a probability of 2^-64.
 ///
-/// Tombstones count like values, because a copy that lacks a tombstone may hold the deleted value
-/// (decision 0012). A promise also counts if it is above the record, or if there is no record. It
-/// has a different hash than a record under the same ballot: one copy may have accepted what
-/// another has only promised.
+/// Tombstones count like values, because a replica that lacks a tombstone may hold the deleted
+/// value (decision 0012). A promise also counts if it is above the record, or if there is no
+/// record. It has a different hash than a record under the same ballot: one replica may have
+/// accepted what another has only promised.
 public final class BucketSums {
 
   /// The number of buckets: the number of bits of a `long`.
@@ -26,10 +26,10 @@ public final class BucketSums {
 
   /// The bit of the bucket that has the rows of the idempotency table, and nothing else. Rows are
   /// never pending, and each voter removes them at its own time. But they are stored side by side,
-  /// so they can be fetched without going through the copy.
+  /// so they can be fetched without going through the replica.
   public static final long IDEMPOTENCY_ROWS = 1;
 
-  /// The sums of an empty copy.
+  /// The sums of an empty replica.
   public static final BucketSums EMPTY = new BucketSums(new long[BUCKETS]);
 
   private final long[] sums;
@@ -64,7 +64,7 @@ public final class BucketSums {
     return new BucketSums(more);
   }
 
-  /// The buckets in which two copies differ, one bit each.
+  /// The buckets in which two replicas differ, one bit each.
   public long differing(BucketSums other) {
     long mask = 0;
     for (int bucket = 0; bucket < BUCKETS; bucket++) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /// The operator's settings for copying.
 ///
-/// @param bytesPerSecond the most that a node copies from others, in bytes of registers. Higher:
+/// @param bytesPerSecond the most that a node replicas from others, in bytes of registers. Higher:
 ///   fully replicated sooner, but clients wait longer meanwhile
 /// @param percent the share of the time for all background work while there are clients. Lower:
 ///   less effect on clients, fully replicated later

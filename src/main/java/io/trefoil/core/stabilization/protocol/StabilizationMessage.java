@@ -6,8 +6,8 @@ import io.trefoil.core.model.StoredRegister;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages between two voters of a partition, by which one copy receives everything that the
-/// other holds. The client repeats its question until it is answered; the source keeps no state
+/// The messages between two voters of a partition, by which one replica receives everything that
+/// the other holds. The client repeats its question until it is answered; the source keeps no state
 /// between questions.
 public sealed interface StabilizationMessage {
 

@@ -9,12 +9,12 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.LocalCopies;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.client.SyncSessions;
 import io.trefoil.core.stabilization.client.WorkQueue;
-import io.trefoil.core.stabilization.copy.CopyDigest;
 import io.trefoil.core.stabilization.copy.PartitionScanner;
+import io.trefoil.core.stabilization.copy.ReplicaDigest;
 import io.trefoil.core.stabilization.copy.SyncState;
 import io.trefoil.core.stabilization.copy.SyncTable;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -37,23 +37,23 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The source's side of a session: answers what this node's copies hold. A few questions are worked
-/// on at a time, others wait, and when the queue is full further ones are dropped. The client
-/// repeats its question.
+/// The source's side of a session: answers what this node's replicas hold. A few questions are
+/// worked on at a time, others wait, and when the queue is full further ones are dropped. The
+/// client repeats its question.
 ///
 /// Only a voter of the same epoch that is allowed to vote answers. It accepts nothing of earlier
-/// epochs any more, so its copy holds everything that it accepted in them.
+/// epochs any more, so its replica holds everything that it accepted in them.
 public final class SyncServer {
 
   private static final int MAX_WAITING = 256;
 
   /// After a comparison by this node, differences seen by the same co-voter are ignored for this
-  /// time. Under load two copies always differ by the writes under way.
+  /// time. Under load two replicas always differ by the writes under way.
   private static final Duration RECENT = Duration.ofSeconds(10);
 
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
-  private final LocalCopies local;
+  private final LocalReplicas local;
   private final SyncTable table;
   private final WorkQueue queue;
   private final SyncSessions sessions;
@@ -75,7 +75,7 @@ public final class SyncServer {
   public SyncServer(
       StabilizationSettings settings,
       ClusterDirectory directory,
-      LocalCopies local,
+      LocalReplicas local,
       SyncTable table,
       WorkQueue queue,
       SyncSessions sessions,
@@ -131,8 +131,8 @@ public final class SyncServer {
         .ifPresent(state -> enqueue(new Question(from, fetch, state), turn));
   }
 
-  /// The state of the copy to answer from. If there is none, the question is answered with an epoch
-  /// mismatch, and the result is empty.
+  /// The state of the replica to answer from. If there is none, the question is answered with an
+  /// epoch mismatch, and the result is empty.
   private Optional<SyncState> stateFor(
       Peer from, StabilizationMessage message, int partition, long epoch, StabilizationTurn turn) {
     Optional<SyncState> fitting =
@@ -175,7 +175,7 @@ public final class SyncServer {
       switch (question.message()) {
         case Compare compare -> {
           if (!answerFromMemory(question, compare, turn)) {
-            CopyDigest none = table.beginDigest(question.state(), compare.without());
+            ReplicaDigest none = table.beginDigest(question.state(), compare.without());
             sum(question, compare, none, turn.nanos(), turn);
           }
         }
@@ -186,11 +186,11 @@ public final class SyncServer {
     }
   }
 
-  /// Sums up the rest of the copy and answers.
+  /// Sums up the rest of the replica and answers.
   private void sum(
       Question question,
       Compare compare,
-      CopyDigest digest,
+      ReplicaDigest digest,
       long sinceNanos,
       StabilizationTurn turn) {
     read(
@@ -246,7 +246,7 @@ public final class SyncServer {
   }
 
   /// Answers with this node's sums, and uses the client's sums for this node's own state. If both
-  /// copies are equal, everything that the client had accepted is here, and everything accepted
+  /// replicas are equal, everything that the client had accepted is here, and everything accepted
   /// here before is there. If they differ, the client may hold something that is missing here.
   ///
   /// @param sinceNanos the sums include all that was accepted here before this time
@@ -264,7 +264,7 @@ public final class SyncServer {
         state.markOutOfSync(client);
       }
       letAskerGoFirst(state, turn);
-    } else if (PartitionCopy.raises(compare.floor(), floor)) {
+    } else if (PartitionReplica.raises(compare.floor(), floor)) {
       queue.add(state);
     } else {
       sessions.foundEqual(state, client, sinceNanos);
@@ -272,7 +272,7 @@ public final class SyncServer {
     }
   }
 
-  /// Reads the next part, unless the voters have changed meanwhile, because then the copy may be
+  /// Reads the next part, unless the voters have changed meanwhile, because then the replica may be
   /// erased.
   private void read(
       Question question,
@@ -304,8 +304,8 @@ public final class SyncServer {
   }
 
   /// Delays this node's own comparison of a partition, unless votes depend on it. The asker is
-  /// about to fetch what it lacks. After that the copies are probably equal, and nothing has to be
-  /// fetched from it.
+  /// about to fetch what it lacks. After that the replicas are probably equal, and nothing has to
+  /// be fetched from it.
   private void letAskerGoFirst(SyncState state, StabilizationTurn turn) {
     if (state.isComplete() && state.needsComparison()) {
       queue.postpone(state.partition, turn);

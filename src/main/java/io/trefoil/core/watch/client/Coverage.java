@@ -101,8 +101,8 @@ final class Coverage {
     return remembered(keys, beginnings, directory.epoch(), () -> bestBeginning(keys));
   }
 
-  /// While partitions move, every node may have new copies with gaps. Their logs are still good for
-  /// their older copies, so the new ones are left out.
+  /// While partitions move, every node may have new replicas with gaps. Their logs are still good
+  /// for their older replicas, so the new ones are left out.
   private Origin bestBeginning(WatchedKeys keys) {
     NavigableSet<Long> limits = new TreeSet<>(List.of(directory.epoch()));
     feeds.keySet().forEach(node -> gaps(keys, node).forEach(since -> limits.add(since - 1)));

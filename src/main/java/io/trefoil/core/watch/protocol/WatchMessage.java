@@ -19,7 +19,7 @@ public sealed interface WatchMessage {
   /// @param run the node's run; each has a log of its own
   /// @param first the number of the first change in the list; the others follow it
   /// @param end the number of the last change in the log
-  /// @param gaps the partitions for which the log may lack changes, because the node's copy is
+  /// @param gaps the partitions for which the log may lack changes, because the node's replica is
   ///   damaged or was never complete
   /// @param epoch of the node's map
   /// @param barrier as in the question

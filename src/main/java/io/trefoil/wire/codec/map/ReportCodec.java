@@ -2,9 +2,9 @@ package io.trefoil.wire.codec.map;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -21,16 +21,16 @@ final class ReportCodec {
   private ReportCodec() {}
 
   static MapProto.Report encode(Report report) {
-    CopyReport copyReport = report.copyReport();
+    ReplicaReport replicaReport = report.replicaReport();
     return MapProto.Report.newBuilder()
         .setNumber(report.number())
-        .setEpoch(copyReport.epoch())
-        .setBehind(encode(copyReport.behind()))
-        .setUnequal(encode(copyReport.unequal()))
-        .setSurplus(encode(copyReport.surplus()))
-        .setDamaged(encode(copyReport.damaged()))
-        .setKeys(copyReport.keys())
-        .setBytes(copyReport.bytes())
+        .setEpoch(replicaReport.epoch())
+        .setBehind(encode(replicaReport.behind()))
+        .setUnequal(encode(replicaReport.unequal()))
+        .setSurplus(encode(replicaReport.surplus()))
+        .setDamaged(encode(replicaReport.damaged()))
+        .setKeys(replicaReport.keys())
+        .setBytes(replicaReport.bytes())
         .setStore(MapCodec.encode(report.store()))
         .addAllTickets(report.tickets())
         .build();
@@ -39,7 +39,7 @@ final class ReportCodec {
   static Report decode(MapProto.Report wire) throws UndecodableException {
     return new Report(
         wire.getNumber(),
-        new CopyReport(
+        new ReplicaReport(
             ModelCodec.epoch(wire.getEpoch()),
             decode(wire.getBehind()),
             decode(wire.getUnequal()),

@@ -24,13 +24,13 @@ final class SurveyCodec {
   static MapProto.Replicate encode(Replicate order) {
     return MapProto.Replicate.newBuilder()
         .setNumber(order.number())
-        .setCopies(order.copies())
+        .setReplicas(order.replicas())
         .setTicket(order.ticket())
         .build();
   }
 
   static Replicate decode(MapProto.Replicate wire) {
-    return new Replicate(wire.getNumber(), wire.getCopies(), wire.getTicket());
+    return new Replicate(wire.getNumber(), wire.getReplicas(), wire.getTicket());
   }
 
   static MapProto.MayStop encode(MayStop question) {

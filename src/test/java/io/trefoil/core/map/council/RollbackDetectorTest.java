@@ -10,7 +10,6 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.council.RollbackDetector.Verdict;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Report;
@@ -18,6 +17,7 @@ import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.MapWrite.Forgotten;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -179,7 +179,7 @@ class RollbackDetectorTest {
   }
 
   private Report reportOf(StoreProgress told, List<Long> tickets) {
-    return new Report(++reports, CopyReport.nothing(1), told, tickets);
+    return new Report(++reports, ReplicaReport.nothing(1), told, tickets);
   }
 
   private List<Remembered> written() {

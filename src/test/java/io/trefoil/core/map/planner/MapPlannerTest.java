@@ -10,13 +10,13 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.Neighbourhood;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -41,7 +41,7 @@ final class MapPlannerTest {
   private static final Duration LONG = Duration.ofSeconds(31);
   private static final Duration SHORT = Duration.ofSeconds(6);
 
-  private final CopyReports reports = new CopyReports();
+  private final ReplicaReports reports = new ReplicaReports();
   private final TreeMap<String, Standing> orders = new TreeMap<>();
   private final Set<NodeId> outdated = new TreeSet<>();
   private final Neighbourhood seen = new Neighbourhood();
@@ -82,7 +82,7 @@ final class MapPlannerTest {
     assertEquals(List.of(1, 5, 30, 600, 650), changed);
   }
 
-  /// A partition can wait for that alone, if its lost voters have damaged copies.
+  /// A partition can wait for that alone, if its lost voters have damaged replicas.
   @Test
   void theAbsencesChangeWhenTheLeasesOfAnEarlierCouncilEnd() {
     found(3);
@@ -237,7 +237,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void oneNodeGrowsToThreeCopies() {
+  void oneNodeGrowsToThreeReplicas() {
     found(1);
     there(member(2));
     step();
@@ -342,7 +342,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void aVoterThatReturnsAfterItWasForcedOutBringsItsCopyBack() {
+  void aVoterThatReturnsAfterItWasForcedOutBringsItsReplicaBack() {
     found(6);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(2, policy.survivorAfter());
@@ -358,7 +358,7 @@ final class MapPlannerTest {
     step();
 
     assertTrue(map.replicaSet(0).target().contains(id(2)));
-    assertEquals(1, map.replicaSet(0).since(id(2)), "its copy is not void");
+    assertEquals(1, map.replicaSet(0).since(id(2)), "its replica is not void");
     settle();
     assertFalse(map.replicaSet(0).isAbsent(id(2)));
     assertTrue(map.replicaSet(0).isAbsent(id(3)));
@@ -366,7 +366,7 @@ final class MapPlannerTest {
 
   /// It once waited for ever, because a leaving member got no place.
   @Test
-  void aVoterThatWasForcedOutBringsItsCopyBackBeforeItLeaves() {
+  void aVoterThatWasForcedOutBringsItsReplicaBackBeforeItLeaves() {
     found(6);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(2, policy.survivorAfter());
@@ -381,7 +381,7 @@ final class MapPlannerTest {
     assertTrue(map.replicaSet(0).target().contains(id(2)));
     settle();
     assertFalse(map.replicaSet(0).isAbsent(id(2)));
-    assertFalse(map.replicaSet(0).contains(id(2)), "it leaves when the others have its copy");
+    assertFalse(map.replicaSet(0).contains(id(2)), "it leaves when the others have its replica");
   }
 
   @Test
@@ -416,12 +416,13 @@ final class MapPlannerTest {
     step();
 
     assertEquals(List.of(id(2)), map.replicaSet(0).old());
-    assertEquals(1, map.replicaSet(0).since(id(2)), "its copy is not void");
+    assertEquals(1, map.replicaSet(0).since(id(2)), "its replica is not void");
   }
 
   private void surplus(int node) {
-    var copyReport = new CopyReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
-    reports.take(id(node), SampleReports.of(++number, copyReport), 0);
+    var replicaReport =
+        new ReplicaReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
+    reports.take(id(node), SampleReports.of(++number, replicaReport), 0);
   }
 
   /// Its disk is lost: otherwise the node would have come back under its own identity.
@@ -564,7 +565,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void aDamagedCopyComesInAnewAndTheOthersMustAgreeMeanwhile() {
+  void aDamagedReplicaComesInAnewAndTheOthersMustAgreeMeanwhile() {
     found(3);
     complete(1, map.epoch());
     complete(2, map.epoch());
@@ -580,7 +581,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void aDamagedCopyStaysWhileItsPartitionCannotDoWithoutIt() {
+  void aDamagedReplicaStaysWhileItsPartitionCannotDoWithoutIt() {
     found(3);
     complete(1, map.epoch());
     damaged(2, map.epoch());
@@ -591,10 +592,10 @@ final class MapPlannerTest {
     assertEquals(Optional.empty(), next());
   }
 
-  /// Found by seed 78009784 of mayhem: the sound voter had restarted, and the damaged copy was the
-  /// only one that it could compare with.
+  /// Found by seed 78009784 of mayhem: the sound voter had restarted, and the damaged replica was
+  /// the only one that it could compare with.
   @Test
-  void theSoundCopyOfTwoGoesOnAlone() {
+  void theSoundReplicaOfTwoGoesOnAlone() {
     found(2);
     behind(1, map.epoch());
     damaged(2, map.epoch());
@@ -611,15 +612,15 @@ final class MapPlannerTest {
   /// Found by seed 81002133 of mayhem: the damage came to light after the partition had gone on
   /// with this survivor.
   @Test
-  void ifTheSurvivorsCopyIsDamagedThoseThatReturnedGoOn() {
+  void ifTheSurvivorsReplicaIsDamagedThoseThatReturnedGoOn() {
     found(3);
     var set = ReplicaSet.of(1, List.of(id(1), id(2), id(3)));
     map = with(set.forced(2, List.of(id(1)), List.of(id(1)), List.of(id(2), id(3))));
     damaged(1, map.epoch());
     for (int returned : List.of(2, 3)) {
-      var copyReport =
-          new CopyReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
-      reports.take(id(returned), SampleReports.of(++number, copyReport), 0);
+      var replicaReport =
+          new ReplicaReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
+      reports.take(id(returned), SampleReports.of(++number, replicaReport), 0);
     }
     step();
     var next = map.replicaSet(0);
@@ -630,9 +631,9 @@ final class MapPlannerTest {
     assertTrue(map.replicaSet(0).since(id(1)) > 1);
   }
 
-  /// Its copy was erased, and with it what the others lacked.
+  /// Its replica was erased, and with it what the others lacked.
   @Test
-  void aVoterThatReturnsWhileAnotherCopyIsDamagedKeepsItsCopy() {
+  void aVoterThatReturnsWhileAnotherReplicaIsDamagedKeepsItsReplica() {
     found(5);
     var set = ReplicaSet.of(1, List.of(id(1), id(2), id(3)));
     map = with(set.forced(2, List.of(id(1)), List.of(id(1), id(4), id(5)), List.of(id(2), id(3))));
@@ -643,14 +644,14 @@ final class MapPlannerTest {
     step();
 
     assertTrue(map.replicaSet(0).contains(id(2)));
-    assertEquals(1, map.replicaSet(0).since(id(2)), "its copy is not void");
+    assertEquals(1, map.replicaSet(0).since(id(2)), "its replica is not void");
     assertEquals(map.epoch(), map.replicaSet(0).since(id(4)));
     assertEquals(map.epoch(), map.replicaSet(0).reunited());
   }
 
   /// It waited for ever, because one of the old voters was lost.
   @Test
-  void aNewVoterWithADamagedCopyJoinsAnewAlthoughAnOldVoterIsLost() {
+  void aNewVoterWithADamagedReplicaJoinsAnewAlthoughAnOldVoterIsLost() {
     found(5);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(3, SHORT);
@@ -668,7 +669,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void ifTheOnlyOldCopyIsDamagedTheNewOnesGoOnOfWhichOneIsComplete() {
+  void ifTheOnlyOldReplicaIsDamagedTheNewOnesGoOnOfWhichOneIsComplete() {
     found(3);
     map = with(ReplicaSet.of(1, List.of(id(1))).moving(2, List.of(id(1), id(2), id(3))));
     damaged(1, map.epoch());
@@ -679,9 +680,9 @@ final class MapPlannerTest {
   }
 
   /// The partition went on with it, and then with a new voter that had copied nothing. The sound
-  /// copy was on a node that was only away.
+  /// replica was on a node that was only away.
   @Test
-  void aDamagedCopyIsNoSurvivor() {
+  void aDamagedReplicaIsNoSurvivor() {
     found(3);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2))).moving(2, List.of(id(1), id(2), id(3))));
     damaged(1, map.epoch());
@@ -693,7 +694,7 @@ final class MapPlannerTest {
     behind(2, map.epoch());
     step();
     assertEquals(List.of(id(2)), map.replicaSet(0).old());
-    assertEquals(1, map.replicaSet(0).since(id(2)), "its copy is not void");
+    assertEquals(1, map.replicaSet(0).since(id(2)), "its replica is not void");
   }
 
   /// It cannot vote, and it kept its place for ever, also when the others were back.
@@ -778,7 +779,7 @@ final class MapPlannerTest {
     assertEquals(copying, map.replicaSet(0).target());
   }
 
-  /// What the damaged copy and the one that is away had acknowledged was missing for a while.
+  /// What the damaged replica and the one that is away had acknowledged was missing for a while.
   @Test
   void newVotersGoOnOnlyTogether() {
     found(3);
@@ -842,7 +843,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void theSoundCopyOfTwoWaitsIfTheOperatorSaysSo() {
+  void theSoundReplicaOfTwoWaitsIfTheOperatorSaysSo() {
     policy = waiting();
     found(2);
     behind(1, map.epoch());
@@ -857,8 +858,8 @@ final class MapPlannerTest {
   }
 
   private void behind(int node, long epoch) {
-    var copyReport = new CopyReport(epoch, List.of(0), List.of(), List.of(), List.of(), 0, 0);
-    reports.take(id(node), SampleReports.of(++number, copyReport), 0);
+    var replicaReport = new ReplicaReport(epoch, List.of(0), List.of(), List.of(), List.of(), 0, 0);
+    reports.take(id(node), SampleReports.of(++number, replicaReport), 0);
   }
 
   private void damaged(int node, long epoch) {
@@ -867,8 +868,8 @@ final class MapPlannerTest {
 
   private void damaged(NodeId node, long epoch) {
     var zero = List.of(0);
-    var copyReport = new CopyReport(epoch, zero, List.of(), List.of(), zero, 0, 0);
-    reports.take(node, SampleReports.of(++number, copyReport), 0);
+    var replicaReport = new ReplicaReport(epoch, zero, List.of(), List.of(), zero, 0, 0);
+    reports.take(node, SampleReports.of(++number, replicaReport), 0);
   }
 
   private void found(int members) {
@@ -943,7 +944,7 @@ final class MapPlannerTest {
   }
 
   private void complete(NodeId node, long epoch) {
-    reports.take(node, SampleReports.of(++number, CopyReport.nothing(epoch)), 0);
+    reports.take(node, SampleReports.of(++number, ReplicaReport.nothing(epoch)), 0);
   }
 
   /// A node that is alive, and has reported.

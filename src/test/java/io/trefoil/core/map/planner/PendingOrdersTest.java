@@ -51,7 +51,7 @@ final class PendingOrdersTest {
         Optional.of(refused(2, 3)), pendingOrders.heard(ASKED, leave(2, 3), four, SEEN, 0));
   }
 
-  /// Found by seed 500353 of turmoil: orders to two stewards left two members for three copies.
+  /// Found by seed 500353 of turmoil: orders to two stewards left two members for three replicas.
   @Test
   void aWishThatAnotherStewardsMapLeavesNoRoomForIsDropped() {
     pendingOrders.heard(ASKED, leave(1, 2), four, SEEN, 0);
@@ -102,7 +102,7 @@ final class PendingOrdersTest {
   }
 
   private static Answered refused(long number, int node) {
-    String why = "without 'node-" + node + "' 2 members would be left to keep 3 copies";
+    String why = "without 'node-" + node + "' 2 members would be left to keep 3 replicas";
     return new Answered(number, Optional.of(why));
   }
 

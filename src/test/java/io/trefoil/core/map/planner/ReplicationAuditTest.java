@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.Neighbourhood;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
@@ -27,7 +27,7 @@ final class ReplicationAuditTest {
   private static final int PARTITIONS = 4;
 
   private final Neighbourhood seen = new Neighbourhood();
-  private final CopyReports reports = new CopyReports();
+  private final ReplicaReports reports = new ReplicaReports();
   private final Set<NodeId> silent = new TreeSet<>();
   private final ClusterMap map =
       new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8)
@@ -58,9 +58,9 @@ final class ReplicationAuditTest {
     assertEquals(new ReplicationHealth(1, PARTITIONS, 0, 0, 0, 0, PARTITIONS, 0), summary());
   }
 
-  /// A voter whose copy is damaged does not vote: beside a dead one it is one too many.
+  /// A voter whose replica is damaged does not vote: beside a dead one it is one too many.
   @Test
-  void aDamagedCopyDoesNotCountTowardsAQuorum() {
+  void aDamagedReplicaDoesNotCountTowardsAQuorum() {
     report(2, List.of(1));
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS - 1, 0, 0, 1, 0, 0), summary());
     seen.see(member(3), Presence.DEAD, Duration.ZERO);
@@ -68,11 +68,11 @@ final class ReplicationAuditTest {
   }
 
   @Test
-  void copiesThatAreNotComparedYetAreUnverified() {
+  void replicasThatAreNotComparedYetAreUnverified() {
     reports.take(
         new NodeId(2),
         SampleReports.of(
-            9, new CopyReport(1, List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
+            9, new ReplicaReport(1, List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
         0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS - 2, 2, 0, 0, 0, 0), summary());
   }
@@ -84,10 +84,10 @@ final class ReplicationAuditTest {
     assertEquals(new ReplicationHealth(1, PARTITIONS, 0, PARTITIONS, 0, 0, 0, 0), summary());
   }
 
-  /// It left before it had deleted its copies, and its last report came after the map without it.
+  /// It left before it had deleted its replicas, and its last report came after the map without it.
   @Test
-  void theSurplusCopiesOfANodeThatIsGoneDoNotCount() {
-    var last = new CopyReport(1, List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
+  void theSurplusReplicasOfANodeThatIsGoneDoNotCount() {
+    var last = new ReplicaReport(1, List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
     reports.take(new NodeId(4), SampleReports.of(1, last), 0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS, 0, 0, 0, 0, 0), summary());
   }
@@ -101,8 +101,8 @@ final class ReplicationAuditTest {
 
   private void report(int node, List<Integer> damaged) {
     long number = reports.lastOf(new NodeId(node)).map(Report::number).orElse(0L) + 1;
-    var copyReport = new CopyReport(1, damaged, List.of(), List.of(), damaged, 0, 0);
-    reports.take(new NodeId(node), SampleReports.of(number, copyReport), 0);
+    var replicaReport = new ReplicaReport(1, damaged, List.of(), List.of(), damaged, 0, 0);
+    reports.take(new NodeId(node), SampleReports.of(number, replicaReport), 0);
   }
 
   private static MapMember member(int node) {

@@ -9,7 +9,6 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.MapNetwork;
 import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.Neighbourhood;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
@@ -17,6 +16,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
@@ -72,7 +72,7 @@ final class StopReservationsTest {
     begin();
     assertEquals(Optional.empty(), ask(2, "node-1"));
     assertEquals(
-        "8 partitions would be left without a quorum of complete copies, the council would be left"
+        "8 partitions would be left without a quorum of complete replicas, the council would be left"
             + " without a majority; node-1 is away",
         ask(3, "node-2").orElseThrow());
     assertEquals(Optional.empty(), ask(3, "node-1"));
@@ -109,7 +109,7 @@ final class StopReservationsTest {
     List.of(members).forEach(each -> seen.see(each, Presence.ALIVE, Duration.ZERO));
     var now = new Now(0, 0);
     var snapshot = new LivenessTracker().observe(map, seen.liveness(now), now);
-    var reports = new CopyReports();
+    var reports = new ReplicaReports();
     var reservations = new StopReservations();
     reports.take(members[0].id(), report(1), 0);
     reports.take(members[1].id(), report(1), 0);
@@ -147,7 +147,7 @@ final class StopReservationsTest {
           ids(1, 2).contains(leaver)
               ? Optional.of("8 partitions would take no new values; node-4 has a full disk")
               : Optional.empty(),
-          new StopCheck(map, new CopyReports(), staying).missingSpace(leaver, snapshot));
+          new StopCheck(map, new ReplicaReports(), staying).missingSpace(leaver, snapshot));
     }
   }
 
@@ -161,7 +161,7 @@ final class StopReservationsTest {
   }
 
   private static Report report(long number) {
-    return new Report(number, CopyReport.nothing(1), new StoreProgress(5, 1, 0, 0), List.of());
+    return new Report(number, ReplicaReport.nothing(1), new StoreProgress(5, 1, 0, 0), List.of());
   }
 
   @Test
@@ -189,12 +189,12 @@ final class StopReservationsTest {
   }
 
   @Test
-  void aMemberNeededForAQuorumOfCompleteCopiesMayNotStop() {
+  void aMemberNeededForAQuorumOfCompleteReplicasMayNotStop() {
     begin();
     network.site(3).behind = List.of(2, 5);
     network.run(5_000);
     assertEquals(
-        "2 partitions would be left without a quorum of complete copies; node-3 has copies to"
+        "2 partitions would be left without a quorum of complete replicas; node-3 has replicas to"
             + " complete",
         ask(2, "node-1").orElseThrow());
     assertEquals(Optional.empty(), ask(2, "node-3"));
@@ -223,7 +223,7 @@ final class StopReservationsTest {
   }
 
   @Test
-  void aSurveyTellsWhatEveryNodeStoresAndWhichCopiesAreComplete() {
+  void aSurveyTellsWhatEveryNodeStoresAndWhichReplicasAreComplete() {
     begin();
     IntStream.rangeClosed(1, 3).forEach(n -> network.site(n).keys = n);
     network.site(3).behind = List.of(2);

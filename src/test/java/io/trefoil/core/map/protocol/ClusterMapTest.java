@@ -40,7 +40,7 @@ final class ClusterMapTest {
     assertEquals(Optional.empty(), map.member(NodeId.NONE));
   }
 
-  /// Without the council, all leases end, however many copies are left.
+  /// Without the council, all leases end, however many replicas are left.
   @Test
   void noZoneOfThreeHasTheMajorityOfTheFirstCouncil() {
     List<MapMember> seeds = new ArrayList<>();

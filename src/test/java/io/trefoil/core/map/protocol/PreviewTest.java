@@ -34,23 +34,23 @@ final class PreviewTest {
     double ideal = join.total() / (nodes + 1.0);
     System.out.printf(
         "%3d nodes: join moves %.2f of the ideal, peak to mean %.3f; leave moves %d of %d%n",
-        nodes, join.copies() / ideal, join.peakToMean(), leave.copies(), leave.total());
-    assertTrue(join.copies() >= 0.9 * ideal && join.copies() <= 1.15 * ideal);
+        nodes, join.newReplicas() / ideal, join.peakToMean(), leave.newReplicas(), leave.total());
+    assertTrue(join.newReplicas() >= 0.9 * ideal && join.newReplicas() <= 1.15 * ideal);
     assertTrue(join.peakToMean() <= worst, () -> "peak to mean " + join.peakToMean());
-    assertEquals(join.copies(), join.shares().stream().mapToInt(s -> gain(s)).sum());
+    assertEquals(join.newReplicas(), join.shares().stream().mapToInt(s -> gain(s)).sum());
     int kept =
         leave.shares().stream()
             .filter(share -> share.member().id().equals(leaver))
             .mapToInt(Preview.Share::before)
             .sum();
-    assertEquals(nodes > 3 ? kept : 0, leave.copies());
+    assertEquals(nodes > 3 ? kept : 0, leave.newReplicas());
   }
 
   @Test
-  void aLeaverOfThreeLeavesTwoCopiesAndNothingToMove() {
+  void aLeaverOfThreeLeavesTwoReplicasAndNothingToMove() {
     var members = members(3);
     var leave = Preview.leave(map(members, 64), members.getFirst().id());
-    assertEquals(0, leave.copies());
+    assertEquals(0, leave.newReplicas());
     assertEquals(128, leave.total());
   }
 

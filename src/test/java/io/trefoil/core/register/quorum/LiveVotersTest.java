@@ -41,7 +41,7 @@ class LiveVotersTest {
     assertEquals(ids(1, 3), live.nearestQuorumOf(voters));
   }
 
-  /// Its own copy is there even if the node is cut off.
+  /// Its own replica is there even if the node is cut off.
   @Test
   void aReadOfOneVoterAsksThisNodeIfItVotes() {
     assertEquals(ids(1), live.nearestOf(ReplicaSet.of(1, ids(3, 1, 4))));

@@ -34,7 +34,7 @@ class RegisterStoreTest {
   private final RegisterTurn turn = new RegisterTurn(new Now(0, 0), effects::add);
   private final RegisterStore store =
       new RegisterStore(
-          new CopyTable(SELF, DIRECTORY, Rule.ALL, List.of()),
+          new ReplicaTable(SELF, DIRECTORY, Rule.ALL, List.of()),
           new KeyCounter(),
           Rule.ALL,
           1 << 20,
@@ -42,7 +42,7 @@ class RegisterStoreTest {
 
   /// The node left the partition and came back while the disk was reading.
   @Test
-  void whatWasReadBeforeACopyWasErasedIsNotKept() {
+  void whatWasReadBeforeAReplicaWasErasedIsNotKept() {
     store.load(0, KEY, _ -> {}, turn);
     store.erase(0);
     store.fetched(ticket(), OLD, turn);

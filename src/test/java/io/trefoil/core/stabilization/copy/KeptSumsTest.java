@@ -63,7 +63,7 @@ class KeptSumsTest {
       }
       List<Key> without = List.of(new Key("k2"), new Key("k" + random.nextInt(9)));
       BucketSums before = read(without);
-      CopyDigest digest = kept.begin(0, without);
+      ReplicaDigest digest = kept.begin(0, without);
       finish(digest, anyWrite);
       assertEquals(before, digest.sums());
       assertEquals(Optional.of(read()), kept.find(0));
@@ -72,7 +72,7 @@ class KeptSumsTest {
 
   @Test
   void aDigestOfAnEarlierEpochIsNotKept() {
-    CopyDigest digest = kept.begin(0, List.of());
+    ReplicaDigest digest = kept.begin(0, List.of());
     kept.enter(0, EPOCH);
     finish(digest, () -> {});
     assertEquals(Optional.empty(), kept.find(0));
@@ -100,7 +100,7 @@ class KeptSumsTest {
   }
 
   /// Reads one register at a time. Each part shows one write, and misses another.
-  private void finish(CopyDigest digest, Runnable write) {
+  private void finish(ReplicaDigest digest, Runnable write) {
     ScanPage page;
     do {
       write.run();

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// What a council member remembers of the reports it gets.
-final class CopyReportsTest {
+final class ReplicaReportsTest {
 
   private static final NodeId MEMBER = new NodeId(1);
   private static final NodeId OTHER = new NodeId(2);
@@ -29,7 +29,7 @@ final class CopyReportsTest {
       new GenesisSettings(1, new Partitions(4), 3, 8)
           .found(7, List.of(MapMember.active(MEMBER, "a", "", 1, new Address("10.0.0.1", 7400))));
 
-  private final CopyReports reports = new CopyReports();
+  private final ReplicaReports reports = new ReplicaReports();
 
   @Test
   void aNodeThatIsNoMemberIsForgottenWhenItStopsReporting() {
@@ -46,22 +46,22 @@ final class CopyReportsTest {
 
   /// Otherwise each council member would check all partitions twice a second while clients write.
   @Test
-  void moreKeysAreNoChangeOfTheCopies() {
+  void moreKeysAreNoChangeOfTheReplicas() {
     report(MEMBER, List.of());
     long changes = reports.changes();
-    var grown = new CopyReport(1, List.of(), List.of(), List.of(), List.of(), 5, 500);
+    var grown = new ReplicaReport(1, List.of(), List.of(), List.of(), List.of(), 5, 500);
     reports.take(MEMBER, SampleReports.of(2, grown), 0);
     assertEquals(changes, reports.changes());
     assertEquals(List.of(new NodeUsage(MEMBER, 5, 500)), reports.nodeUsages());
 
-    var unequal = new CopyReport(1, List.of(), List.of(2), List.of(), List.of(), 5, 500);
+    var unequal = new ReplicaReport(1, List.of(), List.of(2), List.of(), List.of(), 5, 500);
     reports.take(MEMBER, SampleReports.of(3, unequal), 0);
     assertEquals(changes + 1, reports.changes());
   }
 
   @Test
   void onlyAFewNodesThatAreNoMembersReport() {
-    for (int guest = 0; guest <= CopyReports.GUESTS; guest++) {
+    for (int guest = 0; guest <= ReplicaReports.GUESTS; guest++) {
       var node = new NodeId(100 + guest);
       assertTrue(reports.hasRoomFor(node, MAP));
       report(node, List.of());
@@ -71,7 +71,7 @@ final class CopyReportsTest {
   }
 
   @Test
-  void aCopyIsDroppableWhenItsNodeDoesNotVoteAndAllVotersAreComplete() {
+  void aReplicaIsDroppableWhenItsNodeDoesNotVoteAndAllVotersAreComplete() {
     report(OTHER, List.of(2, 3));
     assertEquals(List.of(), reports.droppable(OTHER, MAP));
     report(MEMBER, List.of());
@@ -79,11 +79,11 @@ final class CopyReportsTest {
   }
 
   /// A council member that has missed some maps does not know that the partition waits for the
-  /// copy.
+  /// replica.
   @Test
   void aNodeWithANewerMapDeletesNothing() {
     report(MEMBER, List.of());
-    var newer = new CopyReport(2, List.of(), List.of(), List.of(3), List.of(), 0, 0);
+    var newer = new ReplicaReport(2, List.of(), List.of(), List.of(3), List.of(), 0, 0);
     reports.take(OTHER, SampleReports.of(1, newer), 0);
     assertEquals(List.of(), reports.droppable(OTHER, MAP));
   }
@@ -101,11 +101,12 @@ final class CopyReportsTest {
   }
 
   private static Report report(long number, long start) {
-    return new Report(number, CopyReport.nothing(1), new StoreProgress(start, 1, 0, 0), List.of());
+    return new Report(
+        number, ReplicaReport.nothing(1), new StoreProgress(start, 1, 0, 0), List.of());
   }
 
   private void report(NodeId from, List<Integer> surplus) {
-    var copyReport = new CopyReport(1, List.of(), List.of(), surplus, List.of(), 0, 0);
-    reports.take(from, SampleReports.of(1, copyReport), 0);
+    var replicaReport = new ReplicaReport(1, List.of(), List.of(), surplus, List.of(), 0, 0);
+    reports.take(from, SampleReports.of(1, replicaReport), 0);
   }
 }

@@ -15,9 +15,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// With packaged processes: two of five nodes are killed at once. With three copies keys wait. With
-/// five no request fails. Node ids are random, so the two have other roles in each run.
-class FiveCopiesIT {
+/// With packaged processes: two of five nodes are killed at once. With three replicas keys wait.
+/// With five no request fails. Node ids are random, so the two have other roles in each run.
+class FiveReplicasIT {
 
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
   private static final List<Integer> KILLED = List.of(4, 5);
@@ -25,8 +25,8 @@ class FiveCopiesIT {
   private final TestConsole console = new TestConsole();
 
   @Test
-  void twoDeathsStopKeysOnlyUntilFiveCopiesAreOrdered(@TempDir Path folder) throws IOException {
-    // Nothing is evicted, so only the copies that were there can answer.
+  void twoDeathsStopKeysOnlyUntilFiveReplicasAreOrdered(@TempDir Path folder) throws IOException {
+    // Nothing is evicted, so only the replicas that were there can answer.
     try (var cluster =
             RunningCluster.start(
                 5,
@@ -56,7 +56,7 @@ class FiveCopiesIT {
       Awaitility.await().until(() -> console.run("replication", "5", first) == 0);
       Awaitility.await().until(() -> observer.view(1).path("replication").asInt() == 5);
       observer.awaitStable(ALL);
-      assertTrue(cluster.log(1).contains("is 3, but the cluster keeps 5 copies"));
+      assertTrue(cluster.log(1).contains("is 3, but the cluster keeps 5 replicas"));
 
       cluster.kill(KILLED);
       clients.awaitProgress();

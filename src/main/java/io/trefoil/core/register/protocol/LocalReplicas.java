@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// This node's copies of whole partitions, as stabilization uses them: it compares them with those
-/// of other voters, and installs what is missing here.
-public interface LocalCopies extends CopyDamage {
+/// This node's replicas of whole partitions, as stabilization uses them: it compares them with
+/// those of other voters, and installs what is missing here.
+public interface LocalReplicas extends ReplicaDamage {
 
   /// Learns of every write that changes registers.
   interface WriteListener {
@@ -47,10 +47,10 @@ public interface LocalCopies extends CopyDamage {
   ///   the copying ends before
   void install(int partition, List<StoredRegister> entries, Ballot floor, long ticket);
 
-  /// Takes note of a part of a copy that was read from disk.
+  /// Takes note of a part of a replica that was read from disk.
   void read(int partition, List<StoredRegister> registers);
 
-  /// Takes note of what a whole copy holds: so many keys with a value, of so many bytes.
+  /// Takes note of what a whole replica holds: so many keys with a value, of so many bytes.
   void counted(int partition, long keys, long bytes);
 
   /// About how many keys have a value here.
@@ -59,7 +59,7 @@ public interface LocalCopies extends CopyDamage {
   /// About how many bytes these take.
   long bytes();
 
-  /// About how many keys of a partition have a value here; too few until its copy was counted.
+  /// About how many keys of a partition have a value here; too few until its replica was counted.
   long keys(int partition);
 
   /// About how many bytes these take.
@@ -72,7 +72,7 @@ public interface LocalCopies extends CopyDamage {
   /// be compared as a whole.
   BitSet overflowed();
 
-  /// Takes note that a copy here was found equal on all its voters: nothing accepted here until
+  /// Takes note that a replica here was found equal on all its voters: nothing accepted here until
   /// then is pending.
   ///
   /// @param untilNanos on the monotonic clock
@@ -86,17 +86,17 @@ public interface LocalCopies extends CopyDamage {
   /// only save work: the sums prove what differs.
   Set<Key> suspects(int partition);
 
-  /// Adds to [#suspects], until the copy is found equal up to that time on the monotonic clock.
+  /// Adds to [#suspects], until the replica is found equal up to that time on the monotonic clock.
   void suspect(int partition, List<Key> keys, long nanos);
 
-  /// Whether a key is pending, and stays so if its copy is found equal before that time.
+  /// Whether a key is pending, and stays so if its replica is found equal before that time.
   boolean isPendingSince(Key key, long nanos);
 
-  /// The partitions of which there is a copy here, empty or not, with a vote or without. The caller
-  /// may change the set.
+  /// The partitions of which there is a replica here, empty or not, with a vote or without. The
+  /// caller may change the set.
   BitSet held();
 
-  /// Erases the copy of a partition that this node does not vote for.
+  /// Erases the replica of a partition that this node does not vote for.
   ///
   /// @param ticket comes back as in [#install] when the erasure is durable
   void drop(int partition, long ticket);

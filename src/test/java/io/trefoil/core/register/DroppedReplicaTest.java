@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Node 3 was to become a voter, and has a copy of the partition. Then the move is given up.
-class DroppedCopyTest {
+/// Node 3 was to become a voter, and has a replica of the partition. Then the move is given up.
+class DroppedReplicaTest {
 
   private static final Key KEY = new Key("k");
 
@@ -32,7 +32,7 @@ class DroppedCopyTest {
 
   /// The register would still be there when the node votes again, perhaps long after its deletion.
   @Test
-  void aRegisterThatWaitsForTheDiskWhileItsCopyIsDroppedIsNotWritten() {
+  void aRegisterThatWaitsForTheDiskWhileItsReplicaIsDroppedIsNotWritten() {
     network.ask(0, new Operation.Put(KEY, Value.of(new byte[1]), new Condition.Always()));
     network.run(200);
     Register written = network.site(0).register(KEY);

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// With five copies any two nodes may fail. No client here repeats a request.
+/// With five replicas any two nodes may fail. No client here repeats a request.
 @Tag("simulation")
-class FiveCopiesTest {
+class FiveReplicasTest {
 
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final int KEYS = 30;
@@ -64,7 +64,7 @@ class FiveCopiesTest {
   @Test
   void aChangePassesTwoSlowProposersThatFallSilent() {
     cluster = Cluster.ready(settings(5, 5).with(Duration.ofMillis(300)));
-    awaitCopies(5);
+    awaitReplicas(5);
     var key = new Key("key");
     List<Integer> voters = cluster.replicas(key);
     int coordinator = voters.getLast();
@@ -85,11 +85,11 @@ class FiveCopiesTest {
     load(200, 5, victims);
     victims.forEach(host -> cluster.world.apply(new Fault.Wipe(host)));
     load(200, 50, victims);
-    awaitCopies(5);
+    awaitReplicas(5);
   }
 
   @Test
-  void twoDamagedCopiesOfAPartitionAreMadeAnew() {
+  void twoDamagedReplicasOfAPartitionAreMadeAnew() {
     start(5, 5);
     load(200, 5, List.of());
     cluster.run(Duration.ofSeconds(2));
@@ -101,18 +101,18 @@ class FiveCopiesTest {
     }
     cluster.world.startAll();
     cluster.run(Duration.ofSeconds(10));
-    awaitCopies(5);
+    awaitReplicas(5);
     load(200, 5, List.of());
   }
 
   @Test
-  void anOrderChangesARunningClusterToFiveCopiesAndBack() {
+  void anOrderChangesARunningClusterToFiveReplicasAndBack() {
     start(6, 3);
-    for (int copies : List.of(5, 3)) {
+    for (int replicas : List.of(5, 3)) {
       load(100, 10, List.of());
-      cluster.world.apply(new Fault.Replicate(copies));
+      cluster.world.apply(new Fault.Replicate(replicas));
       load(500, 10, List.of());
-      awaitCopies(copies);
+      awaitReplicas(replicas);
     }
     assertEquals(List.of("done", "done"), orderAnswers());
   }
@@ -123,25 +123,25 @@ class FiveCopiesTest {
     order(new Fault.Replicate(4), new Fault.Replicate(5));
     assertEquals(
         List.of(
-            "a key has 3 copies, to survive one failure, or 5, to survive two",
-            "5 copies need 5 active members, but the cluster has 4"),
+            "a key has 3 replicas, to survive one failure, or 5, to survive two",
+            "5 replicas need 5 active members, but the cluster has 4"),
         orderAnswers());
-    awaitCopies(3);
+    awaitReplicas(3);
   }
 
   @Test
-  void noMemberOfFiveLeavesOnceFiveCopiesAreOrdered() {
+  void noMemberOfFiveLeavesOnceFiveReplicasAreOrdered() {
     start(5, 3);
     order(new Fault.Replicate(5), new Fault.Order(4, Standing.LEAVING));
     assertTrue(
         orderAnswers().stream()
-            .anyMatch(text -> text.endsWith("4 members would be left to keep 5 copies")),
+            .anyMatch(text -> text.endsWith("4 members would be left to keep 5 replicas")),
         orderAnswers()::toString);
-    awaitCopies(5);
+    awaitReplicas(5);
   }
 
   @Test
-  void threeThatAreLeftOfFiveTakeAllCopiesOnlyAfterTheEvictions() {
+  void threeThatAreLeftOfFiveTakeAllReplicasOnlyAfterTheEvictions() {
     start(5, 5);
     List.of(3, 4).forEach(cluster::crash);
     load(100, 100, List.of());
@@ -149,29 +149,29 @@ class FiveCopiesTest {
     load(100, 300, List.of());
     cluster.world.apply(new Fault.Replicate(3));
     load(200, 20, List.of());
-    awaitCopies(3);
+    awaitReplicas(3);
     assertEquals(
         List.of("2 members are away; start them, or wait until they are evicted", "done"),
         orderAnswers());
   }
 
-  private static WorldSettings settings(int nodes, int copies) {
+  private static WorldSettings settings(int nodes, int replicas) {
     return WorldSettings.of(Seeds.any(), nodes)
         .withSeeds(3)
         .with(new Partitions(16))
-        .withReplication(copies);
+        .withReplication(replicas);
   }
 
-  private void start(int nodes, int copies) {
-    cluster = Cluster.ready(settings(nodes, copies));
-    awaitCopies(copies);
+  private void start(int nodes, int replicas) {
+    cluster = Cluster.ready(settings(nodes, replicas));
+    awaitReplicas(replicas);
   }
 
-  private void awaitCopies(int copies) {
+  private void awaitReplicas(int replicas) {
     cluster.await(SOON, "it is stable", () -> DataLossGuard.isStable(cluster.world));
     Invariants.whileStable(cluster.world);
     var map = cluster.node(cluster.anyRunning()).map().orElseThrow();
-    map.replicaSets().forEach(set -> assertEquals(copies, set.all().size()));
+    map.replicaSets().forEach(set -> assertEquals(replicas, set.all().size()));
   }
 
   private void load(int requests, int pauseMillis, List<Integer> avoided) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Node 2 has returned to a partition that was forced to go on with node 1 in epoch 2. Which record
 /// is newer: its own, or the one that the others have accepted again since then?
-class CopyTableTest {
+class ReplicaTableTest {
 
   private static final NodeId SURVIVOR = new NodeId(1);
   private static final NodeId SELF = new NodeId(2);
@@ -38,7 +38,7 @@ class CopyTableTest {
   private ReplicaSet voters = REUNITED;
   private final OnePartition directory = () -> voters;
 
-  private final CopyTable copies = new CopyTable(SELF, directory, Rule.ALL, List.of());
+  private final ReplicaTable replicaTable = new ReplicaTable(SELF, directory, Rule.ALL, List.of());
 
   @Test
   void theRecordThatWasWrittenLaterIsNewer() {
@@ -87,8 +87,8 @@ class CopyTableTest {
   void whatThisNodeAcceptedSinceTheForcedEpochIsNotFromBefore() {
     Ballot since = Ballot.lowestOf(2);
     Register repaired = Register.accepting(since, value(20, 0));
-    assertTrue(copies.isOfBefore(0, accepted(20, value(20, 0))));
-    assertFalse(copies.isOfBefore(0, repaired));
+    assertTrue(replicaTable.isOfBefore(0, accepted(20, value(20, 0))));
+    assertFalse(replicaTable.isOfBefore(0, repaired));
     assertFalse(isNewer(repaired, value(10, 0)));
     Record writtenSince = Record.of(new Version(since), Value.of(new byte[1]));
     assertFalse(isUnknown(writtenSince, writtenOver(version(10))));
@@ -115,36 +115,36 @@ class CopyTableTest {
   }
 
   @Test
-  void aReturningVoterKeepsItsCopy() {
+  void aReturningVoterKeepsItsReplica() {
     adopt(FIRST);
     assertEquals(List.of(), adopt(REUNITED).erased());
   }
 
   @Test
-  void aDamagedCopyIsErasedWhenItsNodeEntersAgain() {
+  void aDamagedReplicaIsErasedWhenItsNodeEntersAgain() {
     adopt(FIRST);
-    assertTrue(copies.damage(0));
-    assertFalse(copies.damage(0));
-    assertEquals(Set.of(0), copies.damaged());
+    assertTrue(replicaTable.damage(0));
+    assertFalse(replicaTable.damage(0));
+    assertEquals(Set.of(0), replicaTable.damaged());
     assertEquals(List.of(0), adopt(FIRST.readmitting(2, SELF, FIRST.all())).erased());
-    assertEquals(Set.of(), copies.damaged());
-    assertTrue(copies.held().get(0));
+    assertEquals(Set.of(), replicaTable.damaged());
+    assertTrue(replicaTable.held().get(0));
   }
 
   @Test
-  void aDroppedCopyIsNotHeld() {
+  void aDroppedReplicaIsNotHeld() {
     adopt(FIRST);
-    copies.drop(0);
-    assertFalse(copies.held().get(0));
+    replicaTable.drop(0);
+    assertFalse(replicaTable.held().get(0));
   }
 
-  private RegisterWrite.Copied adopt(ReplicaSet next) {
+  private RegisterWrite.ReplicasChanged adopt(ReplicaSet next) {
     voters = next;
-    return copies.adopt();
+    return replicaTable.adopt();
   }
 
   private boolean isUnknown(Record ours, Record theirs) {
-    return copies.isUnknownTo(0, accepted(20, ours), theirs, NOW);
+    return replicaTable.isUnknownTo(0, accepted(20, ours), theirs, NOW);
   }
 
   /// A tombstone that was written while the partition waited for this node.
@@ -153,7 +153,7 @@ class CopyTableTest {
   }
 
   private boolean isNewer(Register ours, Record theirs) {
-    return copies.isNewer(0, ours, theirs, NOW);
+    return replicaTable.isNewer(0, ours, theirs, NOW);
   }
 
   private static Register accepted(long draw, Record record) {

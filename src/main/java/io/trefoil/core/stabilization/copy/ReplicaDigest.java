@@ -14,19 +14,20 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Finds the sums that a copy had at one moment, without some of its keys, while writes go on. If
-/// the copy's sums are kept, only these keys are read. Otherwise all of it is.
+/// Finds the sums that a replica had at one moment, without some of its keys, while writes go on.
+/// If the replica's sums are kept, only these keys are read. Otherwise all of it is.
 ///
 /// A scan shows every write that began before that moment, so the result is durable. It may or may
 /// not show a later write. So a key that is written before the scan has passed it is taken with the
 /// state that this write replaces, and is skipped when the scan comes to it.
-public final class CopyDigest {
+public final class ReplicaDigest {
 
   final int partition;
   private final long epoch;
   private final boolean isWhole;
 
-  /// Sums, keys with a value, and their bytes after all writes so far, if all of the copy is read.
+  /// Sums, keys with a value, and their bytes after all writes so far, if all of the replica is
+  /// read.
   final long[] latest = new long[BucketSums.BUCKETS];
 
   long keys;
@@ -38,7 +39,7 @@ public final class CopyDigest {
   private final Set<Key> written = new LinkedHashSet<>();
   private Optional<Key> passed = Optional.empty();
 
-  CopyDigest(int partition, long epoch, Optional<BucketSums> kept, List<Key> without) {
+  ReplicaDigest(int partition, long epoch, Optional<BucketSums> kept, List<Key> without) {
     this.partition = partition;
     this.epoch = epoch;
     this.isWhole = kept.isEmpty();
@@ -46,7 +47,7 @@ public final class CopyDigest {
     this.without = new TreeSet<>(without);
   }
 
-  /// Whether all of the copy is read.
+  /// Whether all of the replica is read.
   public boolean isWhole() {
     return isWhole;
   }

@@ -17,21 +17,21 @@ import java.util.stream.IntStream;
 /// At rest every key is stored on exactly the nodes where the ring places it, with equal content. A
 /// deleted key may still have tombstones on some of them, because each node forgets them in its own
 /// time.
-final class CopiesAreEqual {
+final class ReplicasAreEqual {
 
   static final String RULE =
-      "at rest the nodes that the ring names have equal copies, and no other has any";
+      "at rest the nodes that the ring names have equal replicas, and no other has any";
 
-  static final String STABLE_RULE = "if a cluster is stable, no copy lacks an old value";
+  static final String STABLE_RULE = "if a cluster is stable, no replica lacks an old value";
 
-  static final String SUMS_RULE = "the sums that a node keeps of a copy are those of its disk";
+  static final String SUMS_RULE = "the sums that a node keeps of a replica are those of its disk";
 
   /// The nodes' reports may be as old as that, if some of them were lost.
   private static final long RECENT_MILLIS = 20_000;
 
-  private CopiesAreEqual() {}
+  private ReplicasAreEqual() {}
 
-  /// A copy whose kept sums differ from what is on disk. Comparisons would not see the truth.
+  /// A replica whose kept sums differ from what is on disk. Comparisons would not see the truth.
   static Optional<String> wrongSums(AtRest cluster) {
     for (Host host : cluster.hosts()) {
       for (int partition = 0; partition < cluster.map().replicaSets().size(); partition++) {
@@ -76,7 +76,7 @@ final class CopiesAreEqual {
     for (Host voter : voters) {
       voter.disk().latest(partition).entrySet().stream()
           .filter(held -> isOldValue(held.getValue(), wallMillis))
-          .forEach(held -> newest.merge(held.getKey(), held.getValue(), CopiesAreEqual::newer));
+          .forEach(held -> newest.merge(held.getKey(), held.getValue(), ReplicasAreEqual::newer));
     }
     return voters.stream()
         .flatMap(voter -> newest.entrySet().stream().filter(held -> lacks(voter, partition, held)))

@@ -1,9 +1,9 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.CopyReport;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
+import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.ReplicaSet;
@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// The last report of every node, at one council member.
-public final class CopyReports {
+public final class ReplicaReports {
 
   /// A report with a lower number than the last one comes late, or from a node that has restarted.
   /// After this time without a report it is a restarted node.
@@ -55,8 +55,8 @@ public final class CopyReports {
     if (before == null
         || report.number() > before.report.number()
         || !isSameProcess(report, before.report) && nanos - before.nanos > PACKET_LIFE.toNanos()) {
-      var copyReport = report.copyReport();
-      boolean same = before != null && before.report.copyReport().hasSameStates(copyReport);
+      var replicaReport = report.replicaReport();
+      boolean same = before != null && before.report.replicaReport().hasSameStates(replicaReport);
       changes += same ? 0 : 1;
       unreported.remove(from);
       heard.putLast(
@@ -64,10 +64,10 @@ public final class CopyReports {
           new Heard(
               report,
               nanos,
-              bits(copyReport.behind()),
-              bits(copyReport.unequal()),
-              bits(copyReport.surplus()),
-              bits(copyReport.damaged())));
+              bits(replicaReport.behind()),
+              bits(replicaReport.unequal()),
+              bits(replicaReport.surplus()),
+              bits(replicaReport.damaged())));
     }
   }
 
@@ -88,15 +88,15 @@ public final class CopyReports {
   }
 
   /// Removes the reports of nodes that are not members and have stopped reporting. A node that
-  /// still reports may be about to join, or have surplus copies.
+  /// still reports may be about to join, or have surplus replicas.
   ///
   /// @param silence a node without a report for this long has stopped reporting
   public void forgetSilent(ClusterMap map, Duration silence, long nanos) {
     olderThan(silence, nanos).stream().filter(node -> !map.contains(node)).forEach(this::forget);
   }
 
-  /// The members without a report for this long. Nobody knows how their copies are now. The members
-  /// that do report are not looked at.
+  /// The members without a report for this long. Nobody knows how their replicas are now. The
+  /// members that do report are not looked at.
   public Set<NodeId> silent(ClusterMap map, Duration silence, long nanos) {
     if (unreportedIn.filter(known -> known == map).isEmpty()) {
       unreportedIn = Optional.of(map);
@@ -118,14 +118,14 @@ public final class CopyReports {
         .toList();
   }
 
-  /// Grows whenever a report tells other states of the copies than the one before.
+  /// Grows whenever a report tells other states of the replicas than the one before.
   public long changes() {
     return changes;
   }
 
   /// The last report of a node.
-  public Optional<CopyReport> of(NodeId node) {
-    return Optional.ofNullable(heard.get(node)).map(known -> known.report.copyReport());
+  public Optional<ReplicaReport> of(NodeId node) {
+    return Optional.ofNullable(heard.get(node)).map(known -> known.report.replicaReport());
   }
 
   /// The last report of a node.
@@ -144,41 +144,41 @@ public final class CopyReports {
   public List<NodeUsage> nodeUsages() {
     return heard.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .map(known -> usage(known.getKey(), known.getValue().report.copyReport()))
+        .map(known -> usage(known.getKey(), known.getValue().report.replicaReport()))
         .toList();
   }
 
-  private static NodeUsage usage(NodeId node, CopyReport copyReport) {
-    return new NodeUsage(node, copyReport.keys(), copyReport.bytes());
+  private static NodeUsage usage(NodeId node, ReplicaReport replicaReport) {
+    return new NodeUsage(node, replicaReport.keys(), replicaReport.bytes());
   }
 
-  /// Whether a node reported, in this epoch or later, that its copy is complete.
+  /// Whether a node reported, in this epoch or later, that its replica is complete.
   boolean isComplete(NodeId node, int partition, long epoch) {
     var known = heard.get(node);
     return known != null
-        && known.report.copyReport().epoch() >= epoch
+        && known.report.replicaReport().epoch() >= epoch
         && !known.behind.get(partition);
   }
 
-  /// Whether a node reported, in this epoch or later, that its copy is not complete.
+  /// Whether a node reported, in this epoch or later, that its replica is not complete.
   boolean isBehind(NodeId node, int partition, long epoch) {
     var known = heard.get(node);
     return known != null
-        && known.report.copyReport().epoch() >= epoch
+        && known.report.replicaReport().epoch() >= epoch
         && known.behind.get(partition);
   }
 
-  /// The voters of a partition that have a complete copy, in ring order.
+  /// The voters of a partition that have a complete replica, in ring order.
   public List<NodeId> complete(int partition, ClusterMap map) {
     var set = map.replicaSet(partition);
     return set.all().stream().filter(n -> isComplete(n, partition, set.epoch())).toList();
   }
 
-  /// The surplus copies of a node that can be deleted: the node does not vote for the partition,
-  /// and the copies of all voters are complete. None if the node has a newer map (!): the partition
-  /// may have gone on without the node since, and wait for its copy.
+  /// The surplus replicas of a node that can be deleted: the node does not vote for the partition,
+  /// and the replicas of all voters are complete. None if the node has a newer map (!): the
+  /// partition may have gone on without the node since, and wait for its replica.
   public List<Integer> droppable(NodeId node, ClusterMap map) {
-    return of(node).filter(r -> r.epoch() <= map.epoch()).map(CopyReport::surplus).stream()
+    return of(node).filter(r -> r.epoch() <= map.epoch()).map(ReplicaReport::surplus).stream()
         .flatMap(List::stream)
         .filter(partition -> partition < map.replicaSets().size())
         .filter(partition -> isDroppable(node, partition, map.replicaSet(partition)))
@@ -191,28 +191,28 @@ public final class CopyReports {
         && set.old().stream().allMatch(voter -> isComplete(voter, partition, set.epoch()));
   }
 
-  /// Whether a node reported, in this epoch or later, that it holds no copy without a vote.
+  /// Whether a node reported, in this epoch or later, that it holds no replica without a vote.
   boolean holdsNothing(NodeId node, int partition, long epoch) {
     var known = heard.get(node);
     return known != null
-        && known.report.copyReport().epoch() >= epoch
+        && known.report.replicaReport().epoch() >= epoch
         && !known.surplus.get(partition);
   }
 
-  /// Whether a node's copy is complete, and known to be equal to those of all voters.
+  /// Whether a node's replica is complete, and known to be equal to those of all voters.
   boolean isFullyReplicated(NodeId node, int partition, long epoch) {
     return isComplete(node, partition, epoch) && !heard.get(node).unequal.get(partition);
   }
 
-  /// Whether a node reported, in this epoch or later, that its copy is damaged.
+  /// Whether a node reported, in this epoch or later, that its replica is damaged.
   boolean isDamaged(NodeId node, int partition, long epoch) {
     var known = heard.get(node);
     return known != null
-        && known.report.copyReport().epoch() >= epoch
+        && known.report.replicaReport().epoch() >= epoch
         && known.damaged.get(partition);
   }
 
-  /// The partitions of which one of these nodes has a surplus copy.
+  /// The partitions of which one of these nodes has a surplus replica.
   BitSet surplus(Predicate<NodeId> of) {
     var surplus = new BitSet();
     heard.entrySet().stream()

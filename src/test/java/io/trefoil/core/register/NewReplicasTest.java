@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Nodes 3 and 4 have become voters, and have copied nothing yet.
-class NewCopiesTest extends RegisterScript {
+class NewReplicasTest extends RegisterScript {
 
   @BeforeEach
   void beginMove() {
@@ -28,7 +28,7 @@ class NewCopiesTest extends RegisterScript {
   }
 
   @Test
-  void emptyCopiesDoNotSayThatAKeyIsAbsent() {
+  void emptyReplicasDoNotSayThatAKeyIsAbsent() {
     assertEquals(NO_ANSWER, readOne(KEY, 3, 4));
   }
 

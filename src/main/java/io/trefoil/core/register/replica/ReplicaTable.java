@@ -8,7 +8,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
@@ -23,22 +23,22 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The partitions of which this node has a copy, and whether each copy is valid.
+/// The partitions of which this node has a replica, and whether each replica is valid.
 ///
-/// Each voter entered its replica set in some epoch. A copy that had its last vote before that
+/// Each voter entered its replica set in some epoch. A replica that had its last vote before that
 /// epoch is void: others have voted without it since, and its promises and accepts no longer count.
-/// It is erased before the node votes (!). That also happens where no copy is known, because
+/// It is erased before the node votes (!). That also happens where no replica is known, because
 /// registers may still be on disk. This rule alone makes it safe for an old disk to return at any
 /// time.
-public final class CopyTable {
+public final class ReplicaTable {
 
-  /// The first epoch of a partition. No copy can be older.
+  /// The first epoch of a partition. No replica can be older.
   private static final long FIRST_EPOCH = 1;
 
   private final NodeId self;
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
-  private final Map<Integer, PartitionCopy> held = new LinkedHashMap<>();
+  private final Map<Integer, PartitionReplica> held = new LinkedHashMap<>();
 
   /// The partitions of [#held].
   private final BitSet partitions = new BitSet();
@@ -46,24 +46,24 @@ public final class CopyTable {
   /// The partitions of which something cannot be read.
   private final SortedSet<Integer> damaged = new TreeSet<>();
 
-  public CopyTable(
-      NodeId self, ClusterDirectory directory, Set<Rule> rules, List<PartitionCopy> recovered) {
+  public ReplicaTable(
+      NodeId self, ClusterDirectory directory, Set<Rule> rules, List<PartitionReplica> recovered) {
     this.self = self;
     this.directory = directory;
     this.rules = rules;
     recovered.forEach(this::hold);
   }
 
-  private void hold(PartitionCopy copy) {
-    held.put(copy.partition(), copy);
-    partitions.set(copy.partition());
+  private void hold(PartitionReplica replica) {
+    held.put(replica.partition(), replica);
+    partitions.set(replica.partition());
   }
 
   /// Takes over a new map.
   ///
-  /// @return the copies that change
-  public RegisterWrite.Copied adopt() {
-    List<PartitionCopy> kept = new ArrayList<>();
+  /// @return the replicas that change
+  public RegisterWrite.ReplicasChanged adopt() {
+    List<PartitionReplica> kept = new ArrayList<>();
     List<Integer> erased = new ArrayList<>();
     for (int partition = 0; partition < directory.partitions(); partition++) {
       ReplicaSet set = directory.replicaSet(partition).orElseThrow();
@@ -73,49 +73,49 @@ public final class CopyTable {
     }
     kept.forEach(this::hold);
     damaged.removeAll(erased);
-    return new RegisterWrite.Copied(kept, erased);
+    return new RegisterWrite.ReplicasChanged(kept, erased);
   }
 
   private void adopt(
-      int partition, ReplicaSet set, List<PartitionCopy> kept, List<Integer> erased) {
-    PartitionCopy copy = held.get(partition);
+      int partition, ReplicaSet set, List<PartitionReplica> kept, List<Integer> erased) {
+    PartitionReplica replica = held.get(partition);
     long since = set.since(self);
     boolean erases = rules.contains(Rule.ERASE_ON_ENTRY);
-    if (copy == null || erases && since > copy.epoch()) {
-      kept.add(PartitionCopy.entering(partition, set.epoch()));
+    if (replica == null || erases && since > replica.epoch()) {
+      kept.add(PartitionReplica.entering(partition, set.epoch()));
 
       if (erases && since > FIRST_EPOCH) {
         erased.add(partition);
       }
-    } else if (set.epoch() > copy.epoch()) {
-      kept.add(copy.in(set.epoch()));
+    } else if (set.epoch() > replica.epoch()) {
+      kept.add(replica.in(set.epoch()));
     }
   }
 
-  /// The copy of a partition, if there is one.
-  public Optional<PartitionCopy> of(int partition) {
+  /// The replica of a partition, if there is one.
+  public Optional<PartitionReplica> of(int partition) {
     return Optional.ofNullable(held.get(partition));
   }
 
-  /// The partitions that have a copy here, as a set that the caller may change.
+  /// The partitions that have a replica here, as a set that the caller may change.
   public BitSet held() {
     return (BitSet) partitions.clone();
   }
 
-  /// Notes that something of a copy cannot be read. It may have been a promise or an accept that a
-  /// quorum depends on, so the whole copy has no vote any more.
+  /// Notes that something of a replica cannot be read. It may have been a promise or an accept that
+  /// a quorum depends on, so the whole replica has no vote any more.
   ///
   /// @return whether that was not known yet
   public boolean damage(int partition) {
     return damaged.add(partition);
   }
 
-  /// Whether something of a copy cannot be read.
+  /// Whether something of a replica cannot be read.
   public boolean isDamaged(int partition) {
     return damaged.contains(partition);
   }
 
-  /// The partitions whose copy here is damaged.
+  /// The partitions whose replica here is damaged.
   public SortedSet<Integer> damaged() {
     return Collections.unmodifiableSortedSet(damaged);
   }
@@ -171,24 +171,24 @@ public final class CopyTable {
 
   /// At or below this ballot nothing is promised or accepted.
   public Ballot floor(int partition) {
-    PartitionCopy copy = held.get(partition);
-    return copy == null ? Ballot.ZERO : copy.floor();
+    PartitionReplica replica = held.get(partition);
+    return replica == null ? Ballot.ZERO : replica.floor();
   }
 
   /// Raises a floor.
-  public PartitionCopy raise(int partition, Ballot ballot) {
-    return held.computeIfPresent(partition, (_, copy) -> copy.raised(ballot));
+  public PartitionReplica raise(int partition, Ballot ballot) {
+    return held.computeIfPresent(partition, (_, replica) -> replica.raised(ballot));
   }
 
-  /// Forgets a copy.
+  /// Forgets a replica.
   public void drop(int partition) {
     held.remove(partition);
     partitions.clear(partition);
     damaged.remove(partition);
   }
 
-  /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its copy
-  /// is damaged, or if the key is not of that partition at all.
+  /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its
+  /// replica is damaged, or if the key is not of that partition at all.
   long votingEpoch(KeyLocation location) {
     Optional<ReplicaSet> voters = directory.replicaSet(location.partition());
     boolean votes =

@@ -7,25 +7,25 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.PartitionCopy;
+import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.register.replica.CopyTable;
 import io.trefoil.core.register.replica.DisplacedValues;
 import io.trefoil.core.register.replica.IdempotencyTable;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
+import io.trefoil.core.register.replica.ReplicaTable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Begins, fills and erases a replica's copies of whole partitions: as the map says, and with what
-/// other voters hold.
-public final class PartitionCopies {
+/// Begins, fills and erases this node's replicas of whole partitions: as the map says, and with
+/// what other voters hold.
+public final class PartitionReplicas {
 
   /// How long after a key was rewritten its record is tried again.
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
@@ -33,7 +33,7 @@ public final class PartitionCopies {
   private final NodeId self;
   private final ClusterDirectory directory;
   private final HybridClock clock;
-  private final CopyTable copies;
+  private final ReplicaTable replicaTable;
   private final RegisterStore store;
   private final PendingKeys pending;
   private final IdempotencyTable idempotencyTable;
@@ -42,11 +42,11 @@ public final class PartitionCopies {
   private final ArrayDeque<Long> durableTickets = new ArrayDeque<>();
   private final List<Stalled> stalled = new ArrayList<>();
 
-  public PartitionCopies(
+  public PartitionReplicas(
       NodeId self,
       ClusterDirectory directory,
       HybridClock clock,
-      CopyTable copies,
+      ReplicaTable replicaTable,
       RegisterStore store,
       PendingKeys pending,
       IdempotencyTable idempotencyTable,
@@ -57,7 +57,7 @@ public final class PartitionCopies {
     this.self = self;
     this.directory = directory;
     this.clock = clock;
-    this.copies = copies;
+    this.replicaTable = replicaTable;
     this.store = store;
     this.pending = pending;
     this.idempotencyTable = idempotencyTable;
@@ -66,12 +66,13 @@ public final class PartitionCopies {
   /// A record that a promise made here, or a record here, keeps out for now.
   private record Stalled(StoredRegister stored, Merge merge) {}
 
-  /// One page of another voter's copy that is being installed.
+  /// One page of another voter's replica that is being installed.
   private static final class Merge {
     final int partition;
     final long ticket;
 
-    /// How often the copy had been erased when this began. After another erasure the page is void.
+    /// How often the replica had been erased when this began. After another erasure the page is
+    /// void.
     final long erasures;
 
     int open = 1;
@@ -85,7 +86,7 @@ public final class PartitionCopies {
 
   /// A map came into force, or the run begins under the one it ended with.
   public void adopt(RegisterTurn turn) {
-    RegisterWrite.Copied change = copies.adopt();
+    RegisterWrite.ReplicasChanged change = replicaTable.adopt();
     for (int partition : change.erased()) {
       store.erase(partition);
     }
@@ -100,15 +101,15 @@ public final class PartitionCopies {
     }
   }
 
-  /// Erases the copy of a partition that this node does not vote for.
+  /// Erases the replica of a partition that this node does not vote for.
   ///
   /// @param ticket told by [#takeDurableTicket] when that is durable
   public void drop(int partition, long ticket, RegisterTurn turn) {
     boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
-    if (!votes && copies.of(partition).isPresent()) {
-      copies.drop(partition);
+    if (!votes && replicaTable.of(partition).isPresent()) {
+      replicaTable.drop(partition);
       store.erase(partition);
-      var erasure = new RegisterWrite.Copied(List.of(), List.of(partition));
+      var erasure = new RegisterWrite.ReplicasChanged(List.of(), List.of(partition));
       store.write(erasure, _ -> durableTickets.add(ticket), turn);
     } else {
       durableTickets.add(ticket);
@@ -118,8 +119,8 @@ public final class PartitionCopies {
   /// Installs what another voter of the partition's present epoch has accepted, as if its accepts
   /// had arrived here late.
   /// - A record below a promise made here is not installed. Its key is rewritten above that
-  ///   promise, and the page is not complete before this node has accepted that: a copy that lacks
-  ///   a chosen record must not count as complete.
+  ///   promise, and the page is not complete before this node has accepted that: a replica that
+  ///   lacks a chosen record must not count as complete.
   /// - A row of the idempotency table that has expired is left out.
   /// - The other's promise for earlier epochs is taken over (!). It may replace that of a voter
   ///   that this node replaces. If it keeps out the record that is here, the key is rewritten, too.
@@ -137,21 +138,25 @@ public final class PartitionCopies {
   public void install(
       int partition, List<StoredRegister> entries, Ballot floor, long ticket, RegisterTurn turn) {
     Merge merge = new Merge(partition, ticket, store.erasuresOf(partition));
-    Optional<PartitionCopy> copy = copies.of(partition);
-    if (copy.isPresent()) {
+    Optional<PartitionReplica> replica = replicaTable.of(partition);
+    if (replica.isPresent()) {
       merge.open += entries.size();
-      if (PartitionCopy.raises(floor, copy.get().floor())) {
+      if (PartitionReplica.raises(floor, replica.get().floor())) {
         merge.open++;
-        PartitionCopy raised = copies.raise(partition, floor);
-        store.write(new RegisterWrite.Copied(List.of(raised), List.of()), _ -> finish(merge), turn);
+        PartitionReplica raised = replicaTable.raise(partition, floor);
+        store.write(
+            new RegisterWrite.ReplicasChanged(List.of(raised), List.of()),
+            _ -> finish(merge),
+            turn);
       }
       entries.forEach(stored -> merge(stored, merge, turn));
     }
     finish(merge);
   }
 
-  /// While a register was loaded, or a promise kept it out, the copy may have been erased. Nothing
-  /// may be written then: it would still be there when this node enters the replica set again.
+  /// While a register was loaded, or a promise kept it out, the replica may have been erased.
+  /// Nothing may be written then: it would still be there when this node enters the replica set
+  /// again.
   private void merge(StoredRegister stored, Merge merge, RegisterTurn turn) {
     if (merge.erasures != store.erasuresOf(merge.partition)) {
       return;
@@ -180,7 +185,7 @@ public final class PartitionCopies {
     if (isPromisedAway(entry.latest, merged)
         || isOfEarlierVoters(merged, merge.partition) && isPromisedAway(theirs, merged)) {
       stall(stored, merge, turn);
-      if (copies.isOfBefore(merge.partition, entry.latest)) {
+      if (replicaTable.isOfBefore(merge.partition, entry.latest)) {
         proposer.restore(stored.key(), entry.latest, turn);
       }
       proposer.rewrite(stored.key(), turn);
@@ -198,14 +203,14 @@ public final class PartitionCopies {
     long wallMillis = clock.wallMillis(turn.now());
     return theirs
         .record()
-        .filter(record -> copies.isNewer(merge.partition, ours, record, wallMillis))
+        .filter(record -> replicaTable.isNewer(merge.partition, ours, record, wallMillis))
         .isPresent();
   }
 
   private boolean isDisplacing(Entry entry, Merge merge, StoredRegister stored, RegisterTurn turn) {
     Register theirs = stored.register();
     return theirs.accepted().above(entry.latest.accepted())
-        && copies.isUnknownTo(
+        && replicaTable.isUnknownTo(
             merge.partition,
             entry.latest,
             theirs.record().orElseThrow(),
