@@ -319,7 +319,7 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
       Effect.Persist<M, A, W> next = unwritten.poll();
       if (next != null) {
         written(next.write());
-        take(new Input.Persisted<>(next.ticket()));
+        take(new Input.Persisted<>(next.requestId()));
       }
     }
 

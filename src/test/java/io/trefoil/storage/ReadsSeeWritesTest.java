@@ -44,7 +44,7 @@ class ReadsSeeWritesTest {
 
   private final Map<Long, Asked> reads = new LinkedHashMap<>();
   private final List<String> wrong = new ArrayList<>();
-  private long tickets;
+  private long requestIds;
   private long draws;
 
   /// A read that is not answered yet.
@@ -86,7 +86,7 @@ class ReadsSeeWritesTest {
 
   private void write(int partition, String key) {
     note(key, Samples.register(++draws));
-    commits.persist(++tickets, Samples.write(partition, key, draws));
+    commits.persist(++requestIds, Samples.write(partition, key, draws));
   }
 
   private void collect(int partition, String key) {
@@ -103,12 +103,12 @@ class ReadsSeeWritesTest {
   }
 
   private void persist(RegisterWrite write) {
-    commits.persist(++tickets, new Write.OfRegister(write));
+    commits.persist(++requestIds, new Write.OfRegister(write));
   }
 
   private void read(int partition, String key) {
-    reads.put(++tickets, new Asked(key, statesOf(key).size() - 1));
-    commits.fetch(tickets, partition, new Key(key));
+    reads.put(++requestIds, new Asked(key, statesOf(key).size() - 1));
+    commits.fetch(requestIds, partition, new Key(key));
   }
 
   private void note(String key, Register register) {
@@ -123,26 +123,26 @@ class ReadsSeeWritesTest {
   private final class Completed implements StoreListener {
 
     @Override
-    public void fetched(long ticket, Register register) {
-      Asked asked = reads.remove(ticket);
+    public void fetched(long requestId, Register register) {
+      Asked asked = reads.remove(requestId);
       List<Register> all = statesOf(asked.key());
       if (!all.subList(asked.newest(), all.size()).contains(register)) {
-        wrong.add("read " + ticket + " of " + asked.key() + " brought " + register);
+        wrong.add("read " + requestId + " of " + asked.key() + " brought " + register);
       }
     }
 
     @Override
-    public void persisted(long ticket) {
+    public void persisted(long requestId) {
       // What is read is looked at, not when.
     }
 
     @Override
-    public void scanned(long ticket, ScanPage scanPage) {
+    public void scanned(long requestId, ScanPage scanPage) {
       wrong.add("nobody scans");
     }
 
     @Override
-    public void unreadable(long ticket, int partition, String reason) {
+    public void unreadable(long requestId, int partition, String reason) {
       wrong.add(reason);
     }
 

@@ -21,25 +21,25 @@ public final class ResultRecorder implements StoreListener {
   }
 
   @Override
-  public void persisted(long ticket) {
-    lines.add("persisted " + ticket);
+  public void persisted(long requestId) {
+    lines.add("persisted " + requestId);
   }
 
   @Override
-  public void fetched(long ticket, Register register) {
-    lines.add("fetched " + ticket);
+  public void fetched(long requestId, Register register) {
+    lines.add("fetched " + requestId);
     registers.add(register);
   }
 
   @Override
-  public void scanned(long ticket, ScanPage scanPage) {
-    lines.add("scanned " + ticket + (scanPage.last() ? " to the end" : ""));
+  public void scanned(long requestId, ScanPage scanPage) {
+    lines.add("scanned " + requestId + (scanPage.last() ? " to the end" : ""));
     scanPage.registers().forEach(stored -> registers.add(stored.register()));
   }
 
   @Override
-  public void unreadable(long ticket, int partition, String reason) {
-    lines.add("unreadable " + ticket + ": " + reason);
+  public void unreadable(long requestId, int partition, String reason) {
+    lines.add("unreadable " + requestId + ": " + reason);
   }
 
   @Override

@@ -46,10 +46,10 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
           server.asked(from, question, turn);
       case Input.Heard(Peer from, ListingMessage.HeldKeys keys) -> lister.heard(from, keys, turn);
       case Input.Fired(ListingAlarm.RepeatDue(long number), _) -> lister.due(number, turn);
-      case Input.Scanned(long ticket, var registers, boolean last) ->
-          server.scanned(ticket, registers, last, turn);
-      case Input.Unreadable(long ticket, int partition) ->
-          server.unreadable(ticket, partition, turn);
+      case Input.Scanned(long requestId, var registers, boolean last) ->
+          server.scanned(requestId, registers, last, turn);
+      case Input.Unreadable(long requestId, int partition) ->
+          server.unreadable(requestId, partition, turn);
       case Input.Told(Notice.Commanded(Command.ListKeys command)) -> lister.begin(command, turn);
       case Input.Told(Notice.MapAdopted _) -> lister.mapAdopted(turn);
       case Input.Told(Notice _) -> {

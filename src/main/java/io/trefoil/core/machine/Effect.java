@@ -24,17 +24,18 @@ public sealed interface Effect<M, A, W> {
 
   /// Make a write durable, then answer [Input.Persisted]. Writes become durable in the order in
   /// which they are emitted.
-  record Persist<M, A, W>(long ticket, W write) implements Effect<M, A, W> {}
+  record Persist<M, A, W>(long requestId, W write) implements Effect<M, A, W> {}
 
   /// Read a register from disk, with all earlier writes. Then give [Input.Fetched], or
   /// [Input.Unreadable] if it is damaged.
-  record Fetch<M, A, W>(long ticket, int partition, Key key) implements Effect<M, A, W> {}
+  record Fetch<M, A, W>(long requestId, int partition, Key key) implements Effect<M, A, W> {}
 
   /// Read a page of registers from disk. Then give [Input.Scanned], or [Input.Unreadable] if data
   /// is damaged. All earlier writes are durable by then.
   ///
   /// @param maxBytes approximate size of the page; at least one register is read
-  record Scan<M, A, W>(long ticket, Selection selection, int maxBytes) implements Effect<M, A, W> {}
+  record Scan<M, A, W>(long requestId, Selection selection, int maxBytes)
+      implements Effect<M, A, W> {}
 
   /// Answer a client.
   record Reply<M, A, W>(long number, Outcome outcome) implements Effect<M, A, W> {}

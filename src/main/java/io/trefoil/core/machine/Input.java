@@ -23,18 +23,18 @@ public sealed interface Input<M, A> {
   record Fired<M, A>(A alarm, long lateNanos) implements Input<M, A> {}
 
   /// The write of an [Effect.Persist] is on disk.
-  record Persisted<M, A>(long ticket) implements Input<M, A> {}
+  record Persisted<M, A>(long requestId) implements Input<M, A> {}
 
   /// The result of an [Effect.Fetch].
   ///
   /// @param register the register on disk; [Register#EMPTY] if there is none
-  record Fetched<M, A>(long ticket, Register register) implements Input<M, A> {}
+  record Fetched<M, A>(long requestId, Register register) implements Input<M, A> {}
 
   /// The result of an [Effect.Scan].
   ///
   /// @param registers in the order of the selection
   /// @param last whether the selection ends with them
-  record Scanned<M, A>(long ticket, List<StoredRegister> registers, boolean last)
+  record Scanned<M, A>(long requestId, List<StoredRegister> registers, boolean last)
       implements Input<M, A> {}
 
   /// The data of an [Effect.Fetch] or [Effect.Scan] is unreadable: its checksum or its content is
@@ -42,7 +42,7 @@ public sealed interface Input<M, A> {
   /// start.
   ///
   /// @param partition the partition with the damaged data
-  record Unreadable<M, A>(long ticket, int partition) implements Input<M, A> {}
+  record Unreadable<M, A>(long requestId, int partition) implements Input<M, A> {}
 
   /// A client's request. Exactly one [Effect.Reply] with the same number follows.
   record Asked<M, A>(long number, Request request) implements Input<M, A> {}

@@ -88,7 +88,7 @@ public enum Rule {
   /// A node adopts a map only as the answer to its own question to a member.
   ASK_FOR_MAPS,
   /// A council member accepts a map only from a proposer that has received its promise.
-  CHECK_TICKETS,
+  CHECK_NONCES,
   /// A council member believes reports and orders only of nodes that have received its answers.
   CHECK_SENDERS,
   /// A node gets into the map when it has reported, and so has this map.

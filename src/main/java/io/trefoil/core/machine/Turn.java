@@ -55,18 +55,18 @@ public class Turn<M, A, W> {
   }
 
   /// Emits an [Effect.Persist].
-  public final void persist(long ticket, W write) {
-    out.emit(new Effect.Persist<>(ticket, write));
+  public final void persist(long requestId, W write) {
+    out.emit(new Effect.Persist<>(requestId, write));
   }
 
   /// Emits an [Effect.Fetch].
-  public final void fetch(long ticket, int partition, Key key) {
-    out.emit(new Effect.Fetch<>(ticket, partition, key));
+  public final void fetch(long requestId, int partition, Key key) {
+    out.emit(new Effect.Fetch<>(requestId, partition, key));
   }
 
   /// Emits an [Effect.Scan].
-  public final void scan(long ticket, Selection selection, int maxBytes) {
-    out.emit(new Effect.Scan<>(ticket, selection, maxBytes));
+  public final void scan(long requestId, Selection selection, int maxBytes) {
+    out.emit(new Effect.Scan<>(requestId, selection, maxBytes));
   }
 
   /// Emits an [Effect.Reply].

@@ -137,7 +137,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
             self, genesisSettings, persistedVotes.genesis(), puller.question(0), barrier, random);
     council = new Council(self.id(), policy, persistedVotes, view, barrier, outbox, rules, random);
     councilClient = new CouncilClient(self.id(), policy, view, outbox, barrier, rules);
-    orderClient = new OrderClient(outbox, councilClient::ticketOf);
+    orderClient = new OrderClient(outbox, councilClient::nonceOf);
     adopted = map;
     this.map = map;
   }
@@ -214,7 +214,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     switch (input) {
       case Heard(var from, var message) -> heard(from, message, turn);
       case Fired(var alarm, var late) -> fired(alarm, late, turn);
-      case Persisted(long ticket) -> barrier.persisted(ticket, turn);
+      case Persisted(long requestId) -> barrier.persisted(requestId, turn);
       case Told(var notice) -> told(notice, turn);
       case Fetched<MapMessage, MapAlarm> _,
           Scanned<MapMessage, MapAlarm> _,

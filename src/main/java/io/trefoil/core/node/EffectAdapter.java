@@ -33,36 +33,36 @@ import java.util.function.UnaryOperator;
 /// @param messages makes the node's message of the machine's
 /// @param alarms makes the node's alarm of the machine's
 /// @param writes makes the node's write of the machine's
-/// @param tickets makes the node's disk ticket of the machine's
+/// @param requestIds makes the node's disk request id of the machine's
 record EffectAdapter<M, A, W>(
     Function<M, Message> messages,
     Function<A, Alarm> alarms,
     Function<W, Write> writes,
-    UnaryOperator<Long> tickets) {
+    UnaryOperator<Long> requestIds) {
 
   static final EffectAdapter<MembershipMessage, MembershipAlarm, Void> MEMBERSHIP =
       new EffectAdapter<>(Message.OfMembership::new, Alarm.OfMembership::new);
   static final EffectAdapter<MapMessage, MapAlarm, MapWrite> MAP =
       new EffectAdapter<>(
-          Message.OfMap::new, Alarm.OfMap::new, Write.OfMap::new, TicketOwner.MAP::outer);
+          Message.OfMap::new, Alarm.OfMap::new, Write.OfMap::new, RequestOwner.MAP::outer);
   static final EffectAdapter<RegisterMessage, RegisterAlarm, RegisterWrite> REGISTERS =
       new EffectAdapter<>(
           Message.OfRegister::new,
           Alarm.OfRegister::new,
           Write.OfRegister::new,
-          TicketOwner.REGISTER::outer);
+          RequestOwner.REGISTER::outer);
   static final EffectAdapter<StabilizationMessage, StabilizationAlarm, Void> STABILIZER =
       new EffectAdapter<>(
           Message.OfStabilization::new,
           Alarm.OfStabilization::new,
           EffectAdapter::none,
-          TicketOwner.STABILIZATION::outer);
+          RequestOwner.STABILIZATION::outer);
   static final EffectAdapter<ListingMessage, ListingAlarm, Void> LISTINGS =
       new EffectAdapter<>(
           Message.OfListing::new,
           Alarm.OfListing::new,
           EffectAdapter::none,
-          TicketOwner.LISTING::outer);
+          RequestOwner.LISTING::outer);
   static final EffectAdapter<WatchMessage, WatchAlarm, Void> WATCHES =
       new EffectAdapter<>(Message.OfWatch::new, Alarm.OfWatch::new);
 
@@ -109,12 +109,12 @@ record EffectAdapter<M, A, W>(
       case Effect.Wake<M, A, W>(A alarm, Duration after) ->
           outlet.emit(new Effect.Wake<>(alarms.apply(alarm), after));
       case Effect.Cancel<M, A, W>(A alarm) -> outlet.emit(new Effect.Cancel<>(alarms.apply(alarm)));
-      case Effect.Persist<M, A, W>(long ticket, W write) ->
-          outlet.emit(new Effect.Persist<>(tickets.apply(ticket), writes.apply(write)));
-      case Effect.Fetch<M, A, W>(long ticket, int partition, Key key) ->
-          outlet.emit(new Effect.Fetch<>(tickets.apply(ticket), partition, key));
-      case Effect.Scan<M, A, W>(long ticket, Selection selection, int maxBytes) ->
-          outlet.emit(new Effect.Scan<>(tickets.apply(ticket), selection, maxBytes));
+      case Effect.Persist<M, A, W>(long requestId, W write) ->
+          outlet.emit(new Effect.Persist<>(requestIds.apply(requestId), writes.apply(write)));
+      case Effect.Fetch<M, A, W>(long requestId, int partition, Key key) ->
+          outlet.emit(new Effect.Fetch<>(requestIds.apply(requestId), partition, key));
+      case Effect.Scan<M, A, W>(long requestId, Selection selection, int maxBytes) ->
+          outlet.emit(new Effect.Scan<>(requestIds.apply(requestId), selection, maxBytes));
       case Effect.Reply<M, A, W>(long number, Outcome outcome) ->
           outlet.emit(new Effect.Reply<>(number, outcome));
       case Effect.Announce<M, A, W>(Event event) -> outlet.announce(event);

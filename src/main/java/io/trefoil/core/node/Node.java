@@ -49,8 +49,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// One node of the store, composed of six machines: membership, map, registers, stabilization,
-/// listings and watches. It routes messages, alarms and disk tickets to the right machine, adds the
-/// packet header to outgoing messages, and passes notices from one machine to the others.
+/// listings and watches. It routes messages, alarms and the request ids of the disk to the right
+/// machine, adds the packet header to outgoing messages, and passes notices from one machine to the
+/// others.
 ///
 /// An event loop hosts it in production, and a simulated world in tests. It behaves the same in
 /// both.
@@ -241,7 +242,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     if (input instanceof Input.Told(Notice.Stopped _)) {
       isStopped = true; // No write may follow this one (!).
       Write saved = new Write.AtStop(stabilizer.save());
-      out.emit(new Effect.Persist<>(TicketOwner.STABILIZATION.outer(0), saved));
+      out.emit(new Effect.Persist<>(RequestOwner.STABILIZATION.outer(0), saved));
     }
   }
 
@@ -251,10 +252,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       for (Envelope own = toSelf.poll(); own != null; own = toSelf.poll()) {
         route(self, own.message(), turn);
       }
-      for (var ticket = registers.takeDurableTicket();
-          ticket.isPresent();
-          ticket = registers.takeDurableTicket()) {
-        toStabilizer(new Input.Persisted<>(ticket.get()), turn);
+      for (var requestId = registers.takeDurableRequestId();
+          requestId.isPresent();
+          requestId = registers.takeDurableRequestId()) {
+        toStabilizer(new Input.Persisted<>(requestId.get()), turn);
       }
       for (AcceptedChange change : registers.takeChanges()) {
         if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {
@@ -271,11 +272,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     switch (input) {
       case Input.Heard(Peer from, Envelope envelope) -> heard(from, envelope, turn);
       case Input.Fired(Alarm alarm, long late) -> fired(alarm, late, turn);
-      case Input.Persisted(long ticket) -> persisted(ticket, turn);
-      case Input.Fetched(long ticket, var register) ->
-          toRegisters(new Input.Fetched<>(TicketOwner.inner(ticket), register), turn);
-      case Input.Scanned(var ticket, var stored, var last) -> scanned(ticket, stored, last, turn);
-      case Input.Unreadable(long ticket, int partition) -> unreadable(ticket, partition, turn);
+      case Input.Persisted(long requestId) -> persisted(requestId, turn);
+      case Input.Fetched(long requestId, var register) ->
+          toRegisters(new Input.Fetched<>(RequestOwner.inner(requestId), register), turn);
+      case Input.Scanned(var requestId, var stored, var last) ->
+          scanned(requestId, stored, last, turn);
+      case Input.Unreadable(long requestId, int partition) ->
+          unreadable(requestId, partition, turn);
       case Input.Asked(long number, var request) ->
           toRegisters(new Input.Asked<>(number, request), turn);
       case Input.Told(Notice notice) -> told(notice, turn);
@@ -329,19 +332,19 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
   }
 
-  private void persisted(long ticket, NodeTurn turn) {
-    long inner = TicketOwner.inner(ticket);
+  private void persisted(long requestId, NodeTurn turn) {
+    long inner = RequestOwner.inner(requestId);
     writes += recoveredState.isSynced() && inner != MapWrite.NOBODY_WAITS ? 1 : 0;
-    switch (TicketOwner.of(ticket)) {
+    switch (RequestOwner.of(requestId)) {
       case MAP -> toMap(new Input.Persisted<>(inner), turn);
       case REGISTER -> toRegisters(new Input.Persisted<>(inner), turn);
       case STABILIZATION, LISTING -> Check.that(false, "these machines write nothing");
     }
   }
 
-  private void scanned(long ticket, List<StoredRegister> stored, boolean last, NodeTurn turn) {
-    long inner = TicketOwner.inner(ticket);
-    switch (TicketOwner.of(ticket)) {
+  private void scanned(long requestId, List<StoredRegister> stored, boolean last, NodeTurn turn) {
+    long inner = RequestOwner.inner(requestId);
+    switch (RequestOwner.of(requestId)) {
       case MAP -> Check.that(false, "the map is not read");
       case REGISTER -> toRegisters(new Input.Scanned<>(inner, stored, last), turn);
       case STABILIZATION -> toStabilizer(new Input.Scanned<>(inner, stored, last), turn);
@@ -349,9 +352,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
   }
 
-  private void unreadable(long ticket, int partition, NodeTurn turn) {
-    long inner = TicketOwner.inner(ticket);
-    switch (TicketOwner.of(ticket)) {
+  private void unreadable(long requestId, int partition, NodeTurn turn) {
+    long inner = RequestOwner.inner(requestId);
+    switch (RequestOwner.of(requestId)) {
       case MAP -> Check.that(false, "the map is not read");
       case REGISTER -> toRegisters(new Input.Unreadable<>(inner, partition), turn);
       case STABILIZATION -> toStabilizer(new Input.Unreadable<>(inner, partition), turn);

@@ -184,9 +184,9 @@ public final class RegisterMachine
     return replicaTable.damaged();
   }
 
-  /// The ticket of the next [#install] or [#drop] that is durable, if there is one.
-  public Optional<Long> takeDurableTicket() {
-    return partitionReplicas.takeDurableTicket();
+  /// The request id of the next [#install] or [#drop] that is durable, if there is one.
+  public Optional<Long> takeDurableRequestId() {
+    return partitionReplicas.takeDurableRequestId();
   }
 
   /// The changes of records that have become durable since the last call.
@@ -227,8 +227,8 @@ public final class RegisterMachine
   }
 
   @Override
-  public void install(int partition, List<StoredRegister> entries, Ballot floor, long ticket) {
-    partitionReplicas.install(partition, entries, floor, ticket, turn);
+  public void install(int partition, List<StoredRegister> entries, Ballot floor, long requestId) {
+    partitionReplicas.install(partition, entries, floor, requestId, turn);
   }
 
   @Override
@@ -312,8 +312,8 @@ public final class RegisterMachine
   }
 
   @Override
-  public void drop(int partition, long ticket) {
-    partitionReplicas.drop(partition, ticket, turn);
+  public void drop(int partition, long requestId) {
+    partitionReplicas.drop(partition, requestId, turn);
   }
 
   @Override
@@ -330,11 +330,11 @@ public final class RegisterMachine
     switch (input) {
       case Input.Heard(Peer from, RegisterMessage message) -> heard(from, message);
       case Input.Fired(RegisterAlarm alarm, long lateNanos) -> fired(alarm, lateNanos);
-      case Input.Persisted(long ticket) -> store.persisted(ticket, turn);
-      case Input.Fetched(long ticket, var register) -> store.fetched(ticket, register, turn);
+      case Input.Persisted(long requestId) -> store.persisted(requestId, turn);
+      case Input.Fetched(long requestId, var register) -> store.fetched(requestId, register, turn);
       case Input.Scanned(_, var registers, boolean last) ->
           expirySweeper.scanned(registers, last, turn);
-      case Input.Unreadable(long ticket, int partition) -> unreadable(ticket, partition);
+      case Input.Unreadable(long requestId, int partition) -> unreadable(requestId, partition);
       case Input.Asked(long number, var request) -> asked(number, request);
       case Input.Told(Notice notice) -> told(notice);
     }
@@ -354,11 +354,11 @@ public final class RegisterMachine
     }
   }
 
-  private void unreadable(long ticket, int partition) {
-    if (ticket == ExpirySweeper.TICKET) {
+  private void unreadable(long requestId, int partition) {
+    if (requestId == ExpirySweeper.REQUEST_ID) {
       expirySweeper.unreadable(partition, turn);
     } else {
-      store.unreadable(ticket, turn);
+      store.unreadable(requestId, turn);
     }
   }
 

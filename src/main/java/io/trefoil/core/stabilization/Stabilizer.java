@@ -178,13 +178,13 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     switch (input) {
       case Input.Heard(Peer from, var message) -> heard(from, message, turn);
       case Input.Fired(var alarm, _) -> fired(alarm, turn);
-      case Input.Persisted(long ticket) -> {
-        client.persisted(ticket, turn);
-        eraser.persisted(ticket, turn);
+      case Input.Persisted(long requestId) -> {
+        client.persisted(requestId, turn);
+        eraser.persisted(requestId, turn);
       }
-      case Input.Scanned(long ticket, var registers, boolean last) ->
-          scanner.scanned(ticket, registers, last, turn);
-      case Input.Unreadable(long ticket, _) -> scanner.unreadable(ticket, turn);
+      case Input.Scanned(long requestId, var registers, boolean last) ->
+          scanner.scanned(requestId, registers, last, turn);
+      case Input.Unreadable(long requestId, _) -> scanner.unreadable(requestId, turn);
       case Input.Told(Notice notice) -> told(notice, turn);
       case Input.Fetched<?, ?> _, Input.Asked<?, ?> _ ->
           Check.that(false, "stabilization fetches no single registers and serves no clients");

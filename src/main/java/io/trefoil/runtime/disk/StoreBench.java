@@ -127,8 +127,8 @@ public final class StoreBench {
     }
 
     @Override
-    public void persisted(long ticket) {
-      int writer = (int) (ticket % writers);
+    public void persisted(long requestId) {
+      int writer = (int) (requestId % writers);
       long now = System.nanoTime();
       micros.recordValue(Math.min(MAX_MICROS, (now - begun[writer]) / 1_000));
       open--;
@@ -150,17 +150,17 @@ public final class StoreBench {
     }
 
     @Override
-    public void fetched(long ticket, Register register) {
+    public void fetched(long requestId, Register register) {
       failed("nothing was read");
     }
 
     @Override
-    public void scanned(long ticket, ScanPage scanPage) {
+    public void scanned(long requestId, ScanPage scanPage) {
       failed("nothing was scanned");
     }
 
     @Override
-    public void unreadable(long ticket, int partition, String reason) {
+    public void unreadable(long requestId, int partition, String reason) {
       failed(reason);
     }
   }

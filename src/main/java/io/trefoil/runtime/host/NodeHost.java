@@ -170,24 +170,24 @@ final class NodeHost
   }
 
   @Override
-  public void persisted(long ticket) {
-    handle(new Input.Persisted<>(ticket));
+  public void persisted(long requestId) {
+    handle(new Input.Persisted<>(requestId));
   }
 
   @Override
-  public void fetched(long ticket, Register register) {
-    handle(new Input.Fetched<>(ticket, register));
+  public void fetched(long requestId, Register register) {
+    handle(new Input.Fetched<>(requestId, register));
   }
 
   @Override
-  public void scanned(long ticket, ScanPage scanPage) {
-    handle(new Input.Scanned<>(ticket, scanPage.registers(), scanPage.last()));
+  public void scanned(long requestId, ScanPage scanPage) {
+    handle(new Input.Scanned<>(requestId, scanPage.registers(), scanPage.last()));
   }
 
   @Override
-  public void unreadable(long ticket, int partition, String reason) {
+  public void unreadable(long requestId, int partition, String reason) {
     LOG.error(reason);
-    handle(new Input.Unreadable<>(ticket, partition));
+    handle(new Input.Unreadable<>(requestId, partition));
   }
 
   @Override
@@ -242,11 +242,11 @@ final class NodeHost
       case Effect.Send(var to, var envelope) -> hostContext.network().accept(to, envelope);
       case Effect.Wake(var alarm, var after) -> alarms.set(alarm, after);
       case Effect.Cancel(var alarm) -> alarms.cancel(alarm);
-      case Effect.Persist(var ticket, var write) -> commits.persist(ticket, write);
-      case Effect.Fetch(var ticket, var partition, var key) ->
-          commits.fetch(ticket, partition, key);
-      case Effect.Scan(var ticket, var selection, var maxBytes) ->
-          commits.scan(ticket, selection, maxBytes);
+      case Effect.Persist(var requestId, var write) -> commits.persist(requestId, write);
+      case Effect.Fetch(var requestId, var partition, var key) ->
+          commits.fetch(requestId, partition, key);
+      case Effect.Scan(var requestId, var selection, var maxBytes) ->
+          commits.scan(requestId, selection, maxBytes);
       case Effect.Reply(var number, var outcome) -> reply(number, outcome);
       case Effect.Announce(var event) -> hostContext.listener().announced(event);
     }

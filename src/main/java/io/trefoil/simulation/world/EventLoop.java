@@ -259,13 +259,13 @@ final class EventLoop {
       case Effect.Wake<Envelope, Alarm, Write>(Alarm alarm, Duration after) ->
           wake(host, alarm, after);
       case Effect.Cancel<Envelope, Alarm, Write>(Alarm alarm) -> cancel(host, alarm);
-      case Effect.Persist<Envelope, Alarm, Write>(long ticket, Write write) ->
-          persist(host, ticket, write);
-      case Effect.Fetch<Envelope, Alarm, Write>(long ticket, int partition, var key) -> {
+      case Effect.Persist<Envelope, Alarm, Write>(long requestId, Write write) ->
+          persist(host, requestId, write);
+      case Effect.Fetch<Envelope, Alarm, Write>(long requestId, int partition, var key) -> {
         Input<Envelope, Alarm> answer =
             host.disk.isUnreadable(partition)
-                ? new Input.Unreadable<>(ticket, partition)
-                : new Input.Fetched<>(ticket, host.disk.latest(partition, key));
+                ? new Input.Unreadable<>(requestId, partition)
+                : new Input.Fetched<>(requestId, host.disk.latest(partition, key));
         complete(host, now + diskDelay(host), answer, false);
       }
       case Effect.Scan<Envelope, Alarm, Write> scan -> scan(host, scan);
@@ -347,10 +347,10 @@ final class EventLoop {
     }
   }
 
-  private void persist(Host host, long ticket, Write write) {
+  private void persist(Host host, long requestId, Write write) {
     host.disk.write(write);
     host.syncedAt = Math.max(host.syncedAt, now + diskDelay(host));
-    complete(host, host.syncedAt, new Input.Persisted<>(ticket), true);
+    complete(host, host.syncedAt, new Input.Persisted<>(requestId), true);
   }
 
   /// Scans when all earlier writes are durable. They become durable in order.
@@ -369,10 +369,10 @@ final class EventLoop {
       Host host, Effect.Scan<Envelope, Alarm, Write> scan) {
     Optional<Integer> damaged = host.disk.damageIn(scan.selection());
     if (damaged.isPresent()) {
-      return new Input.Unreadable<>(scan.ticket(), damaged.get());
+      return new Input.Unreadable<>(scan.requestId(), damaged.get());
     }
     ScanPage scanPage = host.disk.scan(scan.selection(), scan.maxBytes());
-    return new Input.Scanned<>(scan.ticket(), scanPage.registers(), scanPage.last());
+    return new Input.Scanned<>(scan.requestId(), scanPage.registers(), scanPage.last());
   }
 
   private void complete(Host host, long at, Input<Envelope, Alarm> input, boolean written) {

@@ -59,13 +59,13 @@ public final class Trace implements Observer {
         mix(label(alarm));
         mix(late);
       }
-      case Input.Persisted<Envelope, Alarm>(long ticket) -> mix(2 * ticket);
-      case Input.Fetched<Envelope, Alarm>(long ticket, var _) -> mix(2 * ticket + 1);
-      case Input.Scanned<Envelope, Alarm>(long ticket, var registers, var _) -> {
-        mix(2 * ticket + 1);
+      case Input.Persisted<Envelope, Alarm>(long requestId) -> mix(2 * requestId);
+      case Input.Fetched<Envelope, Alarm>(long requestId, var _) -> mix(2 * requestId + 1);
+      case Input.Scanned<Envelope, Alarm>(long requestId, var registers, var _) -> {
+        mix(2 * requestId + 1);
         mix(registers.size());
       }
-      case Input.Unreadable<Envelope, Alarm>(long ticket, var _) -> mix(-ticket);
+      case Input.Unreadable<Envelope, Alarm>(long requestId, var _) -> mix(-requestId);
       case Input.Asked<Envelope, Alarm>(long number, var _) -> mix(number);
       case Input.Told<Envelope, Alarm>(var notice) -> mix(label(notice));
     }

@@ -59,7 +59,7 @@ public final class CommitLoop implements AutoCloseable {
   private boolean stopped;
 
   /// A write that is not committed yet.
-  record PendingWrite(long ticket, Write write) {}
+  record PendingWrite(long requestId, Write write) {}
 
   /// A read that starts after so many committed writes.
   private record PendingRead(long barrier, Runnable start) {}
@@ -84,7 +84,7 @@ public final class CommitLoop implements AutoCloseable {
   }
 
   /// Commits a write.
-  public void persist(long ticket, Write write) {
+  public void persist(long requestId, Write write) {
     if (stopped) {
       return;
     }
@@ -94,28 +94,28 @@ public final class CommitLoop implements AutoCloseable {
     } else if (write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased))) {
       erased.forEach(partition -> erasures.put(partition, submittedWrites));
     }
-    turn.add(new PendingWrite(ticket, write));
+    turn.add(new PendingWrite(requestId, write));
     if (turn.size() == 1) {
       loop.execute(this::endTurn);
     }
   }
 
   /// Reads a register. The listener may be told before this returns.
-  public void fetch(long ticket, int partition, Key key) {
+  public void fetch(long requestId, int partition, Key key) {
     if (stopped) {
       return;
     }
     if (pendingRegisters.containsKey(key)
         || erasures.getOrDefault(partition, 0L) > committedWrites) {
-      pendingReads.add(new PendingRead(submittedWrites, () -> fetch(ticket, partition, key)));
+      pendingReads.add(new PendingRead(submittedWrites, () -> fetch(requestId, partition, key)));
       return;
     }
     try {
       Optional<Register> found = store.loadFromMemory(partition, key);
       if (found.isPresent()) {
-        listener.fetched(ticket, found.get());
+        listener.fetched(requestId, found.get());
       } else {
-        readers.execute(() -> load(ticket, partition, key));
+        readers.execute(() -> load(requestId, partition, key));
       }
     } catch (IOException failure) {
       failed(failure.getMessage());
@@ -125,11 +125,11 @@ public final class CommitLoop implements AutoCloseable {
   /// Reads a page of registers, once all writes submitted before are durable.
   ///
   /// @param maxBytes about how much to read at most
-  public void scan(long ticket, Selection selection, int maxBytes) {
+  public void scan(long requestId, Selection selection, int maxBytes) {
     if (stopped) {
       return;
     }
-    Runnable read = () -> readPage(ticket, selection, maxBytes);
+    Runnable read = () -> readPage(requestId, selection, maxBytes);
     Executor reader = store.blocks() ? threadsFor(selection) : this::onLoop;
     pendingReads.add(new PendingRead(submittedWrites, () -> reader.execute(read)));
     beginReads();
@@ -172,12 +172,12 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  private void load(long ticket, int partition, Key key) {
+  private void load(long requestId, int partition, Key key) {
     try {
       Register register = store.load(partition, key);
-      onLoop(() -> fetched(ticket, register));
+      onLoop(() -> fetched(requestId, register));
     } catch (DamagedRegisterException damaged) {
-      onLoop(() -> unreadable(ticket, damaged));
+      onLoop(() -> unreadable(requestId, damaged));
     } catch (IOException | RuntimeException | Error failure) {
       failed(String.valueOf(failure.getMessage()));
     }
@@ -189,36 +189,36 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  private void readPage(long ticket, Selection selection, int maxBytes) {
+  private void readPage(long requestId, Selection selection, int maxBytes) {
     try {
       ScanPage scanPage = store.scan(selection, maxBytes);
-      onLoop(() -> scanned(ticket, scanPage));
+      onLoop(() -> scanned(requestId, scanPage));
     } catch (DamagedRegisterException damaged) {
       onLoop(
           () -> {
             store.leaveOut(damaged.partition());
-            unreadable(ticket, damaged);
+            unreadable(requestId, damaged);
           });
     } catch (IOException | RuntimeException | Error failure) {
       failed(String.valueOf(failure.getMessage()));
     }
   }
 
-  private void scanned(long ticket, ScanPage scanPage) {
+  private void scanned(long requestId, ScanPage scanPage) {
     if (!stopped) {
-      listener.scanned(ticket, scanPage);
+      listener.scanned(requestId, scanPage);
     }
   }
 
-  private void unreadable(long ticket, DamagedRegisterException damaged) {
+  private void unreadable(long requestId, DamagedRegisterException damaged) {
     if (!stopped) {
-      listener.unreadable(ticket, damaged.partition(), damaged.getMessage());
+      listener.unreadable(requestId, damaged.partition(), damaged.getMessage());
     }
   }
 
-  private void fetched(long ticket, Register register) {
+  private void fetched(long requestId, Register register) {
     if (!stopped) {
-      listener.fetched(ticket, register);
+      listener.fetched(requestId, register);
     }
   }
 
@@ -240,7 +240,7 @@ public final class CommitLoop implements AutoCloseable {
       if (write.write() instanceof Write.OfRegister(RegisterWrite.OfKey change)) {
         pendingRegisters.remove(change.key(), committedWrites);
       }
-      listener.persisted(write.ticket());
+      listener.persisted(write.requestId());
     }
     beginReads();
   }

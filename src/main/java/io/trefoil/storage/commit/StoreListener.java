@@ -7,20 +7,20 @@ import io.trefoil.core.model.table.ScanPage;
 public interface StoreListener {
 
   /// A write is committed, and so are all writes submitted before it.
-  void persisted(long ticket);
+  void persisted(long requestId);
 
   /// A register was read.
-  void fetched(long ticket, Register register);
+  void fetched(long requestId, Register register);
 
   /// A page of registers was read.
-  void scanned(long ticket, ScanPage scanPage);
+  void scanned(long requestId, ScanPage scanPage);
 
   /// A register is damaged, and with it this node's replica of the partition. The store remembers
   /// that.
   ///
   /// @param partition the partition
   /// @param reason a sentence
-  void unreadable(long ticket, int partition, String reason);
+  void unreadable(long requestId, int partition, String reason);
 
   /// A group of writes was committed.
   ///

@@ -93,10 +93,10 @@ final class ListingNetwork
       Optional<Integer> found =
           unreadable.stream().filter(each -> !damaged.contains(each)).findFirst();
       if (found.isPresent()) {
-        return new Input.Unreadable<>(scan.ticket(), found.get());
+        return new Input.Unreadable<>(scan.requestId(), found.get());
       }
       ScanPage page = disk.page(scan.selection(), damaged, scan.maxBytes());
-      return new Input.Scanned<>(scan.ticket(), page.registers(), page.last());
+      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
     }
 
     @Override

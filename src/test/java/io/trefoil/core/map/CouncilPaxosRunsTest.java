@@ -263,7 +263,7 @@ final class CouncilPaxosRunsTest {
         var next = unwritten.poll();
         if (next != null) {
           disk = (CouncilVote) next.write();
-          barrier.persisted(next.ticket(), moment());
+          barrier.persisted(next.requestId(), moment());
           talk();
         }
       }

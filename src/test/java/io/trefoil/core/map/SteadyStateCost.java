@@ -53,7 +53,7 @@ final class SteadyStateCost implements NodeView {
   private long reports;
 
   /// What the steward's answers carry. It believes only reports that contain it.
-  private List<Long> tickets = List.of();
+  private List<Long> nonces = List.of();
 
   private SteadyStateCost(ClusterMap map, Optional<Liveness> exception) {
     this.map = map;
@@ -150,7 +150,7 @@ final class SteadyStateCost implements NodeView {
 
   private void report(MapMember from) {
     var nothing = ReplicaReport.nothing(map.epoch());
-    var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), tickets);
+    var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), nonces);
     take(new Input.Heard<>(new Peer(from.id(), from.address()), report));
   }
 
@@ -160,7 +160,7 @@ final class SteadyStateCost implements NodeView {
         new Now(nanos, nanos / 1_000_000),
         effect -> {
           if (effect instanceof Effect.Send<?, ?, ?>(_, ReportAnswer answer)) {
-            tickets = List.of(answer.ticket());
+            nonces = List.of(answer.nonce());
           }
         });
   }

@@ -154,7 +154,7 @@ class CopiedPromisesTest {
     int silent = network.site(3).voters().target().contains(RegisterNetwork.id(1)) ? 1 : 0;
     network.site(3).copy(KEY, network.site(source));
     network.run(300, without(silent));
-    assertEquals(Optional.of(1L), network.machine(3).takeDurableTicket());
+    assertEquals(Optional.of(1L), network.machine(3).takeDurableRequestId());
   }
 
   /// What a client reads at node 3 while a voter is silent.

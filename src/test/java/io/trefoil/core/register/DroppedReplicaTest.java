@@ -51,7 +51,7 @@ class DroppedReplicaTest {
     network.run(1_000);
 
     assertEquals(Register.EMPTY, site.register(KEY));
-    assertEquals(Optional.of(2L), network.machine(3).takeDurableTicket());
-    assertEquals(Optional.empty(), network.machine(3).takeDurableTicket(), "the page is void");
+    assertEquals(Optional.of(2L), network.machine(3).takeDurableRequestId());
+    assertEquals(Optional.empty(), network.machine(3).takeDurableRequestId(), "the page is void");
   }
 }

@@ -39,7 +39,7 @@ class FutureBallotsTest {
     network.site(0).copy(KEY, network.site(1));
     network.run(5_000);
 
-    assertEquals(Optional.of(1L), network.machine(0).takeDurableTicket());
+    assertEquals(Optional.of(1L), network.machine(0).takeDurableRequestId());
     for (int node = 0; node < 3; node++) {
       assertTrue(network.site(node).register(KEY).accepted().above(promise), "node " + node);
     }

@@ -280,15 +280,15 @@ final class RegisterNetwork
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Fetch<RegisterMessage, RegisterAlarm, RegisterWrite> fetch) {
       return isUnreadable
-          ? new Input.Unreadable<>(fetch.ticket(), 0)
-          : new Input.Fetched<>(fetch.ticket(), register(fetch.key()));
+          ? new Input.Unreadable<>(fetch.requestId(), 0)
+          : new Input.Fetched<>(fetch.requestId(), register(fetch.key()));
     }
 
     @Override
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Scan<RegisterMessage, RegisterAlarm, RegisterWrite> scan) {
       ScanPage page = disk.page(scan.selection(), Collections.emptySet(), scan.maxBytes());
-      return new Input.Scanned<>(scan.ticket(), page.registers(), page.last());
+      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
     }
 
     @Override

@@ -91,7 +91,7 @@ class ReunionTest {
     Register third = Register.accepting(OLDEST, Record.of(new Version(OLDEST), value("c")));
     network.site(1).install(KEY, third);
     network.run(3_000);
-    assertEquals(Optional.of(1L), network.machine(1).takeDurableTicket());
+    assertEquals(Optional.of(1L), network.machine(1).takeDurableRequestId());
     assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
   }
 
@@ -108,7 +108,7 @@ class ReunionTest {
 
     network.site(1).copy(KEY, network.site(0));
     network.run(3_000);
-    assertEquals(Optional.of(1L), network.machine(1).takeDurableTicket());
+    assertEquals(Optional.of(1L), network.machine(1).takeDurableRequestId());
     assertEquals(Optional.of("a"), read(Set.of(0, 3, 4)));
     assertEquals(Optional.of("a"), read(Set.of(1, 3, 4)));
   }
@@ -119,7 +119,7 @@ class ReunionTest {
   void aPromiseWithoutARecordKeepsNoReplicaIncomplete() {
     network.site(1).install(KEY, Register.EMPTY.promising(Ballot.lowestOf(3)));
     network.run(3_000);
-    assertEquals(Optional.of(1L), network.machine(1).takeDurableTicket());
+    assertEquals(Optional.of(1L), network.machine(1).takeDurableRequestId());
     assertEquals(Optional.of("a"), read(Set.of(0, 1, 3, 4)));
   }
 

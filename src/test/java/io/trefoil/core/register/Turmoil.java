@@ -349,7 +349,7 @@ final class Turmoil
     @Override
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Scan<RegisterMessage, RegisterAlarm, RegisterWrite> scan) {
-      return new Input.Scanned<>(scan.ticket(), List.of(), true);
+      return new Input.Scanned<>(scan.requestId(), List.of(), true);
     }
 
     void ask() {
@@ -423,7 +423,7 @@ final class Turmoil
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Fetch<RegisterMessage, RegisterAlarm, RegisterWrite> fetch) {
       return new Input.Fetched<>(
-          fetch.ticket(), latest().registers().getOrDefault(fetch.key(), Register.EMPTY));
+          fetch.requestId(), latest().registers().getOrDefault(fetch.key(), Register.EMPTY));
     }
 
     @Override
@@ -498,7 +498,7 @@ final class Turmoil
         running.begin(now(), effects::add);
         running.install(0, page.entries(), page.floor(), 1);
         effects.forEach(this::perform);
-        takeDurableTicket();
+        takeDurableRequestId();
       }
     }
 
@@ -506,11 +506,11 @@ final class Turmoil
     public void take(Input<RegisterMessage, RegisterAlarm> input) {
       hasPulsed |= input instanceof Input.Fired(RegisterAlarm.PulseDue _, _);
       super.take(input);
-      takeDurableTicket();
+      takeDurableRequestId();
     }
 
-    private void takeDurableTicket() {
-      while (machine.flatMap(RegisterMachine::takeDurableTicket).isPresent()) {
+    private void takeDurableRequestId() {
+      while (machine.flatMap(RegisterMachine::takeDurableRequestId).isPresent()) {
         if (installing == newest.epoch()) {
           complete.add(id);
         }

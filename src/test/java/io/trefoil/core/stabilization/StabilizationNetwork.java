@@ -251,16 +251,16 @@ public final class StabilizationNetwork
       int partition = ((Selection.InPartition) scan.selection()).partition();
       scans++;
       if (openWrites > 0) {
-        // A scan waits for earlier writes, and these never end. Nobody waits for this ticket.
+        // A scan waits for earlier writes, and these never end. Nobody waits for this request id.
         return new Input.Persisted<>(0);
       }
       if (unreadable.contains(partition)) {
-        return new Input.Unreadable<>(scan.ticket(), partition);
+        return new Input.Unreadable<>(scan.requestId(), partition);
       }
       var rows = new RegisterTable();
       held(partition).forEach((key, register) -> rows.put(partition, key, register));
       ScanPage page = rows.page(scan.selection(), Set.of(), scan.maxBytes());
-      return new Input.Scanned<>(scan.ticket(), page.registers(), page.last());
+      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
     }
 
     @Override
@@ -271,7 +271,7 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public void install(int partition, List<StoredRegister> entries, Ballot floor, long ticket) {
+    public void install(int partition, List<StoredRegister> entries, Ballot floor, long requestId) {
       if (!copying.contains(partition)) {
         throw new AssertionError("installed while nothing is copied");
       }
@@ -293,7 +293,7 @@ public final class StabilizationNetwork
                 put(partition, entry.key().text(), newer.promising(promised));
               }
             }
-            take(new Input.Persisted<>(ticket));
+            take(new Input.Persisted<>(requestId));
           });
     }
 
@@ -383,9 +383,9 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public void drop(int partition, long ticket) {
+    public void drop(int partition, long requestId) {
       dropped.add(partition);
-      onDisk(() -> take(new Input.Persisted<>(ticket)));
+      onDisk(() -> take(new Input.Persisted<>(requestId)));
       disk.remove(partition);
       listeners.forEach(listener -> listener.erased(partition));
     }

@@ -37,7 +37,8 @@ class WaitingQuestionsTest {
     int answers = 0;
     while (!effects.isEmpty()) {
       switch (effects.removeFirst()) {
-        case Effect.Scan<?, ?, ?> scan -> take(new Input.Scanned<>(scan.ticket(), List.of(), true));
+        case Effect.Scan<?, ?, ?> scan ->
+            take(new Input.Scanned<>(scan.requestId(), List.of(), true));
         case Effect.Send<?, ?, ?> send when send.message() instanceof Compared -> answers++;
         default -> {
           // Alarms and other messages do not matter here.

@@ -93,11 +93,12 @@ class NodeHostTest {
         switch (input) {
           case Input.Heard<Envelope, Alarm> _ -> "heard";
           case Input.Fired(var alarm, _) -> "fired " + alarm.equals(ALARM);
-          case Input.Persisted(var ticket) -> "persisted " + ticket;
-          case Input.Fetched(var ticket, var register) -> "fetched " + ticket + " " + register;
-          case Input.Scanned(var ticket, var registers, var last) ->
-              "scanned " + ticket + " " + registers.size() + " " + last;
-          case Input.Unreadable(var ticket, _) -> "unreadable " + ticket;
+          case Input.Persisted(var requestId) -> "persisted " + requestId;
+          case Input.Fetched(var requestId, var register) ->
+              "fetched " + requestId + " " + register;
+          case Input.Scanned(var requestId, var registers, var last) ->
+              "scanned " + requestId + " " + registers.size() + " " + last;
+          case Input.Unreadable(var requestId, _) -> "unreadable " + requestId;
           case Input.Asked(var number, _) -> "asked " + number;
           case Input.Told(var notice) -> "told " + notice;
         });

@@ -56,7 +56,7 @@ class StrangersTest {
     cluster.assertClean();
   }
 
-  @RuleTest({Rule.ASK_THE_SUBJECT, Rule.ASK_FOR_MAPS, Rule.CHECK_TICKETS, Rule.CHECK_SENDERS})
+  @RuleTest({Rule.ASK_THE_SUBJECT, Rule.ASK_FOR_MAPS, Rule.CHECK_NONCES, Rule.CHECK_SENDERS})
   void liesAboutEachMemberDoNoHarm(Set<Rule> rules) {
     Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), NODES), rules);
     cluster.await(A_WHILE, "stable", () -> DataLossGuard.isStable(cluster.world));

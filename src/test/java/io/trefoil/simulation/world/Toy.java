@@ -97,8 +97,8 @@ final class Toy implements Machine<Envelope, Alarm, Write> {
     out.emit(new Effect.Persist<>(number, new Write.OfRegister(write)));
   }
 
-  void fetch(long ticket) {
-    out.emit(new Effect.Fetch<>(ticket, 0, KEY));
+  void fetch(long requestId) {
+    out.emit(new Effect.Fetch<>(requestId, 0, KEY));
   }
 
   void reply(long number) {

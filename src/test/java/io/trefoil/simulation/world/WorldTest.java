@@ -183,15 +183,15 @@ class WorldTest {
     LongStream.rangeClosed(1, 20).forEach(toy(world, 0)::persist);
     toy(world, 0).fetch(99);
     world.run(SECOND);
-    var tickets = new ArrayList<Long>();
+    var requestIds = new ArrayList<Long>();
     for (var input : afterStart(world, 0)) {
-      if (input instanceof Input.Persisted<Envelope, Alarm>(long ticket)) {
-        tickets.add(ticket);
+      if (input instanceof Input.Persisted<Envelope, Alarm>(long requestId)) {
+        requestIds.add(requestId);
       } else {
         assertEquals(new Input.Fetched<>(99, Toy.register(20)), input);
       }
     }
-    assertEquals(LongStream.rangeClosed(1, 20).boxed().toList(), tickets);
+    assertEquals(LongStream.rangeClosed(1, 20).boxed().toList(), requestIds);
   }
 
   @Test

@@ -60,8 +60,8 @@ class CommitLoopTest {
     commits.persist(1, Samples.write(0, "a", 1));
     loop.runReady();
     store.awaitCommit();
-    for (int ticket = 2; ticket <= 4; ticket++) {
-      commits.persist(ticket, Samples.write(0, "k" + ticket, ticket));
+    for (int requestId = 2; requestId <= 4; requestId++) {
+      commits.persist(requestId, Samples.write(0, "k" + requestId, requestId));
       loop.runReady();
     }
     assertEquals(List.of(), journal.lines());
@@ -302,8 +302,8 @@ class CommitLoopTest {
 
   @Test
   void valuesBeyondTheGroupLimitAreSeveralCommits() {
-    for (int ticket = 1; ticket <= 5; ticket++) {
-      commits.persist(ticket, Samples.large("key" + ticket, 6 << 20));
+    for (int requestId = 1; requestId <= 5; requestId++) {
+      commits.persist(requestId, Samples.large("key" + requestId, 6 << 20));
     }
     loop.runUntil(() -> journal.lines().contains("persisted 5"));
 

@@ -35,7 +35,7 @@ public final class KeyServer {
   private final ReplicaDamage replicas;
   private final Set<Rule> rules;
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
-  private long tickets;
+  private long requestIds;
 
   /// A question that is being worked on.
   private record Reading(Peer from, ListKeys question, long epoch) {}
@@ -53,10 +53,10 @@ public final class KeyServer {
         && readings.size() < MAX_READINGS
         && !readings.containsValue(reading)
         && !isDamaged(question.scope())) {
-      readings.put(++tickets, reading);
+      readings.put(++requestIds, reading);
       int most = Math.min(question.most(), MAX_KEYS);
       var selection = new Selection.ByKey(question.scope(), question.after(), most);
-      turn.scan(tickets, selection, MAX_BYTES);
+      turn.scan(requestIds, selection, MAX_BYTES);
     }
   }
 
@@ -66,8 +66,9 @@ public final class KeyServer {
 
   /// The disk has read them. If another map came into force meanwhile, replicas may have been
   /// erased while they were read. Then they are read again.
-  public void scanned(long ticket, List<StoredRegister> registers, boolean last, ListingTurn turn) {
-    Reading reading = readings.remove(ticket);
+  public void scanned(
+      long requestId, List<StoredRegister> registers, boolean last, ListingTurn turn) {
+    Reading reading = readings.remove(requestId);
     if (reading.epoch() != directory.epoch()) {
       asked(reading.from(), reading.question(), turn);
       return;
@@ -85,11 +86,11 @@ public final class KeyServer {
   }
 
   /// Something cannot be read. From now on the disk leaves that partition out.
-  public void unreadable(long ticket, int partition, ListingTurn turn) {
+  public void unreadable(long requestId, int partition, ListingTurn turn) {
     if (replicas.damage(partition)) {
       turn.announce(new Event.ReplicaDamaged(partition));
     }
-    Reading reading = readings.remove(ticket);
+    Reading reading = readings.remove(requestId);
     asked(reading.from(), reading.question(), turn);
   }
 }

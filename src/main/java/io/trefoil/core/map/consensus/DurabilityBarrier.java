@@ -37,14 +37,14 @@ public final class DurabilityBarrier {
     }
   }
 
-  /// All writes up to this ticket are durable.
-  public void persisted(long ticket, MapTurn turn) {
-    durable = Math.max(durable, ticket);
+  /// All writes up to this request id are durable.
+  public void persisted(long requestId, MapTurn turn) {
+    durable = Math.max(durable, requestId);
     while (!held.isEmpty() && held.peek().after <= durable) {
       held.remove().deed.accept(turn);
     }
   }
 
-  /// @param after the ticket of the last write that the action waits for
+  /// @param after the request id of the last write that the action waits for
   private record Held(long after, Consumer<MapTurn> deed) {}
 }

@@ -18,14 +18,14 @@ import java.util.Set;
 final class MapAcceptor {
 
   private final Set<Rule> rules;
-  private final long ticket;
+  private final long nonce;
   private CouncilVote vote;
   private boolean dirty;
 
   /// @param vote the vote found on disk
-  /// @param ticket a random number that is sent with every promise
-  MapAcceptor(CouncilVote vote, long ticket, Set<Rule> rules) {
-    this.ticket = ticket;
+  /// @param nonce a random number that is sent with every promise
+  MapAcceptor(CouncilVote vote, long nonce, Set<Rule> rules) {
+    this.nonce = nonce;
     this.vote = vote;
     this.rules = rules;
   }
@@ -64,13 +64,13 @@ final class MapAcceptor {
     if (!ballot.equals(vote.promised())) {
       change(new CouncilVote(vote.epoch(), ballot, vote.accepted(), vote.proposal()));
     }
-    return new Promised(vote.epoch(), ballot, vote.accepted(), vote.proposal(), ticket);
+    return new Promised(vote.epoch(), ballot, vote.accepted(), vote.proposal(), nonce);
   }
 
   /// Whether the proposer has received a promise of this member. Anybody could send a proposal, and
   /// a proposal that one member has accepted may be finished by others.
   boolean isInvited(Accept accept) {
-    return accept.tickets().contains(ticket) || !rules.contains(Rule.CHECK_TICKETS);
+    return accept.nonces().contains(nonce) || !rules.contains(Rule.CHECK_NONCES);
   }
 
   /// Accepts, unless it has promised a higher ballot.

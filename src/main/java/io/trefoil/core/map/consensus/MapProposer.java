@@ -98,8 +98,8 @@ final class MapProposer {
     }
     boolean isLate = proposal.isPresent();
     var map = proposal.map(Accept::map).or(this::acceptedBefore).or(() -> candidate);
-    var tickets = promises.values().stream().map(Promised::ticket).toList();
-    proposal = map.map(chosen -> new Accept(epoch, ballot, chosen, tickets));
+    var nonces = promises.values().stream().map(Promised::nonce).toList();
+    proposal = map.map(chosen -> new Accept(epoch, ballot, chosen, nonces));
     return isLate ? List.of(from) : List.copyOf(promises.keySet());
   }
 

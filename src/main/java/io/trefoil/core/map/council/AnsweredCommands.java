@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /// The operators' commands that this steward has answered. One that comes again gets the same
 /// answer and does nothing: its sender may have missed the answer, or somebody repeats a recorded
-/// packet. They are remembered for as long as the ticket in them is valid.
+/// packet. They are remembered for as long as the nonce in them is valid.
 final class AnsweredCommands {
 
   /// More are not remembered. Until the oldest is forgotten, a new command gets no answer and does
@@ -42,7 +42,7 @@ final class AnsweredCommands {
 
   private void forgetOld(long nanos) {
     while (!answers.isEmpty()
-        && nanos - answers.firstEntry().getValue().nanos > Ticket.MAX_AGE.toNanos()) {
+        && nanos - answers.firstEntry().getValue().nanos > Nonce.MAX_AGE.toNanos()) {
       answers.pollFirstEntry();
     }
   }

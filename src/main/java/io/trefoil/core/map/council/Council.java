@@ -75,7 +75,7 @@ public final class Council {
   private final PendingOrders pendingOrders = new PendingOrders();
   private final StopReservations reservations = new StopReservations();
   private final AnsweredCommands answeredCommands = new AnsweredCommands();
-  private final Ticket ticket;
+  private final Nonce nonce;
   private final RollbackDetector stores;
   private final Set<Rule> rules;
   private Optional<ClusterMap> map = Optional.empty();
@@ -133,8 +133,8 @@ public final class Council {
     paxos = new CouncilPaxos(self, votes.council(), grants, barrier, outbox, rules, random);
     planner = new MapPlanner(policy, targets, rules);
     this.rules = rules;
-    ticket = new Ticket(random);
-    stores = new RollbackDetector(self, this::isMember, votes.stores(), ticket, rules);
+    nonce = new Nonce(random);
+    stores = new RollbackDetector(self, this::isMember, votes.stores(), nonce, rules);
   }
 
   /// A map came into force.
@@ -211,7 +211,7 @@ public final class Council {
     boolean isConfirmed = isConfirmed(report, map.get());
     switch (stores.judge(from, report, hasLeaseEnded, isConfirmed, turn)) {
       case CURRENT -> {
-        if (isAnswered(report.tickets(), turn)) {
+        if (isAnswered(report.nonces(), turn)) {
           believe(from, report, mayGrant, turn);
         } else {
           answer(from, report, false, List.of(), turn);
@@ -228,11 +228,11 @@ public final class Council {
     }
   }
 
-  /// Whether a majority of the council has confirmed a process. The tickets of an older council do
-  /// not count: after its members have left, one ticket would be a majority.
+  /// Whether a majority of the council has confirmed a process. The nonces of an older council do
+  /// not count: after its members have left, one nonce would be a majority.
   private static boolean isConfirmed(Report report, ClusterMap inForce) {
     return report.replicaReport().epoch() == inForce.epoch()
-        && report.tickets().size() * 2 > inForce.council().size();
+        && report.nonces().size() * 2 > inForce.council().size();
   }
 
   private boolean isDispensable(NodeId node) {
@@ -244,7 +244,7 @@ public final class Council {
   }
 
   /// Stores a report, and grants a lease. Anybody can send a report under a node's name. So the
-  /// first one of a process only gets this member's ticket, which the next one shows.
+  /// first one of a process only gets this member's nonce, which the next one shows.
   private void believe(Peer from, Report report, boolean mayGrant, MapTurn turn) {
     if (!reports.hasRoomFor(from.id(), map.get())) {
       return;
@@ -267,7 +267,7 @@ public final class Council {
             health.summary(),
             droppable,
             steward(map.get()),
-            ticket.current(turn.nanos())),
+            nonce.current(turn.nanos())),
         turn);
   }
 
@@ -275,7 +275,7 @@ public final class Council {
     answer(
         from,
         order.number(),
-        order.ticket(),
+        order.nonce(),
         () -> pendingOrders.heard(from.id(), order, map.get(), snapshot, turn.nanos()),
         turn);
   }
@@ -284,7 +284,7 @@ public final class Council {
     answer(
         from,
         order.number(),
-        order.ticket(),
+        order.nonce(),
         () -> pendingOrders.heard(from.id(), order, map.get(), snapshot, turn.nanos()),
         turn);
   }
@@ -294,7 +294,7 @@ public final class Council {
     answer(
         from,
         question.number(),
-        question.ticket(),
+        question.nonce(),
         () -> Optional.of(new Answered(question.number(), reserve(question, turn))),
         turn);
   }
@@ -317,7 +317,7 @@ public final class Council {
         .map(MapMember::name);
   }
 
-  /// Answers an operator's command, if this node is the steward, and if a ticket shows that the
+  /// Answers an operator's command, if this node is the steward, and if a nonce shows that the
   /// sender gets its answers. Anybody can send a command under a member's name, but not read what
   /// that member receives.
   ///
@@ -333,9 +333,9 @@ public final class Council {
         .ifPresent(answer -> outbox.answer(from, answer, turn));
   }
 
-  /// Whether a node that shows these tickets gets this member's answers.
-  private boolean isAnswered(List<Long> tickets, MapTurn turn) {
-    return ticket.isIn(tickets, turn.nanos()) || !rules.contains(Rule.CHECK_SENDERS);
+  /// Whether a node that shows these nonces gets this member's answers.
+  private boolean isAnswered(List<Long> nonces, MapTurn turn) {
+    return nonce.isIn(nonces, turn.nanos()) || !rules.contains(Rule.CHECK_SENDERS);
   }
 
   public void surveyed(Peer from, Survey question, MapTurn turn) {

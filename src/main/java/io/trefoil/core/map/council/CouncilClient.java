@@ -53,15 +53,15 @@ public final class CouncilClient {
 
   private Optional<Report> last = Optional.empty();
 
-  /// The tickets of the council members that found nothing wrong with this node's store since it
+  /// The nonces of the council members that found nothing wrong with this node's store since it
   /// started.
-  private final TreeMap<NodeId, Long> tickets = new TreeMap<>();
+  private final TreeMap<NodeId, Long> nonces = new TreeMap<>();
 
   /// The council members that remember a later state of this node's store, or another process with
   /// its identity.
   private final Set<NodeId> objecting = new TreeSet<>();
 
-  /// Whether a majority of the present council has given tickets. Every operation asks.
+  /// Whether a majority of the present council has given nonces. Every operation asks.
   private boolean isVouched;
 
   /// Whether a majority has confirmed this node at a time when no member objected.
@@ -140,7 +140,7 @@ public final class CouncilClient {
   /// Sends a report if one is due, and announces a lease that has ended. Forgets the state of all
   /// replicas if the steward has not repeated it for the length of a lease.
   ///
-  /// @param hasOrders whether an order waits for the steward, which may have a new ticket
+  /// @param hasOrders whether an order waits for the steward, which may have a new nonce
   public void round(boolean hasOrders, MapTurn turn) {
     if (map.isEmpty()) {
       return;
@@ -152,7 +152,7 @@ public final class CouncilClient {
     boolean unchanged =
         last.filter(report -> report.replicaReport().equals(replicaReport))
                 .filter(report -> report.store().equals(view.store()))
-                .filter(report -> report.tickets().equals(ticketsOf(map.get().council())))
+                .filter(report -> report.nonces().equals(noncesOf(map.get().council())))
                 .isPresent()
             && mayVote(turn.now());
     boolean busy = hasOrders || moving || !replicaReport.isFullyReplicated() || !unchanged;
@@ -234,8 +234,7 @@ public final class CouncilClient {
     return others.isEmpty()
         ? !hasRunFor(LISTENING, turn)
         : !hasRunFor(memory, turn)
-            && others.stream()
-                .anyMatch(n -> !tickets.containsKey(n) && !isAway(n, LISTENING, turn));
+            && others.stream().anyMatch(n -> !nonces.containsKey(n) && !isAway(n, LISTENING, turn));
   }
 
   /// Members that have joined the council since this node started may remember nothing of it. So
@@ -245,7 +244,7 @@ public final class CouncilClient {
         earlierCouncil.stream()
             .filter(node -> isInCouncil(node) && !isAway(node, memory, turn))
             .toList();
-    return there.isEmpty() || there.stream().anyMatch(tickets::containsKey);
+    return there.isEmpty() || there.stream().anyMatch(nonces::containsKey);
   }
 
   /// Whether a node does not run, as far as this one knows.
@@ -275,7 +274,7 @@ public final class CouncilClient {
       return;
     }
     boolean wasVouched = isVouched;
-    tickets.put(from, noted.ticket());
+    nonces.put(from, noted.nonce());
     isVouched = isMajorityVouching(map.get().council());
     objecting.remove(from);
     if (noted.granted()) {
@@ -294,21 +293,21 @@ public final class CouncilClient {
     }
   }
 
-  /// A node shows no tickets until it is confirmed. If it showed those of a majority, a member that
+  /// A node shows no nonces until it is confirmed. If it showed those of a majority, a member that
   /// remembers a later state of its store would stop objecting.
-  private List<Long> ticketsOf(List<NodeId> council) {
+  private List<Long> noncesOf(List<NodeId> council) {
     return !wasConfirmed || isOutdated()
         ? List.of()
-        : council.stream().filter(tickets::containsKey).map(tickets::get).toList();
+        : council.stream().filter(nonces::containsKey).map(nonces::get).toList();
   }
 
-  /// The ticket that a council member gave to this node; 0 for none.
-  public long ticketOf(NodeId member) {
-    return tickets.getOrDefault(member, 0L);
+  /// The nonce that a council member gave to this node; 0 for none.
+  public long nonceOf(NodeId member) {
+    return nonces.getOrDefault(member, 0L);
   }
 
   private boolean isMajorityVouching(List<NodeId> council) {
-    return council.stream().filter(tickets::containsKey).count() * 2 > council.size();
+    return council.stream().filter(nonces::containsKey).count() * 2 > council.size();
   }
 
   private boolean isInCouncil(NodeId node) {
@@ -318,7 +317,7 @@ public final class CouncilClient {
   /// A node objects to this node's store.
   public void outdated(NodeId by) {
     if (isInCouncil(by)) {
-      tickets.remove(by);
+      nonces.remove(by);
       isVouched = isMajorityVouching(map.orElseThrow().council());
       objecting.add(by);
     }
@@ -368,7 +367,7 @@ public final class CouncilClient {
   private void report(ClusterMap to, ReplicaReport replicaReport, MapTurn turn) {
     sent.put(++number, new Sent(turn.now(), to.epoch()));
     sent.values().removeIf(old -> turn.nanos() - old.at.nanos() > 4 * pause.toNanos());
-    var report = new Report(number, replicaReport, view.store(), ticketsOf(to.council()));
+    var report = new Report(number, replicaReport, view.store(), noncesOf(to.council()));
     last = Optional.of(report);
     to.council().forEach(member -> outbox.send(member, report, turn));
   }

@@ -27,13 +27,13 @@ public final class OrderClient {
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Outbox outbox;
-  private final ToLongFunction<NodeId> tickets;
+  private final ToLongFunction<NodeId> nonces;
   private final TreeMap<Long, Given> open = new TreeMap<>();
 
-  /// @param tickets the ticket that a council member gave to this node; 0 for none
-  public OrderClient(Outbox outbox, ToLongFunction<NodeId> tickets) {
+  /// @param nonces the nonce that a council member gave to this node; 0 for none
+  public OrderClient(Outbox outbox, ToLongFunction<NodeId> nonces) {
     this.outbox = outbox;
-    this.tickets = tickets;
+    this.nonces = nonces;
   }
 
   private record Given(Command.OfSteward command, long sinceNanos) {}
@@ -49,17 +49,17 @@ public final class OrderClient {
   }
 
   private MapMessage message(Command.OfSteward command, NodeId steward) {
-    long ticket = tickets.applyAsLong(steward);
+    long nonce = nonces.applyAsLong(steward);
     return switch (command) {
       case Command.Decommission(long number, var name) ->
-          new Order(number, name, Standing.LEAVING, ticket);
+          new Order(number, name, Standing.LEAVING, nonce);
       case Command.Recommission(long number, var name) ->
-          new Order(number, name, Standing.ACTIVE, ticket);
-      case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, ticket);
+          new Order(number, name, Standing.ACTIVE, nonce);
+      case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, nonce);
       case Command.SetReplication(long number, int replicas) ->
-          new Replicate(number, replicas, ticket);
+          new Replicate(number, replicas, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->
-          new MayStop(number, name, ticket, isDryRun);
+          new MayStop(number, name, nonce, isDryRun);
       case Command.Survey(long number, int partition, boolean withConditions) ->
           new Survey(number, partition, withConditions);
     };

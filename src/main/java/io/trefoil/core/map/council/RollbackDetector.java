@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /// copy of its disk. The new one has to wait until no lease of the last one can be left. If the
 /// last one reports meanwhile, it goes on, and the new one is a duplicate.
 ///
-/// Anybody can send a report. So only one with this member's ticket is remembered: its sender has
+/// Anybody can send a report. So only one with this member's nonce is remembered: its sender has
 /// got an answer.
 ///
 /// A node cannot detect an earlier copy by itself: everything that it remembers is on the same
@@ -45,7 +45,7 @@ public final class RollbackDetector {
   private final NodeId self;
   private final Predicate<NodeId> isMember;
   private final Set<Rule> rules;
-  private final Ticket ticket;
+  private final Nonce nonce;
   private final TreeMap<NodeId, Known> known = new TreeMap<>();
 
   /// The known nodes that last came back with an earlier copy of their disk.
@@ -53,15 +53,15 @@ public final class RollbackDetector {
 
   /// @param isMember whether a node is in the map
   /// @param remembered what was found on disk
-  /// @param ticket for every node that gets an answer
+  /// @param nonce for every node that gets an answer
   RollbackDetector(
       NodeId self,
       Predicate<NodeId> isMember,
       List<Remembered> remembered,
-      Ticket ticket,
+      Nonce nonce,
       Set<Rule> rules) {
     this.isMember = isMember;
-    this.ticket = ticket;
+    this.nonce = nonce;
     this.self = self;
     this.rules = rules;
     remembered.forEach(each -> known.put(each.node(), new Known(each, 0, LONG_AGO)));
@@ -111,7 +111,7 @@ public final class RollbackDetector {
   Verdict judge(
       Peer from, Report report, boolean hasLeaseEnded, boolean isConfirmed, MapTurn turn) {
     var told = report.store();
-    boolean isAnswered = ticket.isIn(report.tickets(), turn.nanos());
+    boolean isAnswered = nonce.isIn(report.nonces(), turn.nanos());
     if (from.id().equals(self)) {
       return Verdict.CURRENT;
     }

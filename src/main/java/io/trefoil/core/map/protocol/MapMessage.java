@@ -66,15 +66,15 @@ public sealed interface MapMessage {
   ///
   /// @param accepted the ballot of `proposal`; [MapBallot#ZERO] without one
   /// @param proposal the map that the sender has accepted
-  /// @param ticket a random number of the sender. A node that shows it has received a promise
+  /// @param nonce a random number of the sender. A node that shows it has received a promise
   record Promised(
-      long epoch, MapBallot ballot, MapBallot accepted, Optional<ClusterMap> proposal, long ticket)
+      long epoch, MapBallot ballot, MapBallot accepted, Optional<ClusterMap> proposal, long nonce)
       implements OfCouncil {}
 
   /// To the council: accept this map.
   ///
-  /// @param tickets those of all promises. A member accepts only if its own is among them
-  record Accept(long epoch, MapBallot ballot, ClusterMap map, List<Long> tickets)
+  /// @param nonces those of all promises. A member accepts only if its own is among them
+  record Accept(long epoch, MapBallot ballot, ClusterMap map, List<Long> nonces)
       implements OfCouncil {}
 
   /// Answers [Accept].
@@ -112,8 +112,8 @@ public sealed interface MapMessage {
   ///
   /// @param number counts the reports of one process, from a random number on
   /// @param store how far the sender's store has come
-  /// @param tickets the tickets that the council members gave to the sender
-  record Report(long number, ReplicaReport replicaReport, StoreProgress store, List<Long> tickets)
+  /// @param nonces the nonces that the council members gave to the sender
+  record Report(long number, ReplicaReport replicaReport, StoreProgress store, List<Long> nonces)
       implements MapMessage {}
 
   /// How far a node's store has come.
@@ -147,7 +147,7 @@ public sealed interface MapMessage {
   /// @param droppable surplus replicas that the reporter can delete, in rising order: it does not
   ///   vote for these partitions, and the replicas of all voters are complete
   /// @param steward the steward, as far as the sender knows
-  /// @param ticket a random number of the sender, for the next reports: they show that the reporter
+  /// @param nonce a random number of the sender, for the next reports: they show that the reporter
   ///   gets its answers
   record ReportAnswer(
       long number,
@@ -155,7 +155,7 @@ public sealed interface MapMessage {
       ReplicationHealth health,
       List<Integer> droppable,
       NodeId steward,
-      long ticket)
+      long nonce)
       implements MapMessage {}
 
   /// To the steward, for an operator: take a member out, or let it stay.
@@ -163,23 +163,23 @@ public sealed interface MapMessage {
   /// @param number counts the sender's commands
   /// @param name the member's name
   /// @param standing [Standing#LEAVING], [Standing#ACTIVE] or [Standing#LOST]
-  /// @param ticket the steward's ticket from its last [ReportAnswer] to the sender; 0 if there was
+  /// @param nonce the steward's nonce from its last [ReportAnswer] to the sender; 0 if there was
   ///   none. It shows that the sender is a node that gets its answers
-  record Order(long number, String name, Standing standing, long ticket) implements MapMessage {}
+  record Order(long number, String name, Standing standing, long nonce) implements MapMessage {}
 
   /// To the steward, for an operator: keep so many replicas of each key.
   ///
   /// @param number counts the sender's commands
-  /// @param ticket as in [Order]
-  record Replicate(long number, int replicas, long ticket) implements MapMessage {}
+  /// @param nonce as in [Order]
+  record Replicate(long number, int replicas, long nonce) implements MapMessage {}
 
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
   /// @param number counts the sender's commands
   /// @param name the member's name
-  /// @param ticket as in [Order]
+  /// @param nonce as in [Order]
   /// @param isDryRun whether a yes reserves nothing
-  record MayStop(long number, String name, long ticket, boolean isDryRun) implements MapMessage {}
+  record MayStop(long number, String name, long nonce, boolean isDryRun) implements MapMessage {}
 
   /// To the steward, for an operator: how much does every node store, and which nodes have a
   /// complete replica of this partition?

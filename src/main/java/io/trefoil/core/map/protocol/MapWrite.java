@@ -8,7 +8,7 @@ import java.util.Optional;
 /// What the map machine writes to disk.
 public sealed interface MapWrite {
 
-  /// The ticket of writes that nobody waits for.
+  /// The request id of writes that nobody waits for.
   long NOBODY_WAITS = 0;
 
   /// A seed's vote on the first map.

@@ -42,10 +42,10 @@ public interface LocalReplicas extends ReplicaDamage {
   /// @param entries registers of that partition as they are copied in this epoch, tombstones
   ///   included
   /// @param floor the other voter's floor, below which nothing new may be accepted
-  /// @param ticket comes back as [io.trefoil.core.machine.Input.Persisted] when all of it is
+  /// @param requestId comes back as [io.trefoil.core.machine.Input.Persisted] when all of it is
   ///   durable here, never within this call; not at all if the partition is erased meanwhile, or if
   ///   the copying ends before
-  void install(int partition, List<StoredRegister> entries, Ballot floor, long ticket);
+  void install(int partition, List<StoredRegister> entries, Ballot floor, long requestId);
 
   /// Takes note of a part of a replica that was read from disk.
   void read(int partition, List<StoredRegister> registers);
@@ -98,8 +98,8 @@ public interface LocalReplicas extends ReplicaDamage {
 
   /// Erases the replica of a partition that this node does not vote for.
   ///
-  /// @param ticket comes back as in [#install] when the erasure is durable
-  void drop(int partition, long ticket);
+  /// @param requestId comes back as in [#install] when the erasure is durable
+  void drop(int partition, long requestId);
 
   /// The floor of a partition: at or below this ballot nothing is promised or accepted.
   Ballot floor(int partition);

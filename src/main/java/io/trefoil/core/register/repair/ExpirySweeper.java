@@ -41,8 +41,8 @@ import java.util.Optional;
 /// one that is written meanwhile. So it is faster than the writers, whatever their rate.
 public final class ExpirySweeper {
 
-  /// The ticket of its reads. Those of the registers begin at 1.
-  public static final long TICKET = 0;
+  /// The request id of its reads. Those of the registers begin at 1.
+  public static final long REQUEST_ID = 0;
 
   /// How long after its expiry a value is asked about: then all replicas may forget it, although
   /// their clocks differ a little.
@@ -125,7 +125,7 @@ public final class ExpirySweeper {
       owed = after.isPresent() ? Math.min(owed, LARGEST_PAGE) : 0;
       reading = steps.begin(turn);
       int keys = (int) Math.max(owed, PAGE);
-      turn.scan(TICKET, new Selection.ByExpiry(dueMillis(turn.now()), after, keys), PAGE_BYTES);
+      turn.scan(REQUEST_ID, new Selection.ByExpiry(dueMillis(turn.now()), after, keys), PAGE_BYTES);
     }
   }
 

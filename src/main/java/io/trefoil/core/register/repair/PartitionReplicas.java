@@ -39,7 +39,7 @@ public final class PartitionReplicas {
   private final IdempotencyTable idempotencyTable;
   private final Proposer proposer;
   private final DisplacedValues displaced;
-  private final ArrayDeque<Long> durableTickets = new ArrayDeque<>();
+  private final ArrayDeque<Long> durableRequestIds = new ArrayDeque<>();
   private final List<Stalled> stalled = new ArrayList<>();
 
   public PartitionReplicas(
@@ -69,7 +69,7 @@ public final class PartitionReplicas {
   /// One page of another voter's replica that is being installed.
   private static final class Merge {
     final int partition;
-    final long ticket;
+    final long requestId;
 
     /// How often the replica had been erased when this began. After another erasure the page is
     /// void.
@@ -77,9 +77,9 @@ public final class PartitionReplicas {
 
     int open = 1;
 
-    Merge(int partition, long ticket, long erasures) {
+    Merge(int partition, long requestId, long erasures) {
       this.partition = partition;
-      this.ticket = ticket;
+      this.requestId = requestId;
       this.erasures = erasures;
     }
   }
@@ -103,16 +103,16 @@ public final class PartitionReplicas {
 
   /// Erases the replica of a partition that this node does not vote for.
   ///
-  /// @param ticket told by [#takeDurableTicket] when that is durable
-  public void drop(int partition, long ticket, RegisterTurn turn) {
+  /// @param requestId told by [#takeDurableRequestId] when that is durable
+  public void drop(int partition, long requestId, RegisterTurn turn) {
     boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
     if (!votes && replicaTable.of(partition).isPresent()) {
       replicaTable.drop(partition);
       store.erase(partition);
       var erasure = new RegisterWrite.ReplicasChanged(List.of(), List.of(partition));
-      store.write(erasure, _ -> durableTickets.add(ticket), turn);
+      store.write(erasure, _ -> durableRequestIds.add(requestId), turn);
     } else {
-      durableTickets.add(ticket);
+      durableRequestIds.add(requestId);
     }
   }
 
@@ -134,10 +134,14 @@ public final class PartitionReplicas {
   ///   is being copied.
   ///
   /// @param floor the other's
-  /// @param ticket told by [#takeDurableTicket] when all of it is durable
+  /// @param requestId told by [#takeDurableRequestId] when all of it is durable
   public void install(
-      int partition, List<StoredRegister> entries, Ballot floor, long ticket, RegisterTurn turn) {
-    Merge merge = new Merge(partition, ticket, store.erasuresOf(partition));
+      int partition,
+      List<StoredRegister> entries,
+      Ballot floor,
+      long requestId,
+      RegisterTurn turn) {
+    Merge merge = new Merge(partition, requestId, store.erasuresOf(partition));
     Optional<PartitionReplica> replica = replicaTable.of(partition);
     if (replica.isPresent()) {
       merge.open += entries.size();
@@ -257,12 +261,12 @@ public final class PartitionReplicas {
 
   private void finish(Merge merge) {
     if (--merge.open == 0) {
-      durableTickets.add(merge.ticket);
+      durableRequestIds.add(merge.requestId);
     }
   }
 
-  /// The next page or erasure that is durable, by its ticket.
-  public Optional<Long> takeDurableTicket() {
-    return Optional.ofNullable(durableTickets.poll());
+  /// The next page or erasure that is durable, by its request id.
+  public Optional<Long> takeDurableRequestId() {
+    return Optional.ofNullable(durableRequestIds.poll());
   }
 }

@@ -23,7 +23,7 @@ public final class RegisterCache {
     public Register latest;
     Register durable;
     int unpersisted;
-    long ticket;
+    long requestId;
     private int bytes;
 
     private Entry(int partition, Key key, Register register) {

@@ -62,7 +62,7 @@ public final class RegisterStore {
   /// What the requests and writes hold that wait for the disk.
   private long waitingBytes;
 
-  private long tickets;
+  private long requestIds;
 
   /// @param cacheBytes about how much memory the registers may take, and what waits for the disk as
   ///   much again
@@ -115,16 +115,16 @@ public final class RegisterStore {
     Loading under = loadingByKey.get(key);
     if (under == null) {
       under = new Loading(partition, key, erasuresOf(partition), new ArrayList<>());
-      loading.put(++tickets, under);
+      loading.put(++requestIds, under);
       loadingByKey.put(key, under);
-      turn.fetch(tickets, partition, key);
+      turn.fetch(requestIds, partition, key);
     }
     under.waiting().add(continuation);
   }
 
   /// The disk has read a register. If its replica was erased meanwhile, it is read again.
-  public void fetched(long ticket, Register register, RegisterTurn turn) {
-    Loading load = loaded(ticket);
+  public void fetched(long requestId, Register register, RegisterTurn turn) {
+    Loading load = loaded(requestId);
     if (load.erasures() == erasuresOf(load.partition())) {
       boolean remembers = rules.contains(Rule.REMEMBER_PROMISES);
       Register known = remembers ? register : register.promising(register.accepted());
@@ -135,21 +135,21 @@ public final class RegisterStore {
 
   /// The disk cannot read a register: the replica is damaged, unless it was erased meanwhile. The
   /// requests that waited go on, and find that out.
-  public void unreadable(long ticket, RegisterTurn turn) {
+  public void unreadable(long requestId, RegisterTurn turn) {
     if (!rules.contains(Rule.ABSTAIN_WHEN_DAMAGED)) {
-      fetched(ticket, Register.EMPTY, turn);
+      fetched(requestId, Register.EMPTY, turn);
       return;
     }
-    Loading load = loaded(ticket);
+    Loading load = loaded(requestId);
     if (load.erasures() == erasuresOf(load.partition()) && replicaTable.damage(load.partition())) {
       turn.announce(new Event.ReplicaDamaged(load.partition()));
     }
     load.waiting().forEach(each -> each.resume(turn));
   }
 
-  private Loading loaded(long ticket) {
-    Loading load = loading.remove(ticket);
-    Check.that(load != null, () -> "a fetch is answered once: " + ticket);
+  private Loading loaded(long requestId) {
+    Loading load = loading.remove(requestId);
+    Check.that(load != null, () -> "a fetch is answered once: " + requestId);
     loadingByKey.remove(load.key());
     return load;
   }
@@ -172,10 +172,10 @@ public final class RegisterStore {
     Indexed before = Indexed.of(entry.latest);
     cache.advance(entry, state);
     waitingBytes += bytesOf(state);
-    long ticket = ++tickets;
-    entry.ticket = ticket;
-    persisting.put(ticket, new Persisting(entry, state, isCopied, isNews, new ArrayList<>(1)));
-    turn.persist(ticket, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
+    long requestId = ++requestIds;
+    entry.requestId = requestId;
+    persisting.put(requestId, new Persisting(entry, state, isCopied, isNews, new ArrayList<>(1)));
+    turn.persist(requestId, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
   }
 
   private void writeBegan(Entry entry, Register state) {
@@ -205,14 +205,14 @@ public final class RegisterStore {
     if (entry.unpersisted == 0) {
       then.resume(turn);
     } else {
-      persisting.get(entry.ticket).continuations().add(then);
+      persisting.get(entry.requestId).continuations().add(then);
     }
   }
 
   /// Writes something other than a register's state, and continues once it is on disk.
   public void write(RegisterWrite write, Continuation then, RegisterTurn turn) {
-    writing.put(++tickets, then);
-    turn.persist(tickets, write);
+    writing.put(++requestIds, then);
+    turn.persist(requestIds, write);
   }
 
   /// Forgets a register that has nothing unwritten.
@@ -259,14 +259,14 @@ public final class RegisterStore {
   }
 
   /// A write is on disk.
-  public void persisted(long ticket, RegisterTurn turn) {
-    Continuation then = writing.remove(ticket);
+  public void persisted(long requestId, RegisterTurn turn) {
+    Continuation then = writing.remove(requestId);
     if (then != null) {
       then.resume(turn);
       return;
     }
-    Persisting done = persisting.remove(ticket);
-    Check.that(done != null, () -> "a write is persisted once: " + ticket);
+    Persisting done = persisting.remove(requestId);
+    Check.that(done != null, () -> "a write is persisted once: " + requestId);
     waitingBytes -= bytesOf(done.state());
     if (done.isNews() && done.state().accepted().above(done.entry().durable().accepted())) {
       HeldKey held = HeldKey.of(new StoredRegister(done.entry().key, done.state()));

@@ -28,7 +28,7 @@ public final class SurplusEraser {
   private final Pacer pacer;
   private final Queue<Integer> allowed = new ArrayDeque<>();
 
-  /// The erasures that are not durable yet, by ticket.
+  /// The erasures that are not durable yet, by request id.
   private final Map<Long, Erasure> erasing = new LinkedHashMap<>();
 
   /// An eraser that may not erase anything yet.
@@ -64,8 +64,8 @@ public final class SurplusEraser {
   }
 
   /// A write is durable; it may be an erasure.
-  public void persisted(long ticket, StabilizationTurn turn) {
-    Erasure done = erasing.remove(ticket);
+  public void persisted(long requestId, StabilizationTurn turn) {
+    Erasure done = erasing.remove(requestId);
     if (done != null) {
       pacer.worked(WorkKind.ERASURE, done.beganNanos, turn.now());
     }
@@ -81,10 +81,10 @@ public final class SurplusEraser {
     while (!allowed.isEmpty()
         && hasRoom()
         && pacer.mayWork(WorkKind.ERASURE, new PaceDue(WorkKind.ERASURE), turn)) {
-      long ticket = scanner.ticket();
+      long requestId = scanner.requestId();
       int partition = allowed.remove();
-      erasing.put(ticket, new Erasure(local.bytes(partition), turn.nanos()));
-      local.drop(partition, ticket);
+      erasing.put(requestId, new Erasure(local.bytes(partition), turn.nanos()));
+      local.drop(partition, requestId);
     }
   }
 

@@ -175,8 +175,8 @@ public final class SyncClient {
   }
 
   /// The received registers are durable.
-  public void persisted(long ticket, StabilizationTurn turn) {
-    Optional<SyncSession> session = sessions.installing(ticket);
+  public void persisted(long requestId, StabilizationTurn turn) {
+    Optional<SyncSession> session = sessions.installing(requestId);
     if (session.isPresent() && session.get().step instanceof Installing(_, var then)) {
       pacer.worked(session.get().kind, session.get().sinceNanos, turn.now());
       then.accept(turn);
@@ -294,10 +294,10 @@ public final class SyncClient {
     if (entries.isEmpty() && !PartitionReplica.raises(floor, local.floor(partition))) {
       then.accept(turn);
     } else {
-      long ticket = scanner.ticket();
-      session.enter(new Installing(ticket, then), turn);
+      long requestId = scanner.requestId();
+      session.enter(new Installing(requestId, then), turn);
       turn.wake(new RepeatDue(session.number), MAX_INSTALL_TIME);
-      local.install(partition, entries, floor, ticket);
+      local.install(partition, entries, floor, requestId);
     }
   }
 

@@ -55,9 +55,9 @@ final class SyncSession {
 
     /// The received registers are being made durable.
     ///
-    /// @param ticket the number under which their durability is reported
+    /// @param requestId the number under which their durability is reported
     /// @param then what the session does next
-    record Installing(long ticket, Consumer<StabilizationTurn> then) implements Step {}
+    record Installing(long requestId, Consumer<StabilizationTurn> then) implements Step {}
   }
 
   SyncSession(
@@ -83,8 +83,8 @@ final class SyncSession {
     repeats = 0;
   }
 
-  /// Whether the session waits for that ticket.
-  boolean isInstalling(long ticket) {
-    return step instanceof Step.Installing(long own, _) && own == ticket;
+  /// Whether the session waits for that request id.
+  boolean isInstalling(long requestId) {
+    return step instanceof Step.Installing(long own, _) && own == requestId;
   }
 }

@@ -92,9 +92,9 @@ public final class SyncSessions {
     return find(number).filter(session -> session.source.equals(source.id()));
   }
 
-  /// The open session that waits for a ticket.
-  Optional<SyncSession> installing(long ticket) {
-    return open.values().stream().filter(session -> session.isInstalling(ticket)).findFirst();
+  /// The open session that waits for a request id.
+  Optional<SyncSession> installing(long requestId) {
+    return open.values().stream().filter(session -> session.isInstalling(requestId)).findFirst();
   }
 
   /// Whether a session has not ended.

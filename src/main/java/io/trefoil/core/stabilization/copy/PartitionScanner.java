@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads this node's replicas part by part, and draws the tickets under which the disk answers.
+/// Reads this node's replicas part by part, and draws the request ids under which the disk answers.
 public final class PartitionScanner {
 
   private final int partBytes;
   private final LocalReplicas local;
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
-  private long tickets;
+  private long requestIds;
 
   /// Receives the parts.
   public interface Listener {
@@ -37,9 +37,9 @@ public final class PartitionScanner {
     this.partBytes = partBytes;
   }
 
-  /// A ticket that was never used before.
-  public long ticket() {
-    return ++tickets;
+  /// A request id that was never used before.
+  public long requestId() {
+    return ++requestIds;
   }
 
   /// Reads the first part of a selection, or tells that the replica is damaged.
@@ -48,23 +48,23 @@ public final class PartitionScanner {
       Listener listener,
       Consumer<StabilizationTurn> damaged,
       StabilizationTurn turn) {
-    long ticket = ticket();
-    readings.put(ticket, new Reading(selection.partition(), listener, damaged));
-    turn.scan(ticket, selection, partBytes);
+    long requestId = requestId();
+    readings.put(requestId, new Reading(selection.partition(), listener, damaged));
+    turn.scan(requestId, selection, partBytes);
   }
 
   /// The disk delivered a part.
   public void scanned(
-      long ticket, List<StoredRegister> registers, boolean last, StabilizationTurn turn) {
-    Reading reading = readings.remove(ticket);
+      long requestId, List<StoredRegister> registers, boolean last, StabilizationTurn turn) {
+    Reading reading = readings.remove(requestId);
     if (reading != null) {
       reading.listener().read(registers, last, turn);
     }
   }
 
   /// The disk could not read a part.
-  public void unreadable(long ticket, StabilizationTurn turn) {
-    Reading reading = readings.remove(ticket);
+  public void unreadable(long requestId, StabilizationTurn turn) {
+    Reading reading = readings.remove(requestId);
     if (reading != null) {
       if (local.damage(reading.partition())) {
         turn.announce(new Event.ReplicaDamaged(reading.partition()));

@@ -43,7 +43,7 @@ final class CouncilPaxosCodec {
             .setEpoch(promised.epoch())
             .setBallot(MapCodec.encode(promised.ballot()))
             .setAccepted(MapCodec.encode(promised.accepted()))
-            .setTicket(promised.ticket());
+            .setNonce(promised.nonce());
     promised.proposal().ifPresent(map -> wire.setProposal(ClusterMapCodec.encode(map)));
     return wire.build();
   }
@@ -54,7 +54,7 @@ final class CouncilPaxosCodec {
         MapCodec.decode(wire.getBallot()),
         MapCodec.decode(wire.getAccepted()),
         MapCodec.proposal(wire.hasProposal(), wire.getProposal()),
-        wire.getTicket());
+        wire.getNonce());
   }
 
   private static MapProto.MapAccept encode(Accept accept) {
@@ -62,7 +62,7 @@ final class CouncilPaxosCodec {
         .setEpoch(accept.epoch())
         .setBallot(MapCodec.encode(accept.ballot()))
         .setMap(ClusterMapCodec.encode(accept.map()))
-        .addAllTickets(accept.tickets())
+        .addAllNonces(accept.nonces())
         .build();
   }
 
@@ -71,7 +71,7 @@ final class CouncilPaxosCodec {
         ModelCodec.epoch(wire.getEpoch()),
         MapCodec.decode(wire.getBallot()),
         ClusterMapCodec.decode(wire.getMap()),
-        List.copyOf(wire.getTicketsList()));
+        List.copyOf(wire.getNoncesList()));
   }
 
   private static MapProto.MapAccepted encode(Accepted accepted) {

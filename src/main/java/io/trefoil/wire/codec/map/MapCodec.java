@@ -262,7 +262,7 @@ public final class MapCodec {
         .setName(order.name())
         .setStanding(encode(order.standing()))
         .setLost(order.standing() == Standing.LOST)
-        .setTicket(order.ticket())
+        .setNonce(order.nonce())
         .build();
   }
 
@@ -271,7 +271,7 @@ public final class MapCodec {
         wire.getNumber(),
         ModelCodec.name(wire.getName()),
         wire.getLost() ? Standing.LOST : decode(wire.getStanding()),
-        wire.getTicket());
+        wire.getNonce());
   }
 
   private static MapProto.Answered encode(Answered answered) {

@@ -32,7 +32,7 @@ final class ReportCodec {
         .setKeys(replicaReport.keys())
         .setBytes(replicaReport.bytes())
         .setStore(MapCodec.encode(report.store()))
-        .addAllTickets(report.tickets())
+        .addAllNonces(report.nonces())
         .build();
   }
 
@@ -48,11 +48,11 @@ final class ReportCodec {
             wire.getKeys(),
             wire.getBytes()),
         MapCodec.decode(wire.getStore()),
-        tickets(wire.getTicketsList()));
+        nonces(wire.getNoncesList()));
   }
 
-  private static List<Long> tickets(List<Long> wire) throws UndecodableException {
-    unless(wire.size() <= WireLimits.COUNCIL, "tickets");
+  private static List<Long> nonces(List<Long> wire) throws UndecodableException {
+    unless(wire.size() <= WireLimits.COUNCIL, "nonces");
     return List.copyOf(wire);
   }
 
@@ -63,7 +63,7 @@ final class ReportCodec {
         .setHealth(encode(noted.health()))
         .setDroppable(encode(noted.droppable()))
         .setSteward(noted.steward().bits())
-        .setTicket(noted.ticket())
+        .setNonce(noted.nonce())
         .build();
   }
 
@@ -74,7 +74,7 @@ final class ReportCodec {
         decode(wire.getHealth()),
         decode(wire.getDroppable()),
         new NodeId(wire.getSteward()),
-        wire.getTicket());
+        wire.getNonce());
   }
 
   private static MapProto.ReplicationHealth encode(ReplicationHealth health) {

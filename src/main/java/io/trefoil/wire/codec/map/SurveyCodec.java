@@ -25,26 +25,26 @@ final class SurveyCodec {
     return MapProto.Replicate.newBuilder()
         .setNumber(order.number())
         .setReplicas(order.replicas())
-        .setTicket(order.ticket())
+        .setNonce(order.nonce())
         .build();
   }
 
   static Replicate decode(MapProto.Replicate wire) {
-    return new Replicate(wire.getNumber(), wire.getReplicas(), wire.getTicket());
+    return new Replicate(wire.getNumber(), wire.getReplicas(), wire.getNonce());
   }
 
   static MapProto.MayStop encode(MayStop question) {
     return MapProto.MayStop.newBuilder()
         .setNumber(question.number())
         .setName(question.name())
-        .setTicket(question.ticket())
+        .setNonce(question.nonce())
         .setDryRun(question.isDryRun())
         .build();
   }
 
   static MayStop decode(MapProto.MayStop wire) throws UndecodableException {
     return new MayStop(
-        wire.getNumber(), ModelCodec.name(wire.getName()), wire.getTicket(), wire.getDryRun());
+        wire.getNumber(), ModelCodec.name(wire.getName()), wire.getNonce(), wire.getDryRun());
   }
 
   static MapProto.Survey encode(Survey question) {

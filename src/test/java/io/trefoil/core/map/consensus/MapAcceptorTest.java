@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 class MapAcceptorTest {
 
   private static final long EPOCH = 2;
-  private static final long TICKET = 77;
+  private static final long NONCE = 77;
   private static final ClusterMap MAP =
       new GenesisSettings(1, new Partitions(4), 3, 8)
           .found(
               7,
               List.of(MapMember.active(new NodeId(1), "a", "", 1, new Address("10.0.0.1", 7400))));
 
-  private final MapAcceptor acceptor = new MapAcceptor(CouncilVote.none(EPOCH), TICKET, Rule.ALL);
+  private final MapAcceptor acceptor = new MapAcceptor(CouncilVote.none(EPOCH), NONCE, Rule.ALL);
 
   @Test
   void aPromiseIsKept() {
@@ -69,8 +69,8 @@ class MapAcceptorTest {
   }
 
   @Test
-  void aProposalNeedsTheTicketOfAPromise() {
-    assertTrue(acceptor.isInvited(new Accept(EPOCH, ballot(5), MAP, List.of(1L, TICKET))));
+  void aProposalNeedsTheNonceOfAPromise() {
+    assertTrue(acceptor.isInvited(new Accept(EPOCH, ballot(5), MAP, List.of(1L, NONCE))));
     assertFalse(acceptor.isInvited(new Accept(EPOCH, ballot(5), MAP, List.of(1L, 2L))));
   }
 
@@ -89,12 +89,12 @@ class MapAcceptorTest {
   }
 
   private OfCouncil accept(long round) {
-    return acceptor.answer(new Accept(EPOCH, ballot(round), MAP, List.of(TICKET)));
+    return acceptor.answer(new Accept(EPOCH, ballot(round), MAP, List.of(NONCE)));
   }
 
   private static Promised promised(long round, long accepted, Optional<ClusterMap> map) {
     MapBallot before = accepted == 0 ? MapBallot.ZERO : ballot(accepted);
-    return new Promised(EPOCH, ballot(round), before, map, TICKET);
+    return new Promised(EPOCH, ballot(round), before, map, NONCE);
   }
 
   private static MapBallot ballot(long round) {

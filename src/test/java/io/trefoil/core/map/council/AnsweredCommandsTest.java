@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class AnsweredCommandsTest {
 
-  private static final long VALID = Ticket.MAX_AGE.toNanos();
+  private static final long VALID = Nonce.MAX_AGE.toNanos();
 
   private final AnsweredCommands commands = new AnsweredCommands();
 

@@ -33,7 +33,7 @@ class RollbackDetectorTest {
   private static final Peer OAK_ELSEWHERE = new Peer(OAK.id(), new Address("10.0.0.9", 7400));
 
   private final List<Effect<MapMessage, MapAlarm, MapWrite>> effects = new ArrayList<>();
-  private final Ticket ticket = new Ticket(new SplittableRandom(1));
+  private final Nonce nonce = new Nonce(new SplittableRandom(1));
   private RollbackDetector memory = remembering(List.of());
   private long seconds;
   private long reports;
@@ -126,7 +126,7 @@ class RollbackDetectorTest {
 
     var verdict =
         memory.judge(
-            OAK, reportOf(restored, List.of(ticket.current(turn().nanos()))), true, true, turn());
+            OAK, reportOf(restored, List.of(nonce.current(turn().nanos()))), true, true, turn());
 
     assertEquals(Verdict.CURRENT, verdict);
     assertEquals(Verdict.CURRENT, report(OAK, new StoreProgress(72, 2, 30, 91)));
@@ -134,7 +134,7 @@ class RollbackDetectorTest {
 
   /// Anybody can send a report under the name of a node.
   @Test
-  void aReportWithAWrongTicketIsNotRemembered() {
+  void aReportWithAWrongNonceIsNotRemembered() {
     report(OAK, new StoreProgress(71, 1, 0, 40));
     var forged = new StoreProgress(66, 1_000, 1_000, 1_000);
 
@@ -160,7 +160,7 @@ class RollbackDetectorTest {
   }
 
   private RollbackDetector remembering(List<Remembered> stores) {
-    return new RollbackDetector(SELF, OAK.id()::equals, stores, ticket, Rule.ALL);
+    return new RollbackDetector(SELF, OAK.id()::equals, stores, nonce, Rule.ALL);
   }
 
   private Verdict report(Peer from, StoreProgress told) {
@@ -170,7 +170,7 @@ class RollbackDetectorTest {
   /// One report every three seconds.
   private Verdict report(Peer from, StoreProgress told, boolean hasLeaseEnded) {
     seconds += 3;
-    var report = reportOf(told, List.of(ticket.current(turn().nanos())));
+    var report = reportOf(told, List.of(nonce.current(turn().nanos())));
     return memory.judge(from, report, hasLeaseEnded, false, turn());
   }
 
@@ -178,8 +178,8 @@ class RollbackDetectorTest {
     return new MapTurn(new Now(seconds * 1_000_000_000, 0), effects::add);
   }
 
-  private Report reportOf(StoreProgress told, List<Long> tickets) {
-    return new Report(++reports, ReplicaReport.nothing(1), told, tickets);
+  private Report reportOf(StoreProgress told, List<Long> nonces) {
+    return new Report(++reports, ReplicaReport.nothing(1), told, nonces);
   }
 
   private List<Remembered> written() {

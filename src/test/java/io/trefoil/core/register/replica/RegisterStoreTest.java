@@ -45,15 +45,15 @@ class RegisterStoreTest {
   void whatWasReadBeforeAReplicaWasErasedIsNotKept() {
     store.load(0, KEY, _ -> {}, turn);
     store.erase(0);
-    store.fetched(ticket(), OLD, turn);
+    store.fetched(requestId(), OLD, turn);
     assertEquals(Optional.empty(), store.find(KEY));
 
     store.load(0, KEY, _ -> {}, turn);
-    store.fetched(ticket(), OLD, turn);
+    store.fetched(requestId(), OLD, turn);
     assertEquals(OLD, store.find(KEY).orElseThrow().latest);
   }
 
-  private long ticket() {
-    return ((Effect.Fetch<?, ?, ?>) effects.getLast()).ticket();
+  private long requestId() {
+    return ((Effect.Fetch<?, ?, ?>) effects.getLast()).requestId();
   }
 }

@@ -8,11 +8,11 @@ import java.util.random.RandomGenerator;
 ///
 /// It changes every [#LIFE], and the one before stays valid for as long. So a packet that somebody
 /// recorded is soon worth nothing.
-final class Ticket {
+final class Nonce {
 
   static final Duration LIFE = Duration.ofMinutes(1);
 
-  /// The longest time for which a ticket is valid.
+  /// The longest time for which a nonce is valid.
   static final Duration MAX_AGE = LIFE.multipliedBy(2);
 
   private final RandomGenerator random;
@@ -20,13 +20,13 @@ final class Ticket {
   private long before;
   private long sinceNanos;
 
-  Ticket(RandomGenerator random) {
+  Nonce(RandomGenerator random) {
     this.random = random;
     current = draw();
     before = current;
   }
 
-  /// The ticket to give now.
+  /// The nonce to give now.
   long current(long nanos) {
     long age = nanos - sinceNanos;
     if (age >= LIFE.toNanos()) {
@@ -42,7 +42,7 @@ final class Ticket {
     return shown.contains(current(nanos)) || shown.contains(before);
   }
 
-  /// 0 stands for no ticket.
+  /// 0 stands for no nonce.
   private long draw() {
     long drawn = random.nextLong();
     return drawn == 0 ? 1 : drawn;
