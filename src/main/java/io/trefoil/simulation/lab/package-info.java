@@ -1,3 +1,3 @@
-/// Measurements in virtual time: detection and traffic of membership, and balance and repair of the
-/// whole store. The command `trefoil lab` prints them.
+/// Hashes of simulated runs, which show whether a change of the code altered the protocols'
+/// behaviour. The command `trefoil lab traces` prints them.
 package io.trefoil.simulation.lab;

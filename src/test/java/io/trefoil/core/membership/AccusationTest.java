@@ -200,7 +200,7 @@ class AccusationTest {
     assertEquals(List.of(suspect(5)), ping.claims());
   }
 
-  /// Found by `lab --nodes 100 --loss 30 --hours 200`: refutations that came by gossip alone came
+  /// Found by a trial of 100 nodes with 30 % loss: refutations that came by gossip alone came
   /// too late to some, 17 times.
   @Test
   void aSuspectThatAnswersAFinalPingIsAliveAgain() {
@@ -233,7 +233,7 @@ class AccusationTest {
     assertFalse(node.swim.isIsolated());
   }
 
-  /// Found by `lab --nodes 1000 --loss 30`: a node that trusted itself little rang at long
+  /// Found by 1,000 nodes with 30 % loss: a node that trusted itself little rang at long
   /// intervals, and so twice instead of ten times before the suspect's time was over.
   @Test
   void theLastCallBeginsEarlierForANodeThatTrustsItselfLittle() {

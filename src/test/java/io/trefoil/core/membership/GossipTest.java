@@ -34,7 +34,7 @@ class GossipTest {
     assertEquals(Duration.ofMillis(100), wakeOf(effects, DUE));
   }
 
-  /// Found by `lab --nodes 1000 --loss 30`: each hop of a suspicion, and of its confirmations,
+  /// Found by 1,000 nodes with 30 % loss: each hop of a suspicion, and of its confirmations,
   /// waited for a round, and the last of a thousand knew half a second later.
   @Test
   void newsAfterARestIsToldAtOnceAndTheNextRoundKeepsItsDistance() {
