@@ -200,8 +200,8 @@ class AccusationTest {
     assertEquals(List.of(suspect(5)), ping.claims());
   }
 
-  /// Found by a trial of 100 nodes with 30 % loss: refutations that came by gossip alone came
-  /// too late to some, 17 times.
+  /// Found by a trial of 100 nodes with 30 % loss: refutations that came by gossip alone came too
+  /// late to some, 17 times.
   @Test
   void aSuspectThatAnswersAFinalPingIsAliveAgain() {
     OneNode node = OneNode.among(10);
@@ -233,8 +233,8 @@ class AccusationTest {
     assertFalse(node.swim.isIsolated());
   }
 
-  /// Found by 1,000 nodes with 30 % loss: a node that trusted itself little rang at long
-  /// intervals, and so twice instead of ten times before the suspect's time was over.
+  /// Found by 1,000 nodes with 30 % loss: a node that trusted itself little rang at long intervals,
+  /// and so twice instead of ten times before the suspect's time was over.
   @Test
   void theLastCallBeginsEarlierForANodeThatTrustsItselfLittle() {
     OneNode node = OneNode.among(10);

@@ -34,8 +34,8 @@ class GossipTest {
     assertEquals(Duration.ofMillis(100), wakeOf(effects, DUE));
   }
 
-  /// Found by 1,000 nodes with 30 % loss: each hop of a suspicion, and of its confirmations,
-  /// waited for a round, and the last of a thousand knew half a second later.
+  /// Found by 1,000 nodes with 30 % loss: each hop of a suspicion, and of its confirmations, waited
+  /// for a round, and the last of a thousand knew half a second later.
   @Test
   void newsAfterARestIsToldAtOnceAndTheNextRoundKeepsItsDistance() {
     OneNode node = OneNode.among(20);

@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /// The results of one measurement of membership.
 ///
-/// @param plan its settings
 /// @param bootstrap from the start of all nodes until each sees all; empty if that took more than
 ///   ten minutes, or if they began with a full view
 /// @param bytes sent by one node at rest per second, encoded for UDP over IPv4
@@ -21,8 +20,7 @@ import java.util.Optional;
 ///   if the nodes knew each other from the start
 /// @param events the total number of inputs that nodes handled
 /// @param virtualTime the virtual length of the run
-public record MembershipRow(
-    MembershipPlan plan,
+record MembershipRow(
     Optional<Duration> bootstrap,
     double bytes,
     long falseDeaths,
@@ -41,20 +39,20 @@ public record MembershipRow(
   /// @param falseDeaths how often a node without a fault was declared dead meanwhile
   /// @param healed from the end of the fault until every node sees all; empty if that took more
   ///   than two minutes
-  public record FaultEffect(long falseDeaths, Optional<Duration> healed) {}
+  record FaultEffect(long falseDeaths, Optional<Duration> healed) {}
 
   /// Some durations in increasing order.
   ///
   /// @param nanos increasing
-  public record Durations(List<Long> nanos) {
+  record Durations(List<Long> nanos) {
 
     /// Sorts them.
-    public Durations {
+    Durations {
       nanos = nanos.stream().sorted().toList();
     }
 
     /// The duration below which that percentage of them lies; empty if there are none.
-    public Optional<Duration> percentile(int percent) {
+    Optional<Duration> percentile(int percent) {
       if (nanos.isEmpty()) {
         return Optional.empty();
       }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// Measures membership for one cluster size and one loss rate. All nodes start at once and rest.
 /// Then some crash one after another, and there is a pause, a one-way cut and a split. If the nodes
 /// know each other from the start, the start is not measured and the split is small.
-public final class MembershipTrial {
+final class MembershipTrial {
 
   private static final int IP_AND_UDP_BYTES = 28;
   private static final Duration BOOTSTRAP_WITHIN = Duration.ofMinutes(10);
@@ -43,7 +43,7 @@ public final class MembershipTrial {
   }
 
   /// Runs a trial.
-  public static MembershipRow run(MembershipPlan plan) {
+  static MembershipRow run(MembershipPlan plan) {
     return new MembershipTrial(plan).run();
   }
 
@@ -61,7 +61,6 @@ public final class MembershipTrial {
     }
     long whileCrashing = deathObserver.falseDeaths() - before - atRest;
     return new MembershipRow(
-        plan,
         oneView.filter(_ -> !plan.joined()),
         bytes,
         atRest,

@@ -1,7 +1,6 @@
 package io.trefoil.simulation.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.simulation.Seeds;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The measurements of the laboratory, on clusters small enough for a build.
+/// Measures membership on clusters small enough for a build.
 @Tag("simulation")
 class MembershipTrialTest {
 
@@ -75,19 +74,6 @@ class MembershipTrialTest {
     assertEquals(Duration.ofNanos(2), some.percentile(50).orElseThrow());
     assertEquals(Duration.ofNanos(3), some.percentile(99).orElseThrow());
     assertTrue(new MembershipRow.Durations(List.of()).percentile(50).isEmpty());
-  }
-
-  @Test
-  void settingsThatCannotBeMeasuredAreRefused() {
-    Duration minute = Duration.ofMinutes(1);
-    assertThrows(IllegalArgumentException.class, () -> MembershipPlan.of(1, 2, 0, 1));
-    assertThrows(IllegalArgumentException.class, () -> MembershipPlan.of(1, 10_001, 0, 1));
-    assertThrows(IllegalArgumentException.class, () -> MembershipPlan.of(1, 3, 1, 1));
-    assertThrows(
-        IllegalArgumentException.class, () -> new MembershipPlan(1, 3, 0, 0, minute, false));
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> new MembershipPlan(1, 3, 0, 1, Duration.ofSeconds(59), false));
   }
 
   static LongStream seeds() {

@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
 
 /// Measures the whole store: nodes start, keys are written, one node crashes, and its replicas are
 /// replaced. Tokens and times are the product's defaults.
-public final class StoreTrial {
+final class StoreTrial {
 
   private static final int SEEDS = 3;
   private static final int WRITERS = 500;
@@ -71,15 +71,7 @@ public final class StoreTrial {
   /// @param nodes 4 or more, because one crashes and three must remain
   /// @param keys 1 or more
   /// @param partitions a power of two
-  public static StoreRow run(long seed, int nodes, int keys, int partitions) {
-    if (nodes < 4 || keys < 1) {
-      throw new IllegalArgumentException(
-          "a store is measured with 4 nodes and 1 key at least, not " + nodes + " and " + keys);
-    }
-    if (partitions < 1 || Integer.bitCount(partitions) != 1) {
-      throw new IllegalArgumentException(
-          "there are no " + partitions + " partitions: 2, 4, 8, ...");
-    }
+  static StoreRow run(long seed, int nodes, int keys, int partitions) {
     return new StoreTrial(seed, nodes, keys, partitions).run();
   }
 
@@ -87,7 +79,7 @@ public final class StoreTrial {
     int nodes = world.hosts().size();
     world.startAll();
     Optional<Duration> whole = await(this::isStable);
-    Optional<Duration> written = write();
+    write();
     world.run(Duration.ofSeconds(5));
     double peak = peakToMean();
     world.apply(new Fault.Crash(random.nextInt(nodes)));
@@ -95,17 +87,12 @@ public final class StoreTrial {
     world.run(Duration.ofSeconds(5));
     int wrong = wrongReplicas();
     return new StoreRow(
-        nodes,
-        keys,
         whole,
-        written.orElse(LIMIT),
         notDone,
         peak,
         repaired,
         wrong,
-        world.running().stream().mapToLong(host -> host.disk().keys()).sum() - replicas(),
-        world.events(),
-        Duration.ofNanos(world.nanos()));
+        world.running().stream().mapToLong(host -> host.disk().keys()).sum() - replicas());
   }
 
   private Optional<Duration> await(BooleanSupplier holds) {
@@ -126,11 +113,11 @@ public final class StoreTrial {
         && world.running().stream().map(Host::node).allMatch(Node::isReady);
   }
 
-  private Optional<Duration> write() {
+  private void write() {
     for (int writer = 0; writer < Math.min(WRITERS, keys); writer++) {
       writeNext();
     }
-    return await(() -> ended == keys);
+    await(() -> ended == keys).orElseThrow(() -> new AssertionError("some writes never ended"));
   }
 
   private void writeNext() {

@@ -1,7 +1,6 @@
 package io.trefoil.simulation.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -32,12 +31,5 @@ class StoreTrialTest {
     assertTrue(row.repaired().orElseThrow().compareTo(Duration.ofSeconds(90)) < 0, row::toString);
     assertEquals(0, row.wrongReplicas(), row::toString);
     assertEquals(0, row.surplusReplicas(), row::toString);
-  }
-
-  @Test
-  void settingsThatCannotBeMeasuredAreRefused() {
-    assertThrows(IllegalArgumentException.class, () -> StoreTrial.run(1, 3, 1, 16));
-    assertThrows(IllegalArgumentException.class, () -> StoreTrial.run(1, 4, 0, 16));
-    assertThrows(IllegalArgumentException.class, () -> StoreTrial.run(1, 4, 1, 15));
   }
 }
