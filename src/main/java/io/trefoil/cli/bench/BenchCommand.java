@@ -21,21 +21,18 @@ import picocli.CommandLine.Option;
 /// `trefoil bench`: measures how fast a cluster answers.
 @Command(
     name = "bench",
-    subcommands = {BenchStoreCommand.class},
-    header = "Measure the speed of a cluster, or of a disk.",
+    header = "Measure the speed of a cluster.",
     description =
         "Each client sends a new request when the last one is answered. Requests read or write keys"
             + " that begin with 'bench/'. Latencies are in microseconds. With --rate, requests do"
             + " not wait for each other, and their latencies include the time for which they were"
-            + " late. 'trefoil bench store DIR' measures the store of one node, and the disk"
-            + " alone.",
+            + " late.",
     footer = {
       "  trefoil bench",
       "  trefoil bench --endpoints localhost:8080,localhost:8081 --clients 16,64 --mix 50",
       "  trefoil bench --clients 64 --histogram --json",
       "  trefoil bench --fill --keys 100000 --clients 32",
-      "  trefoil bench --rate 1000 --seconds 60",
-      "  trefoil bench store /tmp/disk-to-measure"
+      "  trefoil bench --rate 1000 --seconds 60"
     })
 public final class BenchCommand extends ResultCommand {
 

@@ -1,2 +1,2 @@
-/// `trefoil bench`: measures the speed of a cluster or of a disk. Begin with [BenchCommand].
+/// `trefoil bench`: measures the speed of a cluster. Begin with [BenchCommand].
 package io.trefoil.cli.bench;

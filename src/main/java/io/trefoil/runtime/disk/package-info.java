@@ -1,3 +1,2 @@
-/// Tools for a data directory that no node is using: a check for damage and a benchmark. The
-/// command line runs them.
+/// Checks a data directory that no node is using for damage. `trefoil check-disk` runs the check.
 package io.trefoil.runtime.disk;

@@ -8,18 +8,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class BenchCommandTest {
-
-  @TempDir Path folder;
 
   private final TestConsole captured = new TestConsole();
 
@@ -101,18 +97,6 @@ class BenchCommandTest {
   void aClusterThatIsNotThereIsNotMeasured() {
     assertEquals(
         3, captured.run("bench", "--seconds=1", "--warm-up=0", "--clients=1", "-e", "localhost:1"));
-  }
-
-  @Test
-  void theStoreAndTheDiskAreMeasuredWithGroupsOfTheSameSizes() throws IOException {
-    String path = folder.resolve("disk").toString();
-    assertEquals(0, captured.run("bench", "store", path, "--writers=8", "--seconds=1", "--json"));
-    assertEquals("store", json().path(0).path("what").asText());
-    assertEquals("disk", json().path(1).path("what").asText());
-    for (JsonNode row : json()) {
-      double group = row.path("writesPerSecond").asDouble() / row.path("syncsPerSecond").asDouble();
-      assertTrue(group > 1 && group <= 8, captured.out());
-    }
   }
 
   @ParameterizedTest
