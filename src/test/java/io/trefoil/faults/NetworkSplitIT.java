@@ -69,7 +69,7 @@ class NetworkSplitIT {
   private static final Duration SPLIT = Duration.ofSeconds(20);
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
-  private static final String OBSTACLE = SplitNetwork.obstacle();
+  private static final String SKIP_REASON = SplitNetwork.skipReason();
 
   @TempDir private static Path folder;
 
@@ -80,7 +80,7 @@ class NetworkSplitIT {
 
   @BeforeAll
   static void start() throws IOException {
-    if (!OBSTACLE.isEmpty()) {
+    if (!SKIP_REASON.isEmpty()) {
       return;
     }
     cluster =
@@ -103,7 +103,7 @@ class NetworkSplitIT {
   /// it.
   @BeforeEach
   void skipWhereTheNetworkCannotBeSplit() {
-    Assumptions.assumeTrue(OBSTACLE.isEmpty(), OBSTACLE);
+    Assumptions.assumeTrue(SKIP_REASON.isEmpty(), SKIP_REASON);
   }
 
   @AfterAll

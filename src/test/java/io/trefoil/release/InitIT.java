@@ -45,8 +45,8 @@ class InitIT {
 
   @BeforeEach
   void connect() {
-    String obstacle = SplitNetwork.obstacle();
-    Assumptions.assumeTrue(obstacle.isEmpty(), obstacle);
+    String skipReason = SplitNetwork.skipReason();
+    Assumptions.assumeTrue(skipReason.isEmpty(), skipReason);
     network = new SplitNetwork(4);
   }
 

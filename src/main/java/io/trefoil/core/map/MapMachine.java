@@ -158,8 +158,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   }
 
   /// Without a map: why no cluster can be founded even if all seeds answer. Else empty.
-  public Optional<String> obstacle() {
-    return map.isPresent() ? Optional.empty() : genesis.obstacle();
+  public Optional<String> failureReason() {
+    return map.isPresent() ? Optional.empty() : genesis.failureReason();
   }
 
   /// Whether this node may vote on registers: it holds a lease, or the policy needs none.

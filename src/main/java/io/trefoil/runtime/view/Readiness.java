@@ -110,11 +110,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
           + ".";
     }
     return node.maps()
-        .obstacle()
+        .failureReason()
         .map(
-            obstacle ->
+            failureReason ->
                 "The node waits for a cluster map, and cannot found a cluster now: "
-                    + obstacle
+                    + failureReason
                     + ".")
         .orElseGet(() -> waitingForMap(node.maps().waitingFor()));
   }

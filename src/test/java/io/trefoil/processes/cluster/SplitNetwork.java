@@ -47,7 +47,7 @@ public final class SplitNetwork implements AutoCloseable {
   }
 
   /// Why this machine cannot have such a network; empty text if it can.
-  public static String obstacle() {
+  public static String skipReason() {
     String probe = PREFIX + "-probe-" + ProcessHandle.current().pid();
     String trouble = run("netns add " + probe);
     if (trouble.isEmpty()) {

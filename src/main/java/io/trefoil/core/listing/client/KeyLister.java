@@ -93,7 +93,7 @@ public final class KeyLister {
     }
     if (turn.nanos() >= listing.deadlineNanos) {
       open.remove(number);
-      fail(listing.command, merge(listing).obstacle(), turn);
+      fail(listing.command, merge(listing).failureReason(), turn);
     } else {
       listing.repeats++;
       ask(listing, turn);

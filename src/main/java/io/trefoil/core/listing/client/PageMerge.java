@@ -90,7 +90,7 @@ final class PageMerge {
   }
 
   /// Why some partitions are not covered.
-  Outcome.Reason obstacle() {
+  Outcome.Reason failureReason() {
     return TimeoutCause.reason(uncovered().mapToObj(this::set).toList(), this::isAlive);
   }
 

@@ -150,14 +150,14 @@ public final class Genesis {
 
   /// The reason, as a sentence, why no cluster can be founded even if all seeds answer. Empty if
   /// one can.
-  public Optional<String> obstacle() {
+  public Optional<String> failureReason() {
     return keeper
         .map(
             peer ->
                 ("the node at %s has a map of this cluster and is asked for it. If it is gone for"
                         + " good, restart this node")
                     .formatted(peer.address()))
-        .or(seeds::obstacle);
+        .or(seeds::failureReason);
   }
 
   /// A period has passed without a map.

@@ -85,7 +85,7 @@ public final class GenesisSeeds {
 
   /// The reason, as a sentence, why these seeds can never found a cluster, even if all of them
   /// answer. Empty if they can.
-  public Optional<String> obstacle() {
+  public Optional<String> failureReason() {
     if (addresses.size() != configured) {
       return Optional.of(
           "%d seeds are configured, and they resolve to %d addresses: %s"

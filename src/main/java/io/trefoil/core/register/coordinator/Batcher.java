@@ -262,18 +262,18 @@ public final class Batcher {
       Deadline deadline = operation.deadline();
       if (!operation.isAnswered()
           && (deadline.leftNanos(turn.now()) == 0 || trips.isTooLate(deadline, turn.now()))) {
-        operation.fail(obstacle(batch), turn);
+        operation.fail(failureReason(batch), turn);
       }
       isAwaited |= !operation.isAnswered();
     }
     return isAwaited;
   }
 
-  private Outcome.Reason obstacle(KeyBatch batch) {
+  private Outcome.Reason failureReason(KeyBatch batch) {
     if (batch.sendings == 0 && batch.proposers.size() == 1) {
       return new Outcome.Reason.Late();
     }
-    return own.obstacle(batch.topic.key()).orElseGet(() -> timeoutCause(batch));
+    return own.failureReason(batch.topic.key()).orElseGet(() -> timeoutCause(batch));
   }
 
   private Outcome.Reason timeoutCause(KeyBatch batch) {

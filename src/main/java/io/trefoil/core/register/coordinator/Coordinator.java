@@ -152,7 +152,7 @@ public final class Coordinator {
 
     @Override
     protected void expired(RegisterTurn turn) {
-      operation.fail(obstacle(), turn);
+      operation.fail(failureReason(), turn);
     }
   }
 

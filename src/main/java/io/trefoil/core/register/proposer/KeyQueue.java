@@ -71,7 +71,7 @@ final class KeyQueue {
   private final List<Proposer.Ending> endings = new ArrayList<>(0);
   private Optional<Repair> repair = Optional.empty();
   private Optional<PaxosRound> round = Optional.empty();
-  private Outcome.Reason lastObstacle = new Outcome.Reason.TimedOut();
+  private Outcome.Reason lastFailureReason = new Outcome.Reason.TimedOut();
   private boolean wasRepair;
   private boolean isPaused;
   private boolean isStoringOutcomes;
@@ -157,13 +157,13 @@ final class KeyQueue {
     hasTurn = false;
     if (!postponed.isEmpty()) {
       isStuck = postponed.containsAll(batches.values());
-      lastObstacle = new Outcome.Reason.Overloaded();
+      lastFailureReason = new Outcome.Reason.Overloaded();
       proposer.slowLane.join(this, turn);
     }
   }
 
-  Outcome.Reason obstacle() {
-    return round.flatMap(PaxosRound::obstacle).orElse(lastObstacle);
+  Outcome.Reason failureReason() {
+    return round.flatMap(PaxosRound::failureReason).orElse(lastFailureReason);
   }
 
   private void next(RegisterTurn turn) {
@@ -234,7 +234,7 @@ final class KeyQueue {
   ///
   /// @param yields whether to pause for about a round trip, so that another proposer can finish
   void lost(Outcome.Reason reason, boolean yields, RegisterTurn turn) {
-    lastObstacle = reason;
+    lastFailureReason = reason;
     losses++;
     if (!yields) {
       resume(turn);

@@ -72,8 +72,8 @@ final class PaxosRound {
     this.inIdempotencyTable = queue.inIdempotencyTable;
   }
 
-  Optional<Outcome.Reason> obstacle() {
-    return trip.map(RoundTrip::obstacle);
+  Optional<Outcome.Reason> failureReason() {
+    return trip.map(RoundTrip::failureReason);
   }
 
   /// The size of the largest value that it is known to move.
@@ -252,7 +252,7 @@ final class PaxosRound {
     queue.proposer.values.giveBack(heldBytes);
     queue.proposer.endTerm(topic.key());
     boolean yields = tally.isRefused() && (queue.losses > 0 || evaluation != null);
-    queue.lost(obstacle().orElseThrow(), yields, turn);
+    queue.lost(failureReason().orElseThrow(), yields, turn);
   }
 
   /// If this node is not the first voter, that one may be silent. So it asks more than a quorum.

@@ -142,8 +142,8 @@ public final class Proposer {
   }
 
   /// What the work on a key waits for; empty if there is none here.
-  public Optional<Outcome.Reason> obstacle(Key key) {
-    return Optional.ofNullable(queues.get(key)).map(KeyQueue::obstacle);
+  public Optional<Outcome.Reason> failureReason(Key key) {
+    return Optional.ofNullable(queues.get(key)).map(KeyQueue::failureReason);
   }
 
   /// Whether all voters of a partition are alive and have space.

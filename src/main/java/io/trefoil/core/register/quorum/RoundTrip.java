@@ -101,7 +101,7 @@ public abstract class RoundTrip {
   }
 
   /// Why it has not ended so far.
-  public final Outcome.Reason obstacle() {
+  public final Outcome.Reason failureReason() {
     if (tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())) {
       return tally.isTooFarAhead() ? new Outcome.Reason.ClockOff() : new Outcome.Reason.Contended();
     }

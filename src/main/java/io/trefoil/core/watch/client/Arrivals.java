@@ -211,6 +211,6 @@ final class Arrivals {
     if (feeds.isEmpty()) {
       return Outcome.Reason.NotReady.NO_LEASE;
     }
-    return coverage.obstacle(keys, feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos()));
+    return coverage.failureReason(keys, feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos()));
   }
 }

@@ -335,7 +335,7 @@ public final class ChangeFollower {
           .take((keys, _) -> !coverage.isQuorum(keys, isHeard))
           .forEach(
               (number, keys) -> {
-                var reason = coverage.obstacle(keys, isHeard);
+                var reason = coverage.failureReason(keys, isHeard);
                 turn.announce(new Event.WatchFailed(List.of(number), reason));
               });
     }

@@ -166,7 +166,7 @@ final class Coverage {
   }
 
   /// Why a watch of some keys fails. A silent voter is named only if it is down.
-  Outcome.Reason obstacle(WatchedKeys keys, Predicate<Feed> isHeard) {
+  Outcome.Reason failureReason(WatchedKeys keys, Predicate<Feed> isHeard) {
     List<NodeId> heard = nodes(isHeard);
     return TimeoutCause.reason(
         sets(keys).toList(), voter -> heard.contains(voter) || directory.isReachable(voter));

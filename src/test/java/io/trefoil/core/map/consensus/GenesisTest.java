@@ -217,7 +217,13 @@ final class GenesisTest {
     var other = network.site(2);
     network.deliver(new Packet<>(other.peer(), network.site(1).peer(), 7, Pull.tell(7)));
     assertTrue(
-        network.site(1).machine.orElseThrow().obstacle().orElseThrow().contains("10.0.0.2:7400"));
+        network
+            .site(1)
+            .machine
+            .orElseThrow()
+            .failureReason()
+            .orElseThrow()
+            .contains("10.0.0.2:7400"));
     network.run(5_000);
     assertEquals(1, network.clusters.size());
   }
@@ -247,7 +253,7 @@ final class GenesisTest {
       assertEquals(List.of(), site.machine.orElseThrow().waitingFor());
       assertEquals(
           Optional.of("the seeds at [10.0.0.1:7400, 10.0.0.3:7400] have the same name: a"),
-          site.machine.orElseThrow().obstacle());
+          site.machine.orElseThrow().failureReason());
     }
   }
 
@@ -261,7 +267,7 @@ final class GenesisTest {
     assertEquals(
         Optional.of(
             "the seeds at [10.0.0.1:7400, 10.0.0.2:7400] have the same id: " + network.site(1).id),
-        network.site(1).machine.orElseThrow().obstacle());
+        network.site(1).machine.orElseThrow().failureReason());
   }
 
   @Test
@@ -290,7 +296,7 @@ final class GenesisTest {
         Optional.of(
             "3 seeds are configured, and they resolve to 2 addresses: "
                 + "[10.0.0.1:7400, 10.0.0.2:7400]"),
-        network.site(1).machine.orElseThrow().obstacle());
+        network.site(1).machine.orElseThrow().failureReason());
   }
 
   @Test
@@ -308,7 +314,7 @@ final class GenesisTest {
             "the seed at 10.0.0.2:7400 has other seeds: [10.0.0.2:7400, 10.0.0.3:7400] instead of"
                 + " [10.0.0.1:7400, 10.0.0.2:7400]. Compare the lists of all nodes, and how the"
                 + " names resolve there"),
-        network.site(1).machine.orElseThrow().obstacle());
+        network.site(1).machine.orElseThrow().failureReason());
   }
 
   /// A seed that has only itself in its list founds a cluster. The others wait for its answer, and
