@@ -144,7 +144,7 @@ class Trefoil(Cluster):
     def view(self, n):
         """Whether node n finds the cluster stable, and how many active members it knows."""
         view = get(self.port + n, "/v1/cluster")
-        return view.get("stable"), sum(member["standing"] == "active" for member in view.get("members", []))
+        return view.get("stable"), sum(member["status"] == "active" for member in view.get("members", []))
 
     def has_all_replicas(self):
         counts = get(self.port, "/v1/cluster").get("partitions", {})

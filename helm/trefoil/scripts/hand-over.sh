@@ -13,7 +13,7 @@ if ! members=$(trefoil cluster --json) || [ "${members#*\"active\"}" = "$members
   exit 0
 fi
 
-# Each field is a line: "name" : "oak-0", and a member's name comes before its standing.
+# Each field is a line: "name" : "oak-0", and a member's name comes before its status.
 leaving= name=
 while read -r field _ value; do
   value=${value%,} && value=${value#\"} && value=${value%\"}
@@ -23,18 +23,18 @@ while read -r field _ value; do
     exit 1
   fi
   [ "$field" != '"name"' ] || name=$value
-  [ "$field" = '"standing"' ] || continue
-  standing=$value
+  [ "$field" = '"status"' ] || continue
+  status=$value
   ordinal=${name#"$set_name-"}
-  case $name/$standing in
-    "$set_name-$ordinal"/active | "$set_name-$ordinal"/draining) ;;
+  case $name/$status in
+    "$set_name-$ordinal"/active | "$set_name-$ordinal"/leaving) ;;
     *) continue ;;
   esac
   case $ordinal in '' | *[!0-9]*) continue ;; esac
   if [ "$ordinal" -ge "$count" ]; then
     trefoil decommission "$name" </dev/null
     leaving="$leaving $name"
-  elif [ "$standing" = draining ]; then
+  elif [ "$status" = leaving ]; then
     trefoil recommission "$name" </dev/null
   fi
 done <<END

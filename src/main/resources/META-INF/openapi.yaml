@@ -496,7 +496,7 @@ paths:
                 members:
                   - name: node-1
                     id: 5f1c9e0a77b3d214
-                    standing: active
+                    status: active
                     state: alive
                     http: 10.0.0.1:8080
                     peer: 10.0.0.1:7400
@@ -565,7 +565,7 @@ paths:
                     id: 5f1c9e0a77b3d214
                     zone: ''
                     weight: 1
-                    standing: active
+                    status: active
                     primaries: 2
                     replicas: 2
                     share: 1.0
@@ -1150,7 +1150,7 @@ components:
           example:
             name: node-2
             id: 5f1c9e0a77b3d214
-            standing: draining
+            status: leaving
             state: alive
             http: 10.0.0.2:8080
             peer: 10.0.0.2:7400
@@ -1717,17 +1717,18 @@ components:
     Member:
       description: One node.
       type: object
-      required: [name, id, standing, state, http, peer, zone, version, primaries, replicas, keys, bytes,
+      required: [name, id, status, state, http, peer, zone, version, primaries, replicas, keys, bytes,
         diskUsePercent, epoch, clockOffsetMs, release]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: 'Its identity, which dies with its data directory.'}
-        standing:
+        status:
           description: |
-            Its status in the cluster map. active: it has its share of the ring. draining: it is being
-            removed. gone: other members have its share. null: it is not in the map.
+            Its status in the cluster map. active: it has its share of the ring. leaving: it is being
+            decommissioned. evicted: it was dead for so long that other members took its share. lost: it is
+            evicted, and is not expected to return with its disk. null: it is not in the map.
           type: [string, 'null']
-          enum: [active, draining, gone, null]
+          enum: [active, leaving, evicted, lost, null]
         state:
           description: Its state according to membership.
           type: string
@@ -1853,13 +1854,13 @@ components:
     RingMember:
       description: One member's share of the ring.
       type: object
-      required: [name, id, zone, weight, standing, primaries, replicas, share]
+      required: [name, id, zone, weight, status, primaries, replicas, share]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: Its identity.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
         weight: {type: integer, description: Its share relative to others.}
-        standing: {type: string, enum: [active, draining, gone], description: Its status in the cluster map.}
+        status: {type: string, enum: [active, leaving, evicted, lost], description: Its status in the cluster map.}
         primaries: {type: integer, description: 'Partitions it is, or will be, the first replica of.'}
         replicas: {type: integer, description: 'Partitions that it keeps, or will keep.'}
         share: {type: number, description: 'Its part of all replicas, 0 to 1.'}

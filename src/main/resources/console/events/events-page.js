@@ -11,7 +11,7 @@ const MAX_EVENTS = 2000;
 const FILTERS = {
   All: () => true,
   Problems: ({ level }) => level !== "info",
-  Members: ({ kind }) => ["started", "member", "standing"].includes(kind),
+  Members: ({ kind }) => ["started", "member", "status"].includes(kind),
   Orders: ({ kind }) => kind === "order",
 };
 

@@ -4,7 +4,7 @@ import { View } from "../shared/view.js";
 import { propose } from "./order-dialog.js";
 import { DECOMMISSION, PREPARE_STOP, RECOMMISSION } from "./orders.js";
 
-const BY_STANDING = { active: DECOMMISSION, draining: RECOMMISSION };
+const BY_STATUS = { active: DECOMMISSION, leaving: RECOMMISSION };
 
 /** Buttons for the orders that suit a `member` of `/v1/cluster`. Only an operator gets them. */
 class MemberOrders extends View {
@@ -16,7 +16,7 @@ class MemberOrders extends View {
   }
 
   render() {
-    const change = BY_STANDING[this.member.standing];
+    const change = BY_STATUS[this.member.status];
     if (!change || !may("operator")) return null;
     return [
       this.member.state === "alive" ? this.#button(PREPARE_STOP) : null,

@@ -41,12 +41,12 @@ export const DECOMMISSION = {
 
   outcome({ name, replicas }, now) {
     if (!now) return notice("ok", `${name} has left the cluster.`);
-    if (now.standing === "active")
+    if (now.status === "active")
       return notice("info", `The order was taken, but ${name} is listed as active.`);
     if (now.replicas === 0)
       return notice("ok", `${name} holds no replicas any more. Stop its process, and it leaves.`);
     const total = Math.max(replicas, now.replicas);
-    return html`${notice("info", `${name} is draining. This goes on if you close the window.`)}
+    return html`${notice("info", `${name} is leaving. This goes on if you close the window.`)}
       <label class="field"
         >${count(total - now.replicas)} of ${plural(total, "partition")} handed over
         <progress max=${total} value=${total - now.replicas}></progress

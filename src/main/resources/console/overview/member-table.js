@@ -66,8 +66,8 @@ class MemberTable extends View {
 
   #members() {
     const wanted = this.filter.trim().toLowerCase();
-    const members = this.status.members.filter(({ name, state, standing, zone, release }) =>
-      [name, state, standing, zone, release].join(" ").toLowerCase().includes(wanted),
+    const members = this.status.members.filter(({ name, state, status, zone, release }) =>
+      [name, state, status, zone, release].join(" ").toLowerCase().includes(wanted),
     );
     if (!this.sorted)
       return members.length > PAGE ? members.sort((a, b) => isWell(a) - isWell(b)) : members;
@@ -120,8 +120,8 @@ class MemberTable extends View {
   }
 }
 
-function isWell({ state, standing, diskUsePercent }) {
-  return state === "alive" && standing === "active" && diskUsePercent < FILLING_PERCENT;
+function isWell({ state, status, diskUsePercent }) {
+  return state === "alive" && status === "active" && diskUsePercent < FILLING_PERCENT;
 }
 
 function name(text, { id }, { steward }) {
@@ -131,9 +131,9 @@ function name(text, { id }, { steward }) {
     >`;
 }
 
-function state(text, { standing }) {
+function state(text, { status }) {
   return html`${badge(LEVELS[text] ?? "warning", text)}
-  ${standing === "active" ? null : badge("info", standing ?? "not in the map")}`;
+  ${status === "active" ? null : badge("info", status ?? "not in the map")}`;
 }
 
 function disk(used) {

@@ -22,7 +22,7 @@ class PreviewCard extends View {
   }
 
   get #active() {
-    return this.members.filter(({ standing }) => standing === "active");
+    return this.members.filter(({ status }) => status === "active");
   }
 
   /** A preview holds for the members that it was made with. */

@@ -59,7 +59,7 @@ class RingShares extends View {
     </section>`;
   }
 
-  #row({ name, standing, primaries, replicas, share }, absence) {
+  #row({ name, status, primaries, replicas, share }, absence) {
     const picked = name === this.picked;
     const pick = () =>
       this.dispatchEvent(new CustomEvent("pick", { detail: picked ? null : name }));
@@ -67,7 +67,7 @@ class RingShares extends View {
       <th scope="row">
         <button class="small" aria-pressed=${picked} @click=${pick}>${memberName(name)}</button>
         ${absence && badge(absence === "dead" ? "critical" : "warning", absence)}
-        ${standing === "active" ? null : badge("info", standing)}
+        ${status === "active" ? null : badge("info", status)}
       </th>
       <td class="number">${count(primaries)}</td>
       <td class="number">${count(replicas)}</td>

@@ -2,7 +2,7 @@ package io.trefoil.simulation;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.invariant.Invariants;
@@ -68,7 +68,7 @@ public final class DataLossGuard {
   }
 
   private static boolean isActive(Host host, ClusterMap map) {
-    return map.member(host.id()).filter(m -> m.standing() == Standing.ACTIVE).isPresent();
+    return map.member(host.id()).filter(m -> m.status() == MemberStatus.ACTIVE).isPresent();
   }
 
   /// Whether a fault may happen. After a permitted loss of a disk the next one is refused until the

@@ -19,9 +19,9 @@ class OperatorCommandsTest {
   private static final String RING =
       """
       {"epoch":3,"partitions":2,"replication":3,"members":[
-         {"name":"node-2","id":"b2","zone":"","weight":1,"standing":"draining","primaries":0,
+         {"name":"node-2","id":"b2","zone":"","weight":1,"status":"leaving","primaries":0,
           "replicas":1,"share":0.3333},
-         {"name":"node-1","id":"a1","zone":"","weight":1,"standing":"active","primaries":2,
+         {"name":"node-1","id":"a1","zone":"","weight":1,"status":"active","primaries":2,
           "replicas":2,"share":0.6667}],
        "voters":[[0,1],[1]],"moving":{"1":[0]}}
       """;
@@ -58,9 +58,9 @@ class OperatorCommandsTest {
         replication  3
         moving       1
 
-        NAME    ID  WEIGHT  STANDING  PRIMARIES  REPLICAS   SHARE
-        node-1  a1       1  active            2         2  0.6667
-        node-2  b2       1  draining          0         1  0.3333
+        NAME    ID  WEIGHT  STATUS   PRIMARIES  REPLICAS   SHARE
+        node-1  a1       1  active           2         2  0.6667
+        node-2  b2       1  leaving          0         1  0.3333
         """,
         captured.out());
   }
@@ -95,16 +95,16 @@ class OperatorCommandsTest {
 
   @Test
   void aDecommissionTellsWhatIsLeft() {
-    next(202, member("draining", 7));
+    next(202, member("leaving", 7));
     assertEquals(0, captured.run("decommission", "node 4", "-e", store.endpoint()));
-    assertEquals("node 4 is draining: it still holds 7 partitions\n", captured.out());
+    assertEquals("node 4 is leaving: it still holds 7 partitions\n", captured.out());
     assertEquals(List.of("POST /v1/cluster/members/node%204:decommission"), store.requests());
   }
 
   @Test
   void aWatchedDecommissionEndsWhenTheMemberHoldsNothing() {
-    next(202, member("draining", 7));
-    next(200, "{\"epoch\":7,\"members\":[" + member("draining", 3) + "]}");
+    next(202, member("leaving", 7));
+    next(200, "{\"epoch\":7,\"members\":[" + member("leaving", 3) + "]}");
     next(200, "{\"epoch\":8,\"members\":[]}");
     assertEquals(0, captured.run("decommission", "n", "--watch", "-e", store.endpoint()));
     assertEquals("n holds no more data: it can be stopped permanently\n", captured.out());
@@ -114,18 +114,18 @@ class OperatorCommandsTest {
   /// As a node answers that has just started, or that was cut off.
   @Test
   void aWatchedDecommissionBelievesNoOldMap() {
-    next(202, member("draining", 7));
+    next(202, member("leaving", 7));
     next(200, "{\"epoch\":0,\"members\":[]}");
-    next(200, "{\"epoch\":7,\"members\":[" + member("draining", 3) + "]}");
+    next(200, "{\"epoch\":7,\"members\":[" + member("leaving", 3) + "]}");
     next(200, "{\"epoch\":6,\"members\":[]}");
-    next(200, "{\"epoch\":7,\"members\":[" + member("draining", 0) + "]}");
+    next(200, "{\"epoch\":7,\"members\":[" + member("leaving", 0) + "]}");
     assertEquals(0, captured.run("decommission", "n", "--watch", "-e", store.endpoint()));
     assertEquals(5, store.requests().size());
   }
 
   @Test
   void aWatchedDecommissionThatIsTakenBackIsRefused() {
-    next(202, member("draining", 7));
+    next(202, member("leaving", 7));
     next(200, "{\"epoch\":7,\"members\":[" + member("active", 3) + "]}");
     assertEquals(1, captured.run("decommission", "n", "--watch", "-e", store.endpoint()));
     assertTrue(captured.err().contains("recommissioned in the meantime"), captured.err());
@@ -239,8 +239,8 @@ class OperatorCommandsTest {
     store.next(new Reply(status, "application/json", body));
   }
 
-  private static String member(String standing, int replicas) {
-    return "{\"name\":\"n\",\"id\":\"d4\",\"standing\":\"%s\",\"replicas\":%d}"
-        .formatted(standing, replicas);
+  private static String member(String status, int replicas) {
+    return "{\"name\":\"n\",\"id\":\"d4\",\"status\":\"%s\",\"replicas\":%d}"
+        .formatted(status, replicas);
   }
 }

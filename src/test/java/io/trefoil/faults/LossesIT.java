@@ -173,7 +173,7 @@ class LossesIT {
             () ->
                 observer
                     .member(asked, "node-2")
-                    .filter(member -> member.path("standing").asText().equals("active"))
+                    .filter(member -> member.path("status").asText().equals("active"))
                     .filter(member -> !member.path("id").asText().equals(before))
                     .isPresent());
     observer.awaitStable(left);

@@ -178,7 +178,7 @@ class NetworkSplitIT {
             () ->
                 System.nanoTime() > end
                     && SMALL.stream()
-                        .allMatch(lost -> standing(LARGE.getFirst(), lost).equals("gone")));
+                        .allMatch(lost -> status(LARGE.getFirst(), lost).equals("evicted")));
     healsWithoutLoss();
   }
 
@@ -190,7 +190,7 @@ class NetworkSplitIT {
     String node = cluster.endpoints(List.of(1));
     assertNotEquals(0, console.run("decommission", "node-5", "-e", node));
     assertTrue(console.err().contains("does not have the role operator"), console.err());
-    assertEquals("active", standing(1, 5));
+    assertEquals("active", status(1, 5));
   }
 
   /// Checks repeatedly that no node considers one of these nodes dead, unless it paused.
@@ -208,14 +208,14 @@ class NetworkSplitIT {
                 ALL.forEach(asked -> assertNotHeldDead(asked, of, pauses.get(of)));
               }
               return System.nanoTime() > end
-                  && OTHERS.stream().allMatch(asked -> standing(asked, MUTE).equals("gone"));
+                  && OTHERS.stream().allMatch(asked -> status(asked, MUTE).equals("evicted"));
             });
   }
 
   /// Only a node that has paused may be considered dead. Its eviction needs a long pause.
   private static void assertNotHeldDead(int asked, int of, PauseLog pauses) {
     JsonNode member = observer.member(asked, "node-" + of).orElse(MissingNode.getInstance());
-    boolean isActive = member.path("standing").asText().equals("active");
+    boolean isActive = member.path("status").asText().equals("active");
     if (!isActive || !List.of("alive", "suspect").contains(member.path("state").asText())) {
       observer.view(of); // Waits until the node runs again.
       pauses.assertPaused(
@@ -224,11 +224,11 @@ class NetworkSplitIT {
     }
   }
 
-  private static String standing(int asked, int of) {
+  private static String status(int asked, int of) {
     return observer
         .member(asked, "node-" + of)
-        .map(it -> it.path("standing").asText())
-        .orElse("gone");
+        .map(it -> it.path("status").asText())
+        .orElse("evicted");
   }
 
   /// Waits until a node has no lease, is not ready, and reports the reason.

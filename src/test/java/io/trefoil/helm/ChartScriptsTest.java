@@ -25,22 +25,22 @@ class ChartScriptsTest {
   private static final String CLUSTER =
       """
       {"name":"wood.oak","epoch":7,"stable":true,"replication":3,"members":[
-        {"name":"oak-0","id":"a0","standing":"active","state":"alive"},
-        {"name":"oak-1","id":"a1","standing":"draining","state":"alive"},
-        {"name":"oak-2","id":"a2","standing":null,"state":"alive"},
-        {"name":"oak-3","id":"a3","standing":"active","state":"alive"},
-        {"name":"oak-4","id":"a4","standing":"draining","state":"dead"},
-        {"name":"oak-5","id":"a5","standing":"gone","state":"dead"},
-        {"name":"oak-10","id":"b0","standing":"active","state":"alive"},
-        {"name":"oak-x","id":"a6","standing":"active","state":"alive"},
-        {"name":"old-oak-7","id":"a7","standing":"active","state":"alive"}]}
+        {"name":"oak-0","id":"a0","status":"active","state":"alive"},
+        {"name":"oak-1","id":"a1","status":"leaving","state":"alive"},
+        {"name":"oak-2","id":"a2","status":null,"state":"alive"},
+        {"name":"oak-3","id":"a3","status":"active","state":"alive"},
+        {"name":"oak-4","id":"a4","status":"leaving","state":"dead"},
+        {"name":"oak-5","id":"a5","status":"evicted","state":"dead"},
+        {"name":"oak-10","id":"b0","status":"active","state":"alive"},
+        {"name":"oak-x","id":"a6","status":"active","state":"alive"},
+        {"name":"old-oak-7","id":"a7","status":"active","state":"alive"}]}
       """;
 
   private static final String UNKNOWN =
       """
       {"name":"wood.oak","epoch":0,"stable":false,"members":[
-        {"name":"oak-0","id":"a0","standing":null,"state":"alive"},
-        {"name":"oak-3","id":"a3","standing":null,"state":"alive"}]}
+        {"name":"oak-0","id":"a0","status":null,"state":"alive"},
+        {"name":"oak-3","id":"a3","status":null,"state":"alive"}]}
       """;
 
   private static final String EVERY_NAME = "exit 0";
@@ -149,7 +149,7 @@ class ChartScriptsTest {
 
   /// A command that prints a cluster of one active member.
   private static String printing(String member) throws IOException {
-    String cluster = "{\"members\":[{\"name\":\"%s\",\"standing\":\"active\"}]}";
+    String cluster = "{\"members\":[{\"name\":\"%s\",\"status\":\"active\"}]}";
     return "echo '" + printed(cluster.formatted(member)) + "'";
   }
 

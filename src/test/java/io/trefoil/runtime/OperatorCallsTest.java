@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.Value;
@@ -14,7 +15,6 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.runtime.CommandResult.Kind;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.runtime.view.ClusterView.Member;
-import io.trefoil.runtime.view.ClusterView.Standing;
 import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
@@ -79,7 +79,7 @@ class OperatorCallsTest {
       awaitReportOfB(cluster);
       await()
           .until(
-              () -> member(cluster, "a", "d").standing(), Optional.of(Standing.DRAINING)::equals);
+              () -> member(cluster, "a", "d").status(), Optional.of(MemberStatus.LEAVING)::equals);
       await().atMost(SOON).until(() -> member(cluster, "a", "d").replicas() == 0);
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
       assertEquals(Kind.REFUSED, cluster.get(b.decommission("c", PATIENCE_MILLIS)).kind());
@@ -92,7 +92,7 @@ class OperatorCallsTest {
       assertTrue(cluster.announceDeparture("d"));
       await().until(() -> member(cluster, "a", "d").state().equals(Optional.of(MemberState.LEFT)));
       cluster.stop("d");
-      await().atMost(SOON).until(() -> member(cluster, "a", "d").standing().isEmpty());
+      await().atMost(SOON).until(() -> member(cluster, "a", "d").status().isEmpty());
       assertEquals(List.of(), cluster.broken);
     }
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Event;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
@@ -132,7 +132,7 @@ class FiveReplicasTest {
   @Test
   void noMemberOfFiveLeavesOnceFiveReplicasAreOrdered() {
     start(5, 3);
-    order(new Fault.Replicate(5), new Fault.Order(4, Standing.LEAVING));
+    order(new Fault.Replicate(5), new Fault.Order(4, MemberStatus.LEAVING));
     assertTrue(
         orderAnswers().stream()
             .anyMatch(text -> text.endsWith("4 members would be left to keep 5 replicas")),

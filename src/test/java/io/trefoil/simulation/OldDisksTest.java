@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Condition;
@@ -94,7 +94,7 @@ class OldDisksTest {
     Cluster cluster = deleted(seed, Rule.ALL);
     NodeId before = cluster.world.host(1).id();
 
-    cluster.world.apply(new Fault.Order(1, Standing.LEAVING));
+    cluster.world.apply(new Fault.Order(1, MemberStatus.LEAVING));
     cluster.run(Duration.ofSeconds(20));
     cluster.world.apply(new Fault.Stop(1, true));
     cluster.run(Duration.ofSeconds(20));
@@ -113,7 +113,7 @@ class OldDisksTest {
   @MethodSource("seeds")
   void aCopyFromANodeThatWasTheWholeCouncilIsNoticed(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
-    cluster.world.apply(new Fault.Order(0, Standing.LEAVING));
+    cluster.world.apply(new Fault.Order(0, MemberStatus.LEAVING));
     cluster.run(Duration.ofSeconds(20));
     cluster.world.apply(new Fault.Stop(0, true));
     cluster.await(SOON, "the council has one member", () -> council(cluster).size() == 1);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.simulation.hardware.LinkQuality;
@@ -47,7 +47,7 @@ class StableTest {
   void theLastReportOfAMemberThatLeftSaysNothing(long stopMillis) {
     var cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 4).withSeeds(3));
     awaitStable(cluster);
-    cluster.world.apply(new Fault.Order(3, Standing.LEAVING));
+    cluster.world.apply(new Fault.Order(3, MemberStatus.LEAVING));
     cluster.await(SOON, "it votes for nothing", () -> !votes(cluster, 3));
     cluster.world.tell(cluster.world.host(3), new Notice.Leaving());
     cluster.run(Duration.ofMillis(stopMillis));

@@ -4,8 +4,8 @@ import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
-import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
@@ -434,7 +434,7 @@ public final class RandomMessages {
           new MapMessage.Order(
               values.count(1),
               values.text(255),
-              values.oneOf(MapMember.Standing.values()),
+              values.oneOf(MemberStatus.values()),
               values.bits());
       case MapMessage.Order _ ->
           new MapMessage.Answered(values.count(1), values.maybe(() -> "no: " + values.text(99)));

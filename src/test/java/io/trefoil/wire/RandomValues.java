@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapDelta;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
@@ -259,7 +260,7 @@ public final class RandomValues {
 
   MapMember member() {
     return new MapMember(
-        node(), text(255), text(255), size(1), address(), oneOf(MapMember.Standing.values()));
+        node(), text(255), text(255), size(1), address(), oneOf(MemberStatus.values()));
   }
 
   /// A sound map: most partitions alike, some moving, some with fewer voters.

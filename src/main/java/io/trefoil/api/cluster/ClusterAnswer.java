@@ -84,8 +84,8 @@ public record ClusterAnswer(
   ///
   /// @param name the operator's name for it
   /// @param id its identity, 16 hexadecimal digits
-  /// @param standing what the map plans for it: active, draining or gone; null if it is not in the
-  ///   map
+  /// @param status what the map plans for it: active, leaving, evicted or lost; null if it is not
+  ///   in the map
   /// @param state alive, restarting, suspect, dead or left; unknown if membership has not heard of
   ///   it
   /// @param http `host:port` where clients reach it; empty if not known
@@ -105,7 +105,7 @@ public record ClusterAnswer(
   public record Member(
       String name,
       String id,
-      String standing,
+      String status,
       String state,
       String http,
       String peer,
@@ -124,7 +124,7 @@ public record ClusterAnswer(
       return new Member(
           member.name(),
           member.id().toString(),
-          member.standing().map(JsonFormat::label).orElse(null),
+          member.status().map(JsonFormat::label).orElse(null),
           member.state().map(JsonFormat::label).orElse("unknown"),
           member.http(),
           member.peer(),

@@ -23,9 +23,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
     List<ClusterAnswer.Member> members =
         view.members().stream()
             .map(ClusterAnswer.Member::of)
-            .filter(
-                member ->
-                    "active".equals(member.standing()) || "draining".equals(member.standing()))
+            .filter(member -> "active".equals(member.status()) || "leaving".equals(member.status()))
             .toList();
     return unavailable(view)
         .or(() -> full(members))

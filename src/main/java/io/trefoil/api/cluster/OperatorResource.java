@@ -191,13 +191,13 @@ public class OperatorResource {
     boolean givesUp = order.verb() == MemberOrder.Verb.GIVE_UP;
     if (view.members().stream()
         .filter(m -> m.name().equals(order.name()))
-        .noneMatch(m -> isListed(m) || givesUp && m.standing().isPresent())) {
+        .noneMatch(m -> isListed(m) || givesUp && m.status().isPresent())) {
       throw unknownMember(order.name());
     }
   }
 
   private static boolean isListed(ClusterView.Member member) {
-    return member.standing().filter(standing -> standing != ClusterView.Standing.GONE).isPresent();
+    return member.status().filter(status -> !status.isGone()).isPresent();
   }
 
   private static List<NodeId> councilMembers(ClusterView view, List<String> names) {

@@ -34,7 +34,7 @@ public record RingAnswer(
   /// @param id its identity, 16 hexadecimal digits
   /// @param zone its failure domain; empty if none was named
   /// @param weight its share relative to others
-  /// @param standing active, draining or gone
+  /// @param status active, leaving, evicted or lost
   /// @param primaries for how many partitions it is the first voter, once all moves are complete
   /// @param replicas for how many partitions it votes, once all moves are complete
   /// @param share its fraction of all replicas, 0 to 1, rounded to four decimal places
@@ -44,7 +44,7 @@ public record RingAnswer(
       String id,
       String zone,
       int weight,
-      String standing,
+      String status,
       int primaries,
       int replicas,
       double share) {
@@ -55,7 +55,7 @@ public record RingAnswer(
           share.id().toString(),
           share.zone(),
           share.weight(),
-          JsonFormat.label(share.standing()),
+          JsonFormat.label(share.status()),
           share.primaries(),
           share.replicas(),
           JsonFormat.rounded(share.share()));

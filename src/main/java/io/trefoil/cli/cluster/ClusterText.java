@@ -65,7 +65,7 @@ final class ClusterText {
             List.of(
                 "name",
                 "state",
-                "standing",
+                "status",
                 "zone",
                 "replicas",
                 "keys",

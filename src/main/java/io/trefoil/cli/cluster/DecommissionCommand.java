@@ -65,7 +65,7 @@ public final class DecommissionCommand extends ResultCommand {
         member,
         left == 0
             ? name + " holds no more data: it can be stopped permanently"
-            : name + " is draining: it still holds " + left + " partitions");
+            : name + " is leaving: it still holds " + left + " partitions");
   }
 
   private void giveUp() {
@@ -79,14 +79,14 @@ public final class DecommissionCommand extends ResultCommand {
     JsonNode member = first;
     int total = first.path("replicas").asInt();
     if (!console.interactive()) {
-      console.message(name + " is draining: it still holds " + total + " partitions");
+      console.message(name + " is leaving: it still holds " + total + " partitions");
     }
-    try (Progress progress = Progress.of(console, "Draining", total)) {
+    try (Progress progress = Progress.of(console, "Moving data", total)) {
       while (member.path("replicas").asInt() > 0) {
         progress.stepTo(Math.max(0, total - member.path("replicas").asInt()));
         Thread.sleep(POLL_INTERVAL);
         member = next(member);
-        requireDraining(member);
+        requireLeaving(member);
       }
       progress.stepTo(total);
     }
@@ -109,8 +109,8 @@ public final class DecommissionCommand extends ResultCommand {
         .orElseGet(() -> member.<ObjectNode>deepCopy().put("replicas", 0));
   }
 
-  private void requireDraining(JsonNode member) {
-    if (member.path("standing").asText().equals("active")) {
+  private void requireLeaving(JsonNode member) {
+    if (member.path("status").asText().equals("active")) {
       throw new CommandFailedException(
           ExitCode.REFUSED, name + " was recommissioned in the meantime");
     }

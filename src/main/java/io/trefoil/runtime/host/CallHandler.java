@@ -5,7 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
@@ -171,7 +171,7 @@ final class CallHandler {
   }
 
   private boolean isDecommissioned(ClusterMap map) {
-    return map.member(node.id()).filter(m -> m.standing() == Standing.LEAVING).isPresent()
+    return map.member(node.id()).filter(m -> m.status() == MemberStatus.LEAVING).isPresent()
         && !map.council().contains(node.id())
         && map.replicaSets().stream().noneMatch(set -> set.needs(node.id()));
   }

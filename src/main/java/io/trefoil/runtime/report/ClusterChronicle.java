@@ -2,6 +2,7 @@ package io.trefoil.runtime.report;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.report.TimelineEntry;
@@ -21,7 +22,7 @@ final class ClusterChronicle {
 
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
-  private Map<NodeId, MapMember.Standing> standings = Map.of();
+  private Map<NodeId, MemberStatus> statuses = Map.of();
   private Optional<Phase> told = Optional.empty();
 
   /// From good to bad.
@@ -72,13 +73,13 @@ final class ClusterChronicle {
 
   /// Tells how the members of a map differ from those of the one before.
   void mapAdopted(List<MapMember> members) {
-    Map<NodeId, MapMember.Standing> before = standings;
-    standings = new HashMap<>();
+    Map<NodeId, MemberStatus> before = statuses;
+    statuses = new HashMap<>();
     for (MapMember member : members) {
-      standings.put(member.id(), member.standing());
-      if (!before.isEmpty() && before.get(member.id()) != member.standing()) {
+      statuses.put(member.id(), member.status());
+      if (!before.isEmpty() && before.get(member.id()) != member.status()) {
         String news =
-            switch (member.standing()) {
+            switch (member.status()) {
               case ACTIVE ->
                   before.containsKey(member.id())
                       ? " gets its share of the ring back."
@@ -88,8 +89,8 @@ final class ClusterChronicle {
               case LOST -> " was given up, with its disk.";
             };
         note(
-            "standing",
-            member.standing().isGone() ? Severity.WARNING : Severity.INFO,
+            "status",
+            member.status().isGone() ? Severity.WARNING : Severity.INFO,
             member.name(),
             news);
       }

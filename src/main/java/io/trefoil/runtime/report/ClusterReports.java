@@ -156,7 +156,7 @@ public final class ClusterReports implements NodeListener {
   private List<String> membersBut(Predicate<NodeId> holds) {
     return node.map().stream()
         .flatMap(map -> map.members().stream())
-        .filter(member -> !member.standing().isGone() && !holds.test(member.id()))
+        .filter(member -> !member.status().isGone() && !holds.test(member.id()))
         .map(MapMember::name)
         .sorted()
         .toList();

@@ -1,6 +1,7 @@
 package io.trefoil.runtime.report;
 
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -49,7 +50,7 @@ final class MoveProgress {
     Map<String, Job> before = decommissions;
     decommissions = new TreeMap<>();
     for (MapMember member : members) {
-      if (member.standing() == MapMember.Standing.LEAVING) {
+      if (member.status() == MemberStatus.LEAVING) {
         long left = sets.stream().filter(set -> set.needs(member.id())).count();
         if (left > 0) {
           decommissions.put(

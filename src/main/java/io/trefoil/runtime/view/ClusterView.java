@@ -1,7 +1,7 @@
 package io.trefoil.runtime.view;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -117,30 +117,11 @@ public record ClusterView(
     }
   }
 
-  /// A member's place in the cluster map.
-  public enum Standing {
-    /// The member has its share of the ring.
-    ACTIVE,
-    /// An operator decommissioned the member: its data moves to others.
-    DRAINING,
-    /// The member was away too long, and its share moved to others.
-    GONE;
-
-    /// A member's standing as the map has it.
-    static Standing of(MapMember member) {
-      return switch (member.standing()) {
-        case ACTIVE -> ACTIVE;
-        case LEAVING -> DRAINING;
-        case EVICTED, LOST -> GONE;
-      };
-    }
-  }
-
   /// One member.
   ///
   /// @param name the operator's name for it
   /// @param id its identity
-  /// @param standing its place in the map; empty if it is not in the map
+  /// @param status its place in the map; empty if it is not in the map
   /// @param state its state in membership; empty if membership does not know it, as right after a
   ///   restart
   /// @param http `host:port` where clients reach it; empty if unknown
@@ -160,7 +141,7 @@ public record ClusterView(
   public record Member(
       String name,
       NodeId id,
-      Optional<Standing> standing,
+      Optional<MemberStatus> status,
       Optional<MemberState> state,
       String http,
       String peer,

@@ -184,7 +184,7 @@ public final class ClusterViewBuilder {
     return new Member(
         metadata.name(),
         id,
-        mapMember(id).map(ClusterView.Standing::of),
+        mapMember(id).map(MapMember::status),
         claim.map(Claim::state),
         metadata.http(),
         metadata.address().toString(),

@@ -2,9 +2,9 @@ package io.trefoil.runtime.view;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -70,7 +70,7 @@ final class OutageForecast {
     return Stream.concat(
         outage().flatMap(Outage::secondsLeft).map(this::recovery).stream(),
         map.members().stream()
-            .filter(member -> member.standing() == Standing.ACTIVE && isDead.test(member.id()))
+            .filter(member -> member.status() == MemberStatus.ACTIVE && isDead.test(member.id()))
             .map(this::eviction));
   }
 
@@ -137,7 +137,8 @@ final class OutageForecast {
   /// @param delay how long the members must have been dead. Those that are given up are waited for
   ///   only until their leases have ended
   private Outage ending(Duration delay, String then, String risk) {
-    List<MapMember> expected = missing.stream().filter(m -> m.standing() != Standing.LOST).toList();
+    List<MapMember> expected =
+        missing.stream().filter(m -> m.status() != MemberStatus.LOST).toList();
     Duration left =
         expected.stream()
             .map(m -> delay.minus(deadFor.apply(m.id())))

@@ -2,6 +2,7 @@ package io.trefoil.runtime.view;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.Preview;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
@@ -83,7 +84,7 @@ public record PreviewView(
 
   private static Optional<MapMember> active(ClusterMap map, String name) {
     return map.members().stream()
-        .filter(m -> m.standing() == MapMember.Standing.ACTIVE && m.name().equals(name))
+        .filter(m -> m.status() == MemberStatus.ACTIVE && m.name().equals(name))
         .findFirst();
   }
 
@@ -91,7 +92,7 @@ public record PreviewView(
   private static Optional<String> refusal(ClusterMap map, String leaver) {
     long staying =
         map.members().stream()
-            .filter(m -> m.standing() == MapMember.Standing.ACTIVE && !m.name().equals(leaver))
+            .filter(m -> m.status() == MemberStatus.ACTIVE && !m.name().equals(leaver))
             .count();
     return staying >= map.replication()
         ? Optional.empty()

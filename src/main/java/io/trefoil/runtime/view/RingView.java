@@ -2,11 +2,11 @@ package io.trefoil.runtime.view;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
-import io.trefoil.runtime.view.ClusterView.Standing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,7 @@ public record RingView(
   /// @param name the operator's name for it
   /// @param zone its failure domain; empty if none was named
   /// @param weight its share relative to others
-  /// @param standing its place in the cluster map
+  /// @param status its place in the cluster map
   /// @param primaries how many partitions it is, or will be, the first voter of
   /// @param replicas how many partitions it votes for, or will vote for, including the primaries
   /// @param share its part of all replicas, from 0 to 1
@@ -119,7 +119,7 @@ public record RingView(
       String name,
       String zone,
       int weight,
-      Standing standing,
+      MemberStatus status,
       int primaries,
       int replicas,
       double share) {
@@ -130,7 +130,7 @@ public record RingView(
           member.name(),
           member.zone(),
           member.weight(),
-          Standing.of(member),
+          member.status(),
           primaries,
           replicas,
           share);

@@ -1,7 +1,7 @@
 package io.trefoil.simulation.fault;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
 import java.time.Duration;
@@ -142,8 +142,11 @@ public enum FaultKind {
       case DECAY -> powerCut(hosts, new Fault.Decay(host));
       case JOIN -> new Episode(List.of(new Fault.Restart(host)), List.of());
       case DRAIN ->
-          episode(new Fault.Order(host, Standing.LEAVING), new Fault.Order(host, Standing.ACTIVE));
-      case LEAVE -> episode(new Fault.Order(host, Standing.LEAVING), new Fault.Stop(host, true));
+          episode(
+              new Fault.Order(host, MemberStatus.LEAVING),
+              new Fault.Order(host, MemberStatus.ACTIVE));
+      case LEAVE ->
+          episode(new Fault.Order(host, MemberStatus.LEAVING), new Fault.Stop(host, true));
       case REPLICATE -> replicate(random.nextBoolean());
       case STOP -> episode(new Fault.Stop(host, false), new Fault.Restart(host));
       case STOP_ALL ->

@@ -2,7 +2,7 @@ package io.trefoil.simulation.invariant;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Ring;
 import io.trefoil.core.ring.RingMember;
@@ -37,7 +37,7 @@ record AtRest(List<Host> hosts, ClusterMap map) {
   List<List<NodeId>> targets() {
     var ringMembers =
         map.members().stream()
-            .filter(member -> member.standing() == Standing.ACTIVE)
+            .filter(member -> member.status() == MemberStatus.ACTIVE)
             .map(AtRest::ringMember)
             .toList();
     return new Ring(ringMembers, map.partitions(), map.tokens()).replicas(map.replication());

@@ -4,8 +4,8 @@ import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
@@ -91,8 +91,8 @@ public record Stranger(String cluster, Peer member, String name, long run) {
   /// False orders: take the member out, and let another one stop.
   public List<Envelope> orders() {
     return Stream.of(
-            new MapMessage.Order(LATER, name, Standing.LEAVING, 1),
-            new MapMessage.Order(LATER + 1, name, Standing.LOST, 0),
+            new MapMessage.Order(LATER, name, MemberStatus.LEAVING, 1),
+            new MapMessage.Order(LATER + 1, name, MemberStatus.LOST, 0),
             new MapMessage.MayStop(LATER + 2, name, 1, false),
             new MapMessage.Replicate(LATER + 3, ClusterMap.HIGH_REPLICATION, 1))
         .map(Message.OfMap::new)

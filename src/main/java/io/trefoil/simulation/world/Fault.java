@@ -1,6 +1,6 @@
 package io.trefoil.simulation.world;
 
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.util.List;
 
@@ -95,7 +95,7 @@ public sealed interface Fault {
 
   /// The operator orders the node on a host to leave, or to stay after all. The order is sent once;
   /// if it reaches no steward, it is lost.
-  record Order(int host, Standing standing) implements Fault {}
+  record Order(int host, MemberStatus status) implements Fault {}
 
   /// The operator orders another number of replicas of each key.
   record Replicate(int replicas) implements Fault {}

@@ -5,7 +5,7 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -273,7 +273,7 @@ public final class World {
           fill(hosts.get(host), new Notice.DiskMeasured(Notice.DiskMeasured.FULL, isExhausted));
       case Fault.FreeDisk(int host) -> fill(hosts.get(host), Host.ROOMY);
       case Fault.Decay(int host) -> hosts.get(host).disk.decay(eventLoop.disks);
-      case Fault.Order(int host, Standing standing) -> order(hosts.get(host).name(), standing);
+      case Fault.Order(int host, MemberStatus status) -> order(hosts.get(host).name(), status);
       case Fault.Replicate(int replicas) -> order(new Command.SetReplication(++asked, replicas));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
@@ -296,9 +296,9 @@ public final class World {
     }
   }
 
-  private void order(String name, Standing standing) {
+  private void order(String name, MemberStatus status) {
     order(
-        standing == Standing.LEAVING
+        status == MemberStatus.LEAVING
             ? new Command.Decommission(++asked, name)
             : new Command.Recommission(++asked, name));
   }

@@ -74,7 +74,7 @@ class ClusterResourceTest extends ApiTest {
         .body("members.version", contains(1, 0))
         .body("members.primaries", contains(9, 7))
         .body("members.replicas", contains(16, 16))
-        .body("members.standing", contains("active", "draining"))
+        .body("members.status", contains("active", "leaving"))
         .body("members.keys", contains(100, null))
         .body("members.bytes", contains(2048, null))
         .body("forcedEpoch", equalTo(5))

@@ -3,10 +3,10 @@ package io.trefoil.api.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.ClusterView;
-import io.trefoil.runtime.view.ClusterView.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class ClusterSummaryTest {
           new ClusterView.Member(
               "n" + n,
               new NodeId(n),
-              Optional.of(Standing.ACTIVE),
+              Optional.of(MemberStatus.ACTIVE),
               Optional.of(MemberState.valueOf(state)),
               "",
               "",

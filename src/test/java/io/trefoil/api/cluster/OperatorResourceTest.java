@@ -11,6 +11,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.view.ClusterView;
@@ -46,7 +47,7 @@ class OperatorResourceTest extends ApiTest {
         .statusCode(202)
         .header("Trefoil-Coordinator", "node-a")
         .body("name", equalTo("node-b"))
-        .body("standing", equalTo("draining"))
+        .body("status", equalTo("leaving"))
         .body("replicas", equalTo(16));
     assertEquals(List.of(verb + " node-b 8000"), node.commands());
   }
@@ -91,7 +92,7 @@ class OperatorResourceTest extends ApiTest {
     return new ClusterView.Member(
         member.name(),
         member.id(),
-        Optional.of(ClusterView.Standing.GONE),
+        Optional.of(MemberStatus.EVICTED),
         member.state(),
         member.http(),
         member.peer(),
@@ -228,7 +229,7 @@ class OperatorResourceTest extends ApiTest {
         .body("partitions", equalTo(2))
         .body("replication", equalTo(3))
         .body("members.name", contains("node-a", "node-b"))
-        .body("members.standing", contains("active", "draining"))
+        .body("members.status", contains("active", "leaving"))
         .body("members.share", contains(0.6667f, 0.3333f))
         .body("voters", contains(List.of(0, 1), List.of(1)))
         .body("moving.'1'", contains(0));

@@ -29,10 +29,10 @@ final class OrderSteps {
     console.check(page, "order-effect");
     close(page);
     assertThat(page.getByLabel("Decommission node-4")).isFocused();
-    assertEquals("active", field(console, "standing"));
+    assertEquals("active", field(console, "status"));
 
     propose(page, "Decommission").click();
-    assertThat(dialog).containsText(Pattern.compile("is draining|holds no replicas"));
+    assertThat(dialog).containsText(Pattern.compile("is leaving|holds no replicas"));
     close(page);
     propose(page, "Recommission").click();
     assertThat(dialog).containsText("node-4 is active again");

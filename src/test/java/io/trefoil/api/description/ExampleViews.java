@@ -1,5 +1,6 @@
 package io.trefoil.api.description;
 
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -13,7 +14,6 @@ import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
-import io.trefoil.runtime.view.ClusterView.Standing;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeyView.Replica;
 import io.trefoil.runtime.view.Outage;
@@ -58,7 +58,7 @@ public final class ExampleViews {
               new Member(
                   "node-a",
                   FakeFacade.ID,
-                  Optional.of(Standing.ACTIVE),
+                  Optional.of(MemberStatus.ACTIVE),
                   Optional.of(MemberState.ALIVE),
                   "10.0.0.1:8080",
                   "10.0.0.1:7400",
@@ -75,7 +75,7 @@ public final class ExampleViews {
               new Member(
                   "node-b",
                   FakeFacade.PEER,
-                  Optional.of(Standing.DRAINING),
+                  Optional.of(MemberStatus.LEAVING),
                   Optional.of(MemberState.SUSPECT),
                   "",
                   "10.0.0.2:7400",
@@ -150,9 +150,10 @@ public final class ExampleViews {
           7,
           3,
           List.of(
-              new RingView.Share(FakeFacade.ID, "node-a", "", 1, Standing.ACTIVE, 2, 2, 2.0 / 3),
               new RingView.Share(
-                  FakeFacade.PEER, "node-b", "", 1, Standing.DRAINING, 0, 1, 1.0 / 3)),
+                  FakeFacade.ID, "node-a", "", 1, MemberStatus.ACTIVE, 2, 2, 2.0 / 3),
+              new RingView.Share(
+                  FakeFacade.PEER, "node-b", "", 1, MemberStatus.LEAVING, 0, 1, 1.0 / 3)),
           List.of(List.of(0, 1), List.of(1)),
           Map.of(1, List.of(0)),
           List.of(PartitionCondition.FULLY_REPLICATED, PartitionCondition.UNDER_REPLICATED));

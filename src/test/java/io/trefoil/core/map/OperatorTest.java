@@ -9,7 +9,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Liveness.Presence;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
@@ -30,7 +30,7 @@ final class OperatorTest {
     network.run(10_000);
     assertTrue(network.site(4).events.contains(new Event.OrderAnswered(1, Optional.empty())));
     var map = map(network.site(1));
-    assertEquals(Standing.LEAVING, map.member(network.site(2).id).orElseThrow().standing());
+    assertEquals(MemberStatus.LEAVING, map.member(network.site(2).id).orElseThrow().status());
     assertTrue(map.replicaSets().stream().noneMatch(s -> s.contains(network.site(2).id)));
     assertFalse(map.council().contains(network.site(2).id));
   }
@@ -44,7 +44,7 @@ final class OperatorTest {
     network.run(10_000);
     assertTrue(network.site(3).events.contains(new Event.OrderAnswered(1, Optional.empty())));
     var map = map(network.site(1));
-    assertEquals(Standing.ACTIVE, map.member(network.site(2).id).orElseThrow().standing());
+    assertEquals(MemberStatus.ACTIVE, map.member(network.site(2).id).orElseThrow().status());
     assertTrue(map.replicaSets().stream().anyMatch(s -> s.contains(network.site(2).id)));
   }
 
@@ -61,7 +61,7 @@ final class OperatorTest {
     var refusal = "another order about 'node-2' came later";
     assertTrue(network.site(4).events.contains(new Event.OrderAnswered(1, Optional.of(refusal))));
     var member = map(network.site(1)).member(network.site(2).id).orElseThrow();
-    assertEquals(Standing.ACTIVE, member.standing());
+    assertEquals(MemberStatus.ACTIVE, member.status());
   }
 
   /// Its replicas take long to move, and its machine restarts meanwhile.
@@ -76,7 +76,7 @@ final class OperatorTest {
     network.site(2).start();
     network.run(10_000);
     var member = map(network.site(1)).member(network.site(2).id).orElseThrow();
-    assertEquals(Standing.LEAVING, member.standing());
+    assertEquals(MemberStatus.LEAVING, member.status());
   }
 
   @Test
@@ -108,7 +108,8 @@ final class OperatorTest {
     steward.crash();
     network.run(10_000);
     assertTrue(asked.events.contains(new Event.OrderAnswered(1, Optional.empty())));
-    assertEquals(Standing.LEAVING, map(asked).member(network.site(2).id).orElseThrow().standing());
+    assertEquals(
+        MemberStatus.LEAVING, map(asked).member(network.site(2).id).orElseThrow().status());
   }
 
   /// Nobody wants it any more when the council has its majority again.
@@ -128,7 +129,7 @@ final class OperatorTest {
     voters.forEach(Site::start);
     network.run(20_000);
     var member = map(steward).member(outside.getFirst().id).orElseThrow();
-    assertEquals(Standing.ACTIVE, member.standing());
+    assertEquals(MemberStatus.ACTIVE, member.status());
   }
 
   /// Two of three voters of some partitions are dead. The others wait for them.

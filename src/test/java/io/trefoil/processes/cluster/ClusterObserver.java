@@ -52,7 +52,7 @@ public final class ClusterObserver {
         .path("members")
         .valueStream()
         .filter(member -> member.path("name").asText().equals(name))
-        .filter(member -> !member.path("standing").isNull())
+        .filter(member -> !member.path("status").isNull())
         .findFirst();
   }
 
@@ -124,7 +124,7 @@ public final class ClusterObserver {
     TreeSet<String> names = new TreeSet<>();
     view.path("members")
         .valueStream()
-        .filter(member -> member.path("standing").asText().equals("active"))
+        .filter(member -> member.path("status").asText().equals("active"))
         .forEach(member -> names.add(member.path("name").asText()));
     return names;
   }

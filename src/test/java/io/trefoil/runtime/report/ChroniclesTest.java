@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -69,7 +70,7 @@ class ChroniclesTest {
     var b = MapMember.active(new NodeId(2), "b", "", 1, new Address("b", 1));
     cluster.mapAdopted(List.of(a));
     cluster.mapAdopted(List.of(a, b));
-    cluster.mapAdopted(List.of(a.with(MapMember.Standing.LEAVING), b));
+    cluster.mapAdopted(List.of(a.with(MemberStatus.LEAVING), b));
     assertEquals(List.of("b has joined the ring.", "a is being decommissioned."), told);
   }
 

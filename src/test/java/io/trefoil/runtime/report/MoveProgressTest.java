@@ -3,6 +3,7 @@ package io.trefoil.runtime.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
@@ -38,7 +39,7 @@ class MoveProgressTest {
   @Test
   void aDecommissionLastsUntilNoPartitionNeedsTheMember() {
     var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1));
-    var members = List.of(a.with(MapMember.Standing.LEAVING));
+    var members = List.of(a.with(MemberStatus.LEAVING));
     var here = ReplicaSet.of(1, List.of(a.id()));
     var there = ReplicaSet.of(2, List.of(new NodeId(2)));
     progress.mapAdopted(members, List.of(here, here), 0);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
@@ -25,7 +26,6 @@ import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.Token;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
-import io.trefoil.runtime.view.ClusterView.Standing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -163,8 +163,8 @@ class ClusterViewTest {
     List<MapMember> members =
         List.of(
             map.members().get(0),
-            map.members().get(1).with(MapMember.Standing.LEAVING),
-            map.members().get(2).with(MapMember.Standing.EVICTED));
+            map.members().get(1).with(MemberStatus.LEAVING),
+            map.members().get(2).with(MemberStatus.EVICTED));
     List<NodeUsage> usages = List.of(new NodeUsage(B, 3, 40), new NodeUsage(D, 9, 9));
     ClusterView view =
         new ClusterViewBuilder(
@@ -174,8 +174,8 @@ class ClusterViewTest {
             .build("orchard", A, 0, List.of());
 
     assertEquals(
-        List.of(Standing.ACTIVE, Standing.DRAINING, Standing.GONE),
-        view.members().stream().map(member -> member.standing().orElseThrow()).toList());
+        List.of(MemberStatus.ACTIVE, MemberStatus.LEAVING, MemberStatus.EVICTED),
+        view.members().stream().map(member -> member.status().orElseThrow()).toList());
     assertEquals(
         List.of(Optional.empty(), Optional.of(3L), Optional.empty()),
         view.members().stream().map(Member::keys).toList());

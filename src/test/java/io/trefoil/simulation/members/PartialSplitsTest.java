@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.world.Fault;
@@ -46,7 +46,7 @@ class PartialSplitsTest {
     cluster.run(Duration.ofSeconds(40));
 
     ClusterMap map = map(cluster, asked);
-    assertEquals(Standing.LEAVING, map.member(leaver.id()).orElseThrow().standing());
+    assertEquals(MemberStatus.LEAVING, map.member(leaver.id()).orElseThrow().status());
     assertTrue(map.epoch() < 10, () -> "too many maps: " + map.epoch());
     cluster.assertClean();
   }

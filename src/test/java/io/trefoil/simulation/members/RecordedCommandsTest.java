@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Message;
 import io.trefoil.simulation.Cluster;
@@ -31,25 +31,25 @@ class RecordedCommandsTest {
   void anOrderIsCarriedOutOnce(int secondsLater) {
     cluster.run(Duration.ofSeconds(30));
     String name = cluster.node(0).map().orElseThrow().member(member).orElseThrow().name();
-    order(new Command.Decommission(1, name), Standing.LEAVING);
+    order(new Command.Decommission(1, name), MemberStatus.LEAVING);
     var recorded =
         recording.packets(each -> each.message() instanceof Message.OfMap(MapMessage.Order _));
-    order(new Command.Recommission(2, name), Standing.ACTIVE);
+    order(new Command.Recommission(2, name), MemberStatus.ACTIVE);
     cluster.run(Duration.ofSeconds(secondsLater));
 
     recorded.forEach(packet -> recording.repeat(packet.fromElsewhere()));
     cluster.run(A_WHILE);
 
-    assertEquals(Standing.ACTIVE, standing());
+    assertEquals(MemberStatus.ACTIVE, status());
   }
 
-  private void order(Command command, Standing wanted) {
+  private void order(Command command, MemberStatus wanted) {
     cluster.world.tell(cluster.world.host(1), new Notice.Commanded(command));
-    cluster.await(A_WHILE, wanted.name(), () -> standing() == wanted);
+    cluster.await(A_WHILE, wanted.name(), () -> status() == wanted);
     cluster.run(Duration.ofSeconds(2));
   }
 
-  private Standing standing() {
-    return cluster.node(0).map().orElseThrow().member(member).orElseThrow().standing();
+  private MemberStatus status() {
+    return cluster.node(0).map().orElseThrow().member(member).orElseThrow().status();
   }
 }

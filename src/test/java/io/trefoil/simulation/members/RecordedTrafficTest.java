@@ -11,8 +11,8 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Message;
@@ -212,11 +212,11 @@ class RecordedTrafficTest {
     cluster.await(A_WHILE, "a death", () -> cluster.removals(_ -> true) > 0);
     cluster.world.apply(new Fault.Restart(2));
     cluster.run(A_WHILE);
-    order(Standing.LEAVING);
+    order(MemberStatus.LEAVING);
   }
 
   private void undo() {
-    order(Standing.ACTIVE);
+    order(MemberStatus.ACTIVE);
     write(0, Cluster.put(CHANGED, "last", new Condition.Always()));
     write(0, Cluster.delete(DELETED));
     cluster.run(A_WHILE);
@@ -226,11 +226,11 @@ class RecordedTrafficTest {
     assertInstanceOf(Outcome.Done.class, cluster.ask(host, operation));
   }
 
-  private void order(Standing wanted) {
+  private void order(MemberStatus wanted) {
     NodeId member = cluster.world.host(3).id();
     cluster.world.apply(new Fault.Order(3, wanted));
     cluster.await(
-        A_WHILE, wanted.name(), () -> map().member(member).orElseThrow().standing() == wanted);
+        A_WHILE, wanted.name(), () -> map().member(member).orElseThrow().status() == wanted);
     cluster.run(Duration.ofSeconds(2));
   }
 

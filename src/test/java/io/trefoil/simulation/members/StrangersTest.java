@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.Peer;
@@ -105,7 +105,7 @@ class StrangersTest {
     return node.isReady()
         && node.map().orElseThrow().members().size() == NODES
         && node.map().orElseThrow().members().stream()
-            .allMatch(member -> member.standing() == Standing.ACTIVE)
+            .allMatch(member -> member.status() == MemberStatus.ACTIVE)
         && cluster.world.hosts().stream()
             .filter(other -> other != host)
             .allMatch(other -> cluster.isAlive(host.number(), other.number()))

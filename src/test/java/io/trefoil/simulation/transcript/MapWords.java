@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapDelta;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Optional;
@@ -46,7 +47,7 @@ record MapWords(Names names) {
               + (m.droppable().isEmpty() ? "" : ", may drop " + m.droppable());
       case MapMessage.Outdated m ->
           "Outdated" + (m.isDispensable() ? ", and the others can do without it" : "");
-      case MapMessage.Order m -> "Order " + m.number() + ": " + m.name() + " " + m.standing();
+      case MapMessage.Order m -> "Order " + m.number() + ": " + m.name() + " " + m.status();
       case MapMessage.Answered m -> "Answered " + m.number() + m.refusal().orElse("");
       case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.replicas();
       case MapMessage.MayStop m -> "MayStop " + m.number() + ": " + m.name();
@@ -89,9 +90,9 @@ record MapWords(Names names) {
 
   private String member(MapMember member) {
     return member.name()
-        + (member.standing() == MapMember.Standing.ACTIVE
+        + (member.status() == MemberStatus.ACTIVE
             ? ""
-            : "(" + member.standing().name().toLowerCase() + ")");
+            : "(" + member.status().name().toLowerCase() + ")");
   }
 
   private String set(ReplicaSet set) {

@@ -18,7 +18,6 @@ import io.trefoil.core.map.planner.StopReservations;
 import io.trefoil.core.map.planner.TargetSets;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
@@ -30,6 +29,7 @@ import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
 import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
@@ -112,7 +112,7 @@ public final class Council {
       Set<NodeId> silent,
       List<NodeId> outdated,
       long reports,
-      Map<String, Standing> orders,
+      Map<String, MemberStatus> orders,
       int replication) {}
 
   public Council(

@@ -4,7 +4,6 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
@@ -12,6 +11,7 @@ import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,10 +52,11 @@ public final class OrderClient {
     long nonce = nonces.applyAsLong(steward);
     return switch (command) {
       case Command.Decommission(long number, var name) ->
-          new Order(number, name, Standing.LEAVING, nonce);
+          new Order(number, name, MemberStatus.LEAVING, nonce);
       case Command.Recommission(long number, var name) ->
-          new Order(number, name, Standing.ACTIVE, nonce);
-      case Command.GiveUp(long number, var name) -> new Order(number, name, Standing.LOST, nonce);
+          new Order(number, name, MemberStatus.ACTIVE, nonce);
+      case Command.GiveUp(long number, var name) ->
+          new Order(number, name, MemberStatus.LOST, nonce);
       case Command.SetReplication(long number, int replicas) ->
           new Replicate(number, replicas, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->

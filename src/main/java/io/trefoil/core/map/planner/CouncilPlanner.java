@@ -2,8 +2,8 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class CouncilPlanner {
     members.forEach(member -> known.put(member.id(), member));
     Predicate<NodeId> fit =
         node ->
-            known.get(node).standing() == Standing.ACTIVE
+            known.get(node).status() == MemberStatus.ACTIVE
                 && !snapshot.isAwayFor(node, seatDelay)
                 && !input.outdated().test(node);
     int size = size(members, snapshot);
@@ -90,14 +90,14 @@ final class CouncilPlanner {
   }
 
   private static int size(List<MapMember> members, LivenessSnapshot snapshot) {
-    long active = members.stream().filter(m -> m.standing() == Standing.ACTIVE).count();
+    long active = members.stream().filter(m -> m.status() == MemberStatus.ACTIVE).count();
     long mayReturn = members.stream().filter(m -> mayReturn(m, snapshot)).count();
     int wanted = GenesisSettings.odd(Math.clamp(active, 1, GenesisSettings.MAX_COUNCIL));
     return Math.max(wanted, GenesisSettings.odd(Math.clamp(mayReturn, 1, SAFE)));
   }
 
   private static boolean mayReturn(MapMember member, LivenessSnapshot snapshot) {
-    return member.standing() != Standing.LEAVING && !snapshot.hasLeft(member.id());
+    return member.status() != MemberStatus.LEAVING && !snapshot.hasLeft(member.id());
   }
 
   private static Comparator<MapMember> fewestOfZone(

@@ -47,6 +47,6 @@ public final class LivenessTracker {
   }
 
   private static boolean isGone(NodeId node, ClusterMap map) {
-    return map.member(node).filter(known -> known.standing().isGone()).isPresent();
+    return map.member(node).filter(known -> known.status().isGone()).isPresent();
   }
 }

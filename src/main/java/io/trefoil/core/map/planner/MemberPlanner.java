@@ -2,8 +2,8 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The rules for the members of the next map, and for their standing. Pure.
+/// The rules for the members of the next map, and for their status. Pure.
 final class MemberPlanner {
 
   private final Duration evictionDelay;
@@ -37,7 +37,7 @@ final class MemberPlanner {
         admit(alive, members, snapshot);
       }
     }
-    members.byId.replaceAll((_, member) -> member.with(standing(member, members, input)));
+    members.byId.replaceAll((_, member) -> member.with(status(member, members, input)));
     return List.copyOf(members.byId.values());
   }
 
@@ -45,7 +45,7 @@ final class MemberPlanner {
   /// that it has this cluster's map, and that no council member knows its disk to be an earlier
   /// copy.
   private boolean mayJoin(MapMember node, PlannerInput input) {
-    return input.map().member(node.id()).filter(m -> !m.standing().isGone()).isPresent()
+    return input.map().member(node.id()).filter(m -> !m.status().isGone()).isPresent()
         || input.reports().of(node.id()).isPresent()
         || !rules.contains(Rule.ADMIT_AFTER_REPORT);
   }
@@ -67,7 +67,7 @@ final class MemberPlanner {
 
   /// A leaving member that still runs stays listed. Otherwise it would join again.
   private boolean isDone(MapMember member, LivenessSnapshot snapshot) {
-    return switch (member.standing()) {
+    return switch (member.status()) {
       case ACTIVE -> false;
       case LEAVING -> snapshot.isAwayFor(member.id(), Duration.ZERO);
       case EVICTED, LOST -> !snapshot.isAlive(member.id());
@@ -82,39 +82,39 @@ final class MemberPlanner {
         members.named(seen.name()).stream().filter(m -> !m.id().equals(seen.id())).toList();
     if (known != null) {
       var name = namesakes.isEmpty() ? seen.name() : known.name();
-      members.put(renamed(seen, name).with(known.standing()));
+      members.put(renamed(seen, name).with(known.status()));
     } else if (namesakes.stream().noneMatch(m -> snapshot.isAlive(m.id()))) {
-      namesakes.forEach(m -> members.put(m.with(Standing.LOST)));
-      members.put(seen.with(Standing.ACTIVE));
+      namesakes.forEach(m -> members.put(m.with(MemberStatus.LOST)));
+      members.put(seen.with(MemberStatus.ACTIVE));
     }
   }
 
   private static MapMember renamed(MapMember seen, String name) {
     return new MapMember(
-        seen.id(), name, seen.zone(), seen.weight(), seen.address(), seen.standing());
+        seen.id(), name, seen.zone(), seen.weight(), seen.address(), seen.status());
   }
 
-  private Standing standing(MapMember member, Members members, PlannerInput input) {
+  private MemberStatus status(MapMember member, Members members, PlannerInput input) {
     var snapshot = input.snapshot();
-    var order = input.orders().getOrDefault(member.name(), member.standing());
-    if (order == Standing.LOST && snapshot.isAwayFor(member.id(), Duration.ZERO)) {
-      return Standing.LOST;
+    var order = input.orders().getOrDefault(member.name(), member.status());
+    if (order == MemberStatus.LOST && snapshot.isAwayFor(member.id(), Duration.ZERO)) {
+      return MemberStatus.LOST;
     }
-    return switch (member.standing()) {
+    return switch (member.status()) {
       case ACTIVE ->
           snapshot.isAwayFor(member.id(), evictionDelay)
-              ? Standing.EVICTED
-              : order == Standing.LOST ? member.standing() : order;
-      case LEAVING -> order == Standing.LOST ? member.standing() : order;
+              ? MemberStatus.EVICTED
+              : order == MemberStatus.LOST ? member.status() : order;
+      case LEAVING -> order == MemberStatus.LOST ? member.status() : order;
       case EVICTED, LOST ->
           snapshot.isAlive(member.id()) && !isReplaced(member, members) && mayJoin(member, input)
-              ? Standing.ACTIVE
-              : member.standing();
+              ? MemberStatus.ACTIVE
+              : member.status();
     };
   }
 
   private static boolean isReplaced(MapMember member, Members members) {
-    return members.named(member.name()).stream().anyMatch(m -> !m.standing().isGone());
+    return members.named(member.name()).stream().anyMatch(m -> !m.status().isGone());
   }
 
   /// The members of the next map while it is planned, by id and by name. Without the second index,

@@ -2,10 +2,10 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ public final class PendingOrders {
 
   private static final String REPLICAS = "the number of replicas";
 
-  private final TreeMap<String, Standing> byName = new TreeMap<>();
+  private final TreeMap<String, MemberStatus> byName = new TreeMap<>();
   private final Map<Given, Heard> heard = new LinkedHashMap<>();
   private OptionalInt replicas = OptionalInt.empty();
 
@@ -56,8 +56,8 @@ public final class PendingOrders {
     return replicas.orElse(map.replication());
   }
 
-  /// The standing that each member should get, by member name.
-  public Map<String, Standing> byName() {
+  /// The status that each member should get, by member name.
+  public Map<String, MemberStatus> byName() {
     return byName;
   }
 
@@ -88,12 +88,12 @@ public final class PendingOrders {
     if (refusal.isPresent()) {
       return Optional.of(new Answered(order.number(), refusal));
     }
-    remember(given, new Heard(quoted(order.name()), order.standing().name(), nanos, false));
+    remember(given, new Heard(quoted(order.name()), order.status().name(), nanos, false));
     if (isFulfilled) {
       byName.remove(order.name());
       return Optional.of(new Answered(order.number(), Optional.empty()));
     }
-    byName.put(order.name(), order.standing());
+    byName.put(order.name(), order.status());
     return Optional.empty();
   }
 
@@ -139,7 +139,7 @@ public final class PendingOrders {
   private static Optional<String> tooManyAway(ClusterMap map, LivenessSnapshot snapshot) {
     var away =
         map.members().stream()
-            .filter(m -> m.standing() == Standing.ACTIVE && !snapshot.isAlive(m.id()))
+            .filter(m -> m.status() == MemberStatus.ACTIVE && !snapshot.isAlive(m.id()))
             .count();
     return away <= 1
         ? Optional.empty()
@@ -149,10 +149,10 @@ public final class PendingOrders {
   /// A member that was given up may have left the map at once, because it held nothing.
   private static boolean isFulfilled(Order order, ClusterMap map, boolean isNew) {
     var members = named(order.name(), map);
-    return order.standing() == Standing.LOST
-        ? members.stream().allMatch(m -> m.standing() == Standing.LOST)
+    return order.status() == MemberStatus.LOST
+        ? members.stream().allMatch(m -> m.status() == MemberStatus.LOST)
             && !(members.isEmpty() && isNew)
-        : members.stream().anyMatch(m -> m.standing() == order.standing());
+        : members.stream().anyMatch(m -> m.status() == order.status());
   }
 
   private static List<MapMember> named(String name, ClusterMap map) {
@@ -165,7 +165,7 @@ public final class PendingOrders {
     if (replication(map) == map.replication() || refusal(replication(map), map).isPresent()) {
       replicas = OptionalInt.empty();
     }
-    map.members().forEach(member -> byName.remove(member.name(), member.standing()));
+    map.members().forEach(member -> byName.remove(member.name(), member.status()));
     byName.keySet().removeIf(name -> map.members().stream().noneMatch(m -> m.name().equals(name)));
     for (var name : List.copyOf(byName.keySet())) {
       if (refusal(name, byName.get(name), map).isPresent()) {
@@ -176,12 +176,12 @@ public final class PendingOrders {
 
   private Optional<String> refusal(Order order, ClusterMap map, LivenessSnapshot snapshot) {
     var members = named(order.name(), map);
-    if (order.standing() == Standing.LOST) {
+    if (order.status() == MemberStatus.LOST) {
       return refusalToGiveUp(order.name(), members, snapshot);
     }
-    return members.stream().allMatch(m -> m.standing().isGone())
+    return members.stream().allMatch(m -> m.status().isGone())
         ? unknown(order.name())
-        : refusal(order.name(), order.standing(), map);
+        : refusal(order.name(), order.status(), map);
   }
 
   private static Optional<String> refusalToGiveUp(
@@ -198,10 +198,10 @@ public final class PendingOrders {
     return Optional.of("no member is called '" + name + "'");
   }
 
-  private Optional<String> refusal(String name, Standing wanted, ClusterMap map) {
+  private Optional<String> refusal(String name, MemberStatus wanted, ClusterMap map) {
     long staying = staying(map).filter(m -> !m.name().equals(name)).count();
     int needed = Math.max(map.replication(), replication(map));
-    return wanted != Standing.LEAVING || staying >= needed
+    return wanted != MemberStatus.LEAVING || staying >= needed
         ? Optional.empty()
         : Optional.of(
             "without '%s' %d members would be left to keep %d replicas"
@@ -222,6 +222,7 @@ public final class PendingOrders {
 
   private Stream<MapMember> staying(ClusterMap map) {
     return map.members().stream()
-        .filter(m -> m.standing() == Standing.ACTIVE && byName.get(m.name()) != Standing.LEAVING);
+        .filter(
+            m -> m.status() == MemberStatus.ACTIVE && byName.get(m.name()) != MemberStatus.LEAVING);
   }
 }

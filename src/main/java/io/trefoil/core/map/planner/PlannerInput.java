@@ -1,7 +1,7 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.util.Collection;
 import java.util.Map;
@@ -23,5 +23,5 @@ public record PlannerInput(
     ReplicaReports reports,
     Predicate<Collection<NodeId>> silent,
     Predicate<NodeId> outdated,
-    Map<String, Standing> orders,
+    Map<String, MemberStatus> orders,
     int replication) {}

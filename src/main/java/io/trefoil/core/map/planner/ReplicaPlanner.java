@@ -2,9 +2,9 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.ReplicaSet.Absent;
@@ -50,23 +50,23 @@ final class ReplicaPlanner {
 
     private final PlannerInput input;
     private final long epoch;
-    private final TreeMap<NodeId, Standing> standings = new TreeMap<>();
+    private final TreeMap<NodeId, MemberStatus> statuses = new TreeMap<>();
     private final List<List<NodeId>> wanted;
 
     Plan(PlannerInput input, List<MapMember> members) {
       this.input = input;
       this.epoch = input.map().epoch() + 1;
       this.wanted = targets.of(input.map(), members);
-      members.forEach(member -> standings.put(member.id(), standing(member)));
+      members.forEach(member -> statuses.put(member.id(), status(member)));
     }
 
     /// A leaving member that is away for too long counts as evicted. The map does not say so:
     /// otherwise the member would stay if it returned.
-    private Standing standing(MapMember member) {
+    private MemberStatus status(MapMember member) {
       boolean isEvicted =
-          member.standing() == Standing.LEAVING
+          member.status() == MemberStatus.LEAVING
               && input.snapshot().isAwayFor(member.id(), policy.evictionDelay());
-      return isEvicted ? Standing.EVICTED : member.standing();
+      return isEvicted ? MemberStatus.EVICTED : member.status();
     }
 
     List<ReplicaSet> sets() {
@@ -122,7 +122,7 @@ final class ReplicaPlanner {
     /// are equal.
     private boolean isAwaited(int partition, ReplicaSet set, Absent absent) {
       NodeId node = absent.node();
-      if (standings.getOrDefault(node, Standing.LOST) == Standing.LOST) {
+      if (statuses.getOrDefault(node, MemberStatus.LOST) == MemberStatus.LOST) {
         return false;
       }
       if (set.contains(node)) {
@@ -214,7 +214,7 @@ final class ReplicaPlanner {
     }
 
     private boolean areActive(List<NodeId> nodes) {
-      return nodes.stream().allMatch(node -> standings.get(node) == Standing.ACTIVE);
+      return nodes.stream().allMatch(node -> statuses.get(node) == MemberStatus.ACTIVE);
     }
 
     private boolean hasLostQuorum(ReplicaSet set) {
@@ -223,7 +223,7 @@ final class ReplicaPlanner {
 
     /// The old voters that are not evicted.
     private List<NodeId> left(ReplicaSet set) {
-      return set.old().stream().filter(n -> !standings.get(n).isGone()).toList();
+      return set.old().stream().filter(n -> !statuses.get(n).isGone()).toList();
     }
 
     /// Continues with the voters that are left, if they are alive, the others certainly hold no
@@ -251,7 +251,7 @@ final class ReplicaPlanner {
     private boolean hasNone(List<NodeId> voters, int partition, ReplicaSet set) {
       return voters.stream()
           .allMatch(
-              node -> standings.get(node) == Standing.LOST || isDamaged(node, partition, set));
+              node -> statuses.get(node) == MemberStatus.LOST || isDamaged(node, partition, set));
     }
 
     /// The nodes that go on if no old voter can. These are the new voters, if every majority of
@@ -284,15 +284,15 @@ final class ReplicaPlanner {
     }
 
     private boolean isSound(NodeId node, int partition, ReplicaSet set) {
-      return !standings.get(node).isGone() && !isDamaged(node, partition, set);
+      return !statuses.get(node).isGone() && !isDamaged(node, partition, set);
     }
 
     /// The members that may return with a sound replica. A new voter that is still copying does not
     /// count (!): if the survivor were lost, too, the partition would go on with an almost empty
     /// replica.
     private List<NodeId> notLost(int partition, ReplicaSet set) {
-      return standings.keySet().stream()
-          .filter(node -> rules.contains(Rule.REUNITE) && standings.get(node) != Standing.LOST)
+      return statuses.keySet().stream()
+          .filter(node -> rules.contains(Rule.REUNITE) && statuses.get(node) != MemberStatus.LOST)
           .filter(node -> !isDamaged(node, partition, set))
           .filter(
               node ->
@@ -304,7 +304,7 @@ final class ReplicaPlanner {
 
     /// Whether a node is not expected to return with its disk.
     private boolean isLostForGood(NodeId node) {
-      return standings.get(node) == Standing.LOST && !input.snapshot().isAlive(node)
+      return statuses.get(node) == MemberStatus.LOST && !input.snapshot().isAlive(node)
           || input.snapshot().isAwayFor(node, policy.survivorAfter());
     }
 
@@ -315,7 +315,7 @@ final class ReplicaPlanner {
     }
 
     private List<NodeId> target(int partition, ReplicaSet set) {
-      var keep = set.old().stream().sorted(Comparator.comparing(standings::get)).toList();
+      var keep = set.old().stream().sorted(Comparator.comparing(statuses::get)).toList();
       int size = Math.min(set.old().size(), input.map().replication());
       return TargetSets.filled(wanted(partition, set), keep, size);
     }
@@ -327,7 +327,7 @@ final class ReplicaPlanner {
       for (var absent : set.absent()) {
         NodeId node = absent.node();
         if (!nodes.contains(node)
-            && !standings.getOrDefault(node, Standing.LOST).isGone()
+            && !statuses.getOrDefault(node, MemberStatus.LOST).isGone()
             && input.snapshot().isAlive(node)) {
           nodes.addFirst(node);
           if (nodes.size() > input.map().replication()) {
@@ -347,13 +347,13 @@ final class ReplicaPlanner {
     /// ones, then those with too few voters, then those that are not on their target.
     private int urgency(ReplicaSet set) {
       int lost = set.old().size() - left(set).size();
-      int leaving = count(set, Standing.LEAVING);
+      int leaving = count(set, MemberStatus.LEAVING);
       boolean isShort = set.old().size() < input.map().replication();
       return -(lost * 1_000 + leaving * 10 + (isShort ? 1 : 0));
     }
 
-    private int count(ReplicaSet set, Standing standing) {
-      return (int) set.old().stream().filter(n -> standings.get(n) == standing).count();
+    private int count(ReplicaSet set, MemberStatus status) {
+      return (int) set.old().stream().filter(n -> statuses.get(n) == status).count();
     }
   }
 }

@@ -83,7 +83,7 @@ public final class ReplicaReports {
   /// may be others.
   public void retain(ClusterMap map) {
     List.copyOf(heard.keySet()).stream()
-        .filter(node -> map.member(node).filter(m -> !m.standing().isGone()).isEmpty())
+        .filter(node -> map.member(node).filter(m -> !m.status().isGone()).isEmpty())
         .forEach(this::forget);
   }
 

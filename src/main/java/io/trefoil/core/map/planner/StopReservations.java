@@ -38,7 +38,7 @@ public final class StopReservations {
     String name = question.name();
     var member =
         map.members().stream()
-            .filter(m -> m.name().equals(name) && !m.standing().isGone())
+            .filter(m -> m.name().equals(name) && !m.status().isGone())
             .map(MapMember::id)
             .findFirst();
     if (member.isEmpty()) {

@@ -2,7 +2,7 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.Ring;
@@ -42,7 +42,7 @@ public final class TargetSets {
   public List<List<NodeId>> of(ClusterMap shape, List<MapMember> members) {
     var active =
         members.stream()
-            .filter(member -> member.standing() == Standing.ACTIVE)
+            .filter(member -> member.status() == MemberStatus.ACTIVE)
             .map(member -> new RingMember(member.id(), member.zone(), member.weight()))
             .toList();
     if (last.filter(known -> known.isOf(active, shape)).isEmpty()) {

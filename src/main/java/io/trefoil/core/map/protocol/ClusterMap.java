@@ -1,6 +1,5 @@
 package io.trefoil.core.map.protocol;
 
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
@@ -153,7 +152,9 @@ public record ClusterMap(
   /// @param givenUp the members that the operator declared lost
   public ClusterMap forced(long later, List<NodeId> deciders, List<NodeId> givenUp) {
     var marked =
-        members.stream().map(m -> givenUp.contains(m.id()) ? m.with(Standing.LOST) : m).toList();
+        members.stream()
+            .map(m -> givenUp.contains(m.id()) ? m.with(MemberStatus.LOST) : m)
+            .toList();
     var sets = replicaSets.stream().map(set -> set.awaiting(later, set.absent())).toList();
     return new ClusterMap(
         clusterId, later, partitions, replication, tokens, marked, deciders, sets, later);

@@ -3,7 +3,7 @@ package io.trefoil.core.map.protocol;
 /// What membership says about a node now. It may be wrong. So it may be a reason to propose a map,
 /// but it never replaces a vote.
 ///
-/// @param member the node as it describes itself, with an active standing
+/// @param member the node as it describes itself, with an active status
 /// @param presence whether it answers
 /// @param forNanos how long it has not answered; 0 if it does
 /// @param isFull whether its disk takes no new values

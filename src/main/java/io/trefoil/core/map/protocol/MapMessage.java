@@ -1,6 +1,5 @@
 package io.trefoil.core.map.protocol;
 
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
@@ -162,10 +161,10 @@ public sealed interface MapMessage {
   ///
   /// @param number counts the sender's commands
   /// @param name the member's name
-  /// @param standing [Standing#LEAVING], [Standing#ACTIVE] or [Standing#LOST]
+  /// @param status [MemberStatus#LEAVING], [MemberStatus#ACTIVE] or [MemberStatus#LOST]
   /// @param nonce the steward's nonce from its last [ReportAnswer] to the sender; 0 if there was
   ///   none. It shows that the sender is a node that gets its answers
-  record Order(long number, String name, Standing standing, long nonce) implements MapMessage {}
+  record Order(long number, String name, MemberStatus status, long nonce) implements MapMessage {}
 
   /// To the steward, for an operator: keep so many replicas of each key.
   ///

@@ -1,6 +1,5 @@
 package io.trefoil.core.map.protocol;
 
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Ring;
 import io.trefoil.core.ring.RingMember;
@@ -41,7 +40,7 @@ public record Preview(List<Handover> moves, int total, double peakToMean, List<S
   /// The preview of a node that joins.
   public static Preview join(ClusterMap map, MapMember joiner) {
     var members = new ArrayList<>(active(map.members()));
-    members.add(joiner.with(Standing.ACTIVE));
+    members.add(joiner.with(MemberStatus.ACTIVE));
     return of(map, members);
   }
 
@@ -95,7 +94,7 @@ public record Preview(List<Handover> moves, int total, double peakToMean, List<S
   }
 
   private static List<MapMember> active(List<MapMember> members) {
-    return members.stream().filter(m -> m.standing() == Standing.ACTIVE).toList();
+    return members.stream().filter(m -> m.status() == MemberStatus.ACTIVE).toList();
   }
 
   private static List<List<NodeId>> sets(ClusterMap map, List<MapMember> members) {

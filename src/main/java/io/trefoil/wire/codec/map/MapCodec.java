@@ -6,7 +6,6 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapDelta;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
@@ -27,6 +26,7 @@ import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.wire.codec.ModelCodec;
@@ -143,25 +143,25 @@ public final class MapCodec {
         .setZone(member.zone())
         .setWeight(member.weight())
         .setAddress(ModelCodec.encode(member.address()))
-        .setStanding(encode(member.standing()))
-        .setLost(member.standing() == Standing.LOST)
+        .setStatus(encode(member.status()))
+        .setLost(member.status() == MemberStatus.LOST)
         .build();
   }
 
-  private static MapProto.MapMember.Standing encode(Standing standing) {
-    return switch (standing) {
-      case ACTIVE -> MapProto.MapMember.Standing.ACTIVE;
-      case LEAVING -> MapProto.MapMember.Standing.LEAVING;
-      case EVICTED, LOST -> MapProto.MapMember.Standing.EVICTED;
+  private static MapProto.MapMember.Status encode(MemberStatus status) {
+    return switch (status) {
+      case ACTIVE -> MapProto.MapMember.Status.ACTIVE;
+      case LEAVING -> MapProto.MapMember.Status.LEAVING;
+      case EVICTED, LOST -> MapProto.MapMember.Status.EVICTED;
     };
   }
 
-  private static Standing decode(MapProto.MapMember.Standing wire) throws UndecodableException {
+  private static MemberStatus decode(MapProto.MapMember.Status wire) throws UndecodableException {
     return switch (wire) {
-      case ACTIVE -> Standing.ACTIVE;
-      case LEAVING -> Standing.LEAVING;
-      case EVICTED -> Standing.EVICTED;
-      case UNRECOGNIZED -> throw UndecodableException.because("standing");
+      case ACTIVE -> MemberStatus.ACTIVE;
+      case LEAVING -> MemberStatus.LEAVING;
+      case EVICTED -> MemberStatus.EVICTED;
+      case UNRECOGNIZED -> throw UndecodableException.because("status");
     };
   }
 
@@ -172,7 +172,7 @@ public final class MapCodec {
         ModelCodec.name(wire.getZone()),
         ModelCodec.weight(wire.getWeight()),
         ModelCodec.decode(wire.getAddress()),
-        wire.getLost() ? Standing.LOST : decode(wire.getStanding()));
+        wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()));
   }
 
   private static MapProto.GenesisPrepare encode(GenesisPrepare genesisPrepare) {
@@ -260,8 +260,8 @@ public final class MapCodec {
     return MapProto.Order.newBuilder()
         .setNumber(order.number())
         .setName(order.name())
-        .setStanding(encode(order.standing()))
-        .setLost(order.standing() == Standing.LOST)
+        .setStatus(encode(order.status()))
+        .setLost(order.status() == MemberStatus.LOST)
         .setNonce(order.nonce())
         .build();
   }
@@ -270,7 +270,7 @@ public final class MapCodec {
     return new Order(
         wire.getNumber(),
         ModelCodec.name(wire.getName()),
-        wire.getLost() ? Standing.LOST : decode(wire.getStanding()),
+        wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()),
         wire.getNonce());
   }
 

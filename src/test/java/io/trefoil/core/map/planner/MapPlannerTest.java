@@ -13,9 +13,9 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
@@ -42,7 +42,7 @@ final class MapPlannerTest {
   private static final Duration SHORT = Duration.ofSeconds(6);
 
   private final ReplicaReports reports = new ReplicaReports();
-  private final TreeMap<String, Standing> orders = new TreeMap<>();
+  private final TreeMap<String, MemberStatus> orders = new TreeMap<>();
   private final Set<NodeId> outdated = new TreeSet<>();
   private final Neighbourhood seen = new Neighbourhood();
   private MapPolicy policy = MapPolicy.DEFAULT;
@@ -97,7 +97,7 @@ final class MapPlannerTest {
     found(3);
     there(member(4));
     step();
-    assertEquals(Standing.ACTIVE, standing(4));
+    assertEquals(MemberStatus.ACTIVE, status(4));
     assertTrue(map.replicaSets().stream().anyMatch(set -> set.target().contains(id(4))));
   }
 
@@ -123,15 +123,15 @@ final class MapPlannerTest {
     dead(1, Duration.ZERO);
     there(named(9, "node-1"));
     step();
-    assertEquals(Standing.LOST, standing(1));
-    assertEquals(Standing.ACTIVE, standing(9));
+    assertEquals(MemberStatus.LOST, status(1));
+    assertEquals(MemberStatus.ACTIVE, status(9));
     assertTrue(map.replicaSets().stream().allMatch(set -> set.target().contains(id(9))));
   }
 
   @Test
   void whatAMemberSaysOfItselfGoesIntoTheMap() {
     found(3);
-    there(new MapMember(id(2), "node-2", "west", 7, address(22), Standing.ACTIVE));
+    there(new MapMember(id(2), "node-2", "west", 7, address(22), MemberStatus.ACTIVE));
     step();
     var member = map.member(id(2)).orElseThrow();
     assertEquals("west", member.zone());
@@ -146,7 +146,7 @@ final class MapPlannerTest {
     next().ifPresent(later -> assertEquals(map.replicaSets(), later.replicaSets()));
     dead(2, LONG);
     step();
-    assertEquals(Standing.EVICTED, standing(2));
+    assertEquals(MemberStatus.EVICTED, status(2));
     assertTrue(map.replicaSets().stream().noneMatch(set -> set.target().contains(id(2))));
   }
 
@@ -170,7 +170,7 @@ final class MapPlannerTest {
     found(4);
     seen.see(member(2), Presence.LEFT, Duration.ZERO);
     step();
-    assertEquals(Standing.EVICTED, standing(2));
+    assertEquals(MemberStatus.EVICTED, status(2));
   }
 
   @Test
@@ -180,7 +180,7 @@ final class MapPlannerTest {
     step();
     there(member(2));
     step();
-    assertEquals(Standing.ACTIVE, standing(2));
+    assertEquals(MemberStatus.ACTIVE, status(2));
     settle();
     assertEquals(Optional.empty(), next());
     assertEquals(targets(), sets());
@@ -198,7 +198,7 @@ final class MapPlannerTest {
     assertEquals(Optional.empty(), next().map(later -> later.member(id(2)).orElseThrow()));
     there(member(2));
     step();
-    assertEquals(Standing.ACTIVE, standing(2));
+    assertEquals(MemberStatus.ACTIVE, status(2));
   }
 
   @Test
@@ -214,13 +214,13 @@ final class MapPlannerTest {
   @Test
   void aLeaverIsDroppedOnlyWhenItHoldsNothingAndIsOff() {
     found(4);
-    orders.put("node-2", Standing.LEAVING);
+    orders.put("node-2", MemberStatus.LEAVING);
     step();
-    assertEquals(Standing.LEAVING, standing(2));
+    assertEquals(MemberStatus.LEAVING, status(2));
     assertTrue(map.replicaSets().stream().anyMatch(set -> set.old().contains(id(2))));
     settle();
     assertTrue(map.replicaSets().stream().noneMatch(set -> set.contains(id(2))));
-    assertEquals(Standing.LEAVING, standing(2));
+    assertEquals(MemberStatus.LEAVING, status(2));
     seen.see(member(2), Presence.LEFT, Duration.ZERO);
     settle();
     assertFalse(map.contains(id(2)));
@@ -231,7 +231,7 @@ final class MapPlannerTest {
     found(3);
     dead(2, LONG);
     step();
-    assertEquals(Standing.EVICTED, standing(2));
+    assertEquals(MemberStatus.EVICTED, status(2));
     assertTrue(map.replicaSets().stream().allMatch(set -> !set.isMoving() && set.contains(id(2))));
     assertEquals(Optional.empty(), next());
   }
@@ -375,7 +375,7 @@ final class MapPlannerTest {
     settle();
 
     there(member(2));
-    orders.put("node-2", Standing.LEAVING);
+    orders.put("node-2", MemberStatus.LEAVING);
     surplus(2);
     step();
     assertTrue(map.replicaSet(0).target().contains(id(2)));
@@ -542,7 +542,7 @@ final class MapPlannerTest {
   void theOnlySeatIsForAMemberThatIsThere() {
     found(3);
     dead(1, Duration.ofSeconds(1));
-    orders.put("node-3", Standing.LEAVING);
+    orders.put("node-3", MemberStatus.LEAVING);
     step();
     settle();
     assertFalse(map.council().equals(List.of(id(1))));
@@ -554,8 +554,8 @@ final class MapPlannerTest {
   void anOutdatedMemberIsNotLeftAloneOnTheCouncil() {
     found(3);
     outdated.add(id(1));
-    orders.put("node-2", Standing.LEAVING);
-    orders.put("node-3", Standing.LEAVING);
+    orders.put("node-2", MemberStatus.LEAVING);
+    orders.put("node-3", MemberStatus.LEAVING);
     step();
     settle();
     assertEquals(List.of(id(1), id(2), id(3)), map.council());
@@ -803,7 +803,7 @@ final class MapPlannerTest {
                 .forced(2, List.of(id(1)), List.of(id(1)), List.of(id(2), id(3))));
     dead(3, LONG);
     dead(4, LONG);
-    orders.put("node-2", Standing.LEAVING);
+    orders.put("node-2", MemberStatus.LEAVING);
     surplus(2);
     step();
     assertTrue(
@@ -818,7 +818,7 @@ final class MapPlannerTest {
     dead(3, LONG);
     damaged(1, map.epoch());
     surplus(2);
-    orders.put("node-2", Standing.LEAVING);
+    orders.put("node-2", MemberStatus.LEAVING);
     step();
     assertEquals(List.of(id(2)), map.replicaSet(0).old());
     settle();
@@ -957,8 +957,8 @@ final class MapPlannerTest {
     seen.see(member(node), Presence.DEAD, since);
   }
 
-  private Standing standing(int node) {
-    return map.member(id(node)).orElseThrow().standing();
+  private MemberStatus status(int node) {
+    return map.member(id(node)).orElseThrow().status();
   }
 
   private static MapPolicy moves(int atOnce) {

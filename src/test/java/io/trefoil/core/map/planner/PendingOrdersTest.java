@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MapMember.Standing;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.Order;
+import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -33,7 +33,7 @@ final class PendingOrdersTest {
   @Test
   void aWishStaysUntilTheMapSaysSo() {
     assertEquals(Optional.empty(), pendingOrders.heard(ASKED, leave(1, 2), four, SEEN, 0));
-    assertEquals(Map.of("node-2", Standing.LEAVING), pendingOrders.byName());
+    assertEquals(Map.of("node-2", MemberStatus.LEAVING), pendingOrders.byName());
 
     pendingOrders.inForce(without(2));
 
@@ -69,7 +69,7 @@ final class PendingOrdersTest {
     pendingOrders.heard(ASKED, leave(1, 2), four, SEEN, 10);
 
     pendingOrders.forgetOld(PendingOrders.MEMORY.toNanos() + 10);
-    assertEquals(Map.of("node-2", Standing.LEAVING), pendingOrders.byName());
+    assertEquals(Map.of("node-2", MemberStatus.LEAVING), pendingOrders.byName());
     pendingOrders.forgetOld(PendingOrders.MEMORY.toNanos() + 11);
     assertEquals(Map.of(), pendingOrders.byName());
   }
@@ -82,23 +82,23 @@ final class PendingOrdersTest {
     }
 
     pendingOrders.heard(ASKED, leave(0, 1), four, SEEN, 1);
-    assertEquals(Map.of("node-2", Standing.LEAVING), pendingOrders.byName());
+    assertEquals(Map.of("node-2", MemberStatus.LEAVING), pendingOrders.byName());
 
     pendingOrders.forgetOld(PendingOrders.MEMORY.toNanos() + 1);
     pendingOrders.heard(ASKED, leave(0, 1), four, SEEN, PendingOrders.MEMORY.toNanos() + 1);
-    assertEquals(Map.of("node-1", Standing.LEAVING), pendingOrders.byName());
+    assertEquals(Map.of("node-1", MemberStatus.LEAVING), pendingOrders.byName());
   }
 
   private ClusterMap without(int leaver) {
     List<MapMember> members =
         four.members().stream()
-            .map(m -> m.id().equals(member(leaver).id()) ? m.with(Standing.LEAVING) : m)
+            .map(m -> m.id().equals(member(leaver).id()) ? m.with(MemberStatus.LEAVING) : m)
             .toList();
     return four.next(members, four.council(), four.replicaSets());
   }
 
   private static Order leave(long number, int node) {
-    return new Order(number, "node-" + node, Standing.LEAVING, 0);
+    return new Order(number, "node-" + node, MemberStatus.LEAVING, 0);
   }
 
   private static Answered refused(long number, int node) {

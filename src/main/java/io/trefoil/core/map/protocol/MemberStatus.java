@@ -1,0 +1,24 @@
+package io.trefoil.core.map.protocol;
+
+/// What the cluster map plans for a member. The API shows the same values in lower case.
+///
+/// Whether the member answers at the moment is a different question: see
+/// [io.trefoil.core.model.MemberState].
+public enum MemberStatus {
+  /// The member has its share of the ring.
+  ACTIVE,
+  /// An operator has decommissioned the member: its partitions move to other members, and then it
+  /// leaves the map.
+  LEAVING,
+  /// The member was dead for so long that its partitions move to other members. It may still vote
+  /// where a replica set lists it.
+  EVICTED,
+  /// The member is evicted, and is not expected to return with its disk: an operator gave it up, or
+  /// a new node has its name.
+  LOST;
+
+  /// Whether the cluster goes on without the member.
+  public boolean isGone() {
+    return this == EVICTED || this == LOST;
+  }
+}
