@@ -28,7 +28,7 @@ cluster:
   # cluster and sets the disruption budget. To change a running cluster: docs/guides/operations.md, "Five replicas".
   replication: 3
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
-  # cluster's `name`, its keys in `sealing.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
+  # cluster's `name`, its keys in `peerEncryption.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
   # first `seeds` pods.
   externalSeeds: []
   # -- DNS domain of the Kubernetes cluster, part of the seeds' names.
@@ -39,16 +39,16 @@ cluster:
 # one.
 settings: {}
 
-sealing:
+peerEncryption:
   # -- Secret with the keys that encrypt packets between the pods (`trefoil.peer.keys-file`). Empty: the chart makes
   # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/guides/operations.md,
-  # "Sealing").
+  # "Peer encryption").
   existingSecret: ""
   # -- Entry of the secret that has the keys.
   secretKey: keys
   # -- For one upgrade of pods that have no key yet: the new secret lets them go on without it, so that they can learn
-  # it one by one. Until you finish the steps of "Sealing", anyone who reaches a pod can act as a node.
-  fromUnsealed: false
+  # it one by one. Until you finish the steps of "Peer encryption", anyone who reaches a pod can act as a node.
+  fromUnencrypted: false
 
 tls:
   # -- Secret with the entries tls.crt, tls.key and ca.crt, as cert-manager writes it. With it, the pods serve clients

@@ -179,11 +179,11 @@
   annotations:
     summary: "{{ $value }} requests per second are refused: {{ $labels.reason }}."
     runbook_url: "@RUNBOOKS@/TrefoilClientsRefused.md"
-- alert: TrefoilUnsealed
+- alert: TrefoilUnencrypted
   expr: >-
-    trefoil_unsealed_accepted{job="@JOB@",namespace="@NAMESPACE@"} > 0
+    trefoil_unencrypted_accepted{job="@JOB@",namespace="@NAMESPACE@"} > 0
   for: 30m
   labels: {severity: warning}
   annotations:
-    summary: "{{ $labels.pod }} takes packets that are not sealed: whoever reaches it can act as a node."
-    runbook_url: "@RUNBOOKS@/TrefoilUnsealed.md"
+    summary: "{{ $labels.pod }} takes packets that are not encrypted: whoever reaches it can act as a node."
+    runbook_url: "@RUNBOOKS@/TrefoilUnencrypted.md"

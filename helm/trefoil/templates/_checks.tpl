@@ -25,8 +25,8 @@
 {{- if and (not $own) (not .Values.cluster.name) -}}
 {{- fail "cluster.externalSeeds is set, but cluster.name is empty: give the name of the cluster that the seeds belong to." -}}
 {{- end -}}
-{{- if and (not $own) (not .Values.sealing.existingSecret) -}}
-{{- fail "cluster.externalSeeds is set, but sealing.existingSecret is empty: name a secret with the keys of the cluster that the seeds belong to." -}}
+{{- if and (not $own) (not .Values.peerEncryption.existingSecret) -}}
+{{- fail "cluster.externalSeeds is set, but peerEncryption.existingSecret is empty: name a secret with the keys of the cluster that the seeds belong to." -}}
 {{- end -}}
 {{- if and (not $own) .Values.networkPolicy.enabled (not .Values.networkPolicy.peers) -}}
 {{- fail "cluster.externalSeeds is set, but networkPolicy.peers is empty: name the nodes outside this release, or set networkPolicy.enabled=false." -}}

@@ -28,7 +28,7 @@
 - name: TREFOIL_SHUTDOWN_DELAY
   value: {{ printf "%ds" (int .Values.stop.delaySeconds) | quote }}
 - name: TREFOIL_PEER_KEYS_FILE
-  value: /peers/{{ .Values.sealing.secretKey }}
+  value: /peers/{{ .Values.peerEncryption.secretKey }}
 - name: TREFOIL_SECURITY_TOKENS
   value: /access/tokens
 {{ include "trefoil.credentials" . }}

@@ -1,8 +1,8 @@
 {{- /* Secrets of the release's own. They are hooks, so that they are there before the job that runs before an upgrade,
 and that a rollback does not bring an old key back. An upgrade leaves the key alone, and keeps the token that it finds.
-Only on request, pods that run without a key first learn it and go on without (docs/guides/operations.md, "Sealing"). */ -}}
+Only on request, pods that run without a key first learn it and go on without (docs/guides/operations.md, "Peer encryption"). */ -}}
 {{- $name := include "trefoil.name" . -}}
-{{- if not (or .Values.sealing.existingSecret (include "trefoil.secret" (dict "root" . "name" "peers") | fromJson)) }}
+{{- if not (or .Values.peerEncryption.existingSecret (include "trefoil.secret" (dict "root" . "name" "peers") | fromJson)) }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -10,7 +10,7 @@ metadata:
   labels: {{- include "trefoil.labels" . | nindent 4 }}
   annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-weight: "-5"}
 data:
-  {{ .Values.sealing.secretKey | quote }}: {{ printf "%s%s" (ternary "none," "" (and .Release.IsUpgrade (eq .Values.sealing.fromUnsealed true))) (randBytes 32) | b64enc }}
+  {{ .Values.peerEncryption.secretKey | quote }}: {{ printf "%s%s" (ternary "none," "" (and .Release.IsUpgrade (eq .Values.peerEncryption.fromUnencrypted true))) (randBytes 32) | b64enc }}
 {{- end }}
 {{- if not .Values.access.existingSecret }}
 {{- $found := include "trefoil.secret" (dict "root" . "name" "access") | fromJson }}

@@ -149,7 +149,7 @@ spec:
         - name: tmp
           emptyDir: {}
         - name: peers
-          secret: {secretName: {{ .Values.sealing.existingSecret | default (printf "%s-peers" $name) | quote }}}
+          secret: {secretName: {{ .Values.peerEncryption.existingSecret | default (printf "%s-peers" $name) | quote }}}
         {{- with .Values.tls.existingSecret }}
         - name: tls
           secret: {secretName: {{ . | quote }}, items: [{key: tls.crt, path: tls.crt}, {key: tls.key, path: tls.key}]}

@@ -4,7 +4,7 @@ import io.trefoil.core.model.Address;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketBatch;
 import io.trefoil.transport.stream.OutgoingStream;
-import io.trefoil.wire.packet.PacketSealer;
+import io.trefoil.wire.packet.PacketEncryptor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,23 +16,23 @@ final class PeerChannel {
   private final Address destination;
   private final DatagramSender datagramSender;
   private final OutgoingStream stream;
-  private final PacketSealer packetSealer;
+  private final PacketEncryptor packetEncryptor;
   private final TokenBucket pacer = new TokenBucket(System.nanoTime());
   private final List<OutgoingMessage> collected = new ArrayList<>();
   private boolean used;
 
   /// A channel over the node's sockets.
   ///
-  /// @param packetSealer encrypts the datagrams
+  /// @param packetEncryptor encrypts the datagrams
   PeerChannel(
       Address destination,
       DatagramSender datagramSender,
       OutgoingStream stream,
-      PacketSealer packetSealer) {
+      PacketEncryptor packetEncryptor) {
     this.destination = destination;
     this.datagramSender = datagramSender;
     this.stream = stream;
-    this.packetSealer = packetSealer;
+    this.packetEncryptor = packetEncryptor;
   }
 
   /// Adds a message to the current turn.
@@ -69,7 +69,7 @@ final class PeerChannel {
 
   private void send(PacketBatch batch) {
     if (batch != null) {
-      datagramSender.send(destination, batch.datagram(packetSealer));
+      datagramSender.send(destination, batch.datagram(packetEncryptor));
     }
   }
 

@@ -167,7 +167,7 @@ public final class Transport {
   private PeerChannel newChannel(Address destination) {
     var stream =
         new OutgoingStream(vertx, client, addresses, destination, hello, queues, transportCounters);
-    return new PeerChannel(destination, datagramSender, stream, hello.sealer());
+    return new PeerChannel(destination, datagramSender, stream, hello.encryptor());
   }
 
   private void turnEnded() {

@@ -32,7 +32,7 @@ record Chart(List<HasMetadata> manifests) {
         operations-log: false
         storage.sync: interval
       image: {repository: registry.example/trefoil, tag: 1.2.3, pullSecrets: [pull]}
-      sealing: {existingSecret: wood-peers, secretKey: now}
+      peerEncryption: {existingSecret: wood-peers, secretKey: now}
       access: {existingSecret: wood-access}
       tls: {existingSecret: wood-tls}
       backup: {enabled: true, storageClassName: far}

@@ -35,7 +35,7 @@ class ChartValuesTest {
         "replicas: 5\ncluster: {seeds: 5}",
         "allowFewerThanThree: true\nreplicas: 2\ncluster: {seeds: 2}",
         "cluster: {name: oak, externalSeeds: ['10.0.0.1:7400', 'alder.example:7400',"
-            + " '[fd00::1]:7400']}\nsealing: {existingSecret: oak}\n"
+            + " '[fd00::1]:7400']}\npeerEncryption: {existingSecret: oak}\n"
             + "networkPolicy: {peers: [{ipBlock: {cidr: 10.0.0.0/8}}]}",
         "persistence: {storageClassName: ''}",
         "persistence: {storageClassName: fast, size: 1.5Ti}",
@@ -61,8 +61,8 @@ class ChartValuesTest {
         "replicas: 1                                    | or set allowFewerThanThree=true",
         "cluster: {seeds: 5}                            | there must be at least as many pods",
         "cluster: {seeds: 0}                            | /cluster/seeds",
-        "sealing: {keys: hush}                          | sealing",
-        "sealing: {existingSecret: Not A Name}          | /sealing/existingSecret",
+        "peerEncryption: {keys: hush}                          | peerEncryption",
+        "peerEncryption: {existingSecret: Not A Name}          | /peerEncryption/existingSecret",
         "access: {existingSecret: Not A Name}           | /access/existingSecret",
         "access: {tokens: [shop writer]}                | /access/tokens/0",
         "access: {withoutToken: [operator]}             | /access/withoutToken/0",
@@ -71,7 +71,7 @@ class ChartValuesTest {
         "access: {existingSecret: a, withoutToken: [reader]} | write those lines into the secret",
         "stop: {waitSeconds: null}                      | waitSeconds",
         "image: {repository: 'r/trefoil:1.0'}           | /image/repository",
-        "sealing: {secretKey: ''}                       | /sealing/secretKey",
+        "peerEncryption: {secretKey: ''}                       | /peerEncryption/secretKey",
         "settings: {peer.keys: hush}                    | settings",
         "extraArgs: [-Dtrefoil.peer.keys=hush]          | extraArgs has -Dtrefoil.peer.keys",
         "extraArgs: [--seeds, 'a:1']                    | extraArgs has --seeds",
@@ -87,8 +87,8 @@ class ChartValuesTest {
         "cluster: {externalSeeds: ['a:99999']}          | /cluster/externalSeeds/0",
         "cluster: {externalSeeds: ['a:0']}              | /cluster/externalSeeds/0",
         "cluster: {externalSeeds: ['a:1']}              | but cluster.name is empty",
-        "cluster: {name: a, externalSeeds: ['a:1']}     | but sealing.existingSecret is empty",
-        "`cluster: {name: a, externalSeeds: ['a:1']}\nsealing: {existingSecret: a}`"
+        "cluster: {name: a, externalSeeds: ['a:1']}     | but peerEncryption.existingSecret is empty",
+        "`cluster: {name: a, externalSeeds: ['a:1']}\npeerEncryption: {existingSecret: a}`"
             + " | but networkPolicy.peers is empty",
         "image: {repository: ''}                        | there is no public image: build one",
         "commonLabels: {app.kubernetes.io/name: a}      | invalid propertyName",
@@ -155,7 +155,7 @@ class ChartValuesTest {
         """
         fullnameOverride: "no"
         image: {repository: "no", pullSecrets: ["no"]}
-        sealing: {secretKey: "no"}
+        peerEncryption: {secretKey: "no"}
         zone: {value: "no"}
         cluster: {name: "no"}
         commonLabels: {part: "no"}

@@ -133,8 +133,8 @@ class RealHelmUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aNewKeyLetsUnsealedPacketsPassOnlyOnRequest(boolean isAsked) throws Exception {
-    Said said = helm.template("sealing: {fromUnsealed: " + isAsked + "}", UPGRADE);
+  void aNewKeyLetsUnencryptedPacketsPassOnlyOnRequest(boolean isAsked) throws Exception {
+    Said said = helm.template("peerEncryption: {fromUnencrypted: " + isAsked + "}", UPGRADE);
     String keys = said.text().replaceFirst("(?s).*\n  \"keys\": (\\S+).*", "$1");
     String list = new String(Base64.getDecoder().decode(keys), StandardCharsets.UTF_8);
     assertEquals(isAsked, list.startsWith("none,"), list);

@@ -11,10 +11,10 @@ import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.DecodedPacket;
 import io.trefoil.wire.packet.EncodedMessage;
 import io.trefoil.wire.packet.PacketCodec;
+import io.trefoil.wire.packet.PacketEncryptor;
 import io.trefoil.wire.packet.PacketHeader;
 import io.trefoil.wire.packet.PacketOpener;
-import io.trefoil.wire.packet.PacketSealer;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,23 +50,23 @@ class EarlierPacketsTest {
     for (int i = 0; i < PACKETS; i++) {
       Envelope envelope = messages.nextEnvelope(CLUSTER);
       byte[] plain = PacketCodec.encode(envelope);
-      SealCipher cipher = SealCipher.values()[i % SealCipher.values().length];
-      var sealer = new PacketSealer(cipher, () -> KEYS, envelope.from(), envelope.run(), i);
-      byte[] sealed =
+      PeerCipher cipher = PeerCipher.values()[i % PeerCipher.values().length];
+      var encryptor = new PacketEncryptor(cipher, () -> KEYS, envelope.from(), envelope.run(), i);
+      byte[] encrypted =
           PacketCodec.encode(
-              sealer, PacketHeader.of(envelope), List.of(EncodedMessage.of(envelope.message())));
+              encryptor, PacketHeader.of(envelope), List.of(EncodedMessage.of(envelope.message())));
       if (plain.length < LARGEST) {
         lines.add(
             Base64.getEncoder().encodeToString(plain)
                 + " "
-                + Base64.getEncoder().encodeToString(sealed));
+                + Base64.getEncoder().encodeToString(encrypted));
       }
     }
     Files.write(file.get(), lines);
     Files.writeString(file.get().resolveSibling("schema.txt"), schema());
   }
 
-  /// Each line has a packet, and the same sealed.
+  /// Each line has a packet, and the same encrypted.
   @ParameterizedTest
   @MethodSource("io.trefoil.release.Fixtures#all")
   void everyPacketIsReadWithoutLossOrRefusedForItsVersion(Path release) throws IOException {

@@ -28,7 +28,7 @@ import io.trefoil.runtime.settings.NodeConfiguration;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.storage.SyncPolicy;
 import io.trefoil.wire.packet.ClusterKeys;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,7 +91,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /// Sets a node's keys for its next start.
-  void sealWith(String name, String entries) {
+  void encryptWith(String name, String entries) {
     keys.put(name, ClusterKeys.parse(List.of(entries.split(","))));
   }
 
@@ -190,7 +190,7 @@ public final class TestCluster implements AutoCloseable {
         fixed,
         peer,
         LiveSetting.of(keys.getOrDefault(name, ClusterKeys.NONE)),
-        SealCipher.AES_256_GCM,
+        PeerCipher.AES_256_GCM,
         folder.resolve(name),
         engine,
         0,

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Packets that anybody can send to the nodes of an unsealed cluster: real ones in which some bytes
-/// were changed, and random ones. They may do harm, but no node fails.
+/// Packets that anybody can send to the nodes of an unencrypted cluster: real ones in which some
+/// bytes were changed, and random ones. They may do harm, but no node fails.
 ///
 /// `-Dtrefoil.packets=10000000` sends more of them to each cluster.
 @Tag("simulation")

@@ -14,7 +14,7 @@ import io.trefoil.transport.message.PacketListener;
 import io.trefoil.transport.message.TransportCounters;
 import io.trefoil.transport.message.TransportSettings;
 import io.trefoil.wire.packet.ClusterKeys;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -83,7 +83,7 @@ final class TestPeer implements PacketListener {
         new NodeId(id),
         1,
         () -> keys,
-        SealCipher.AES_256_GCM,
+        PeerCipher.AES_256_GCM,
         memoryBytes,
         4_096);
   }
@@ -101,7 +101,7 @@ final class TestPeer implements PacketListener {
             new NodeId(id),
             1,
             () -> ClusterKeys.NONE,
-            SealCipher.AES_256_GCM,
+            PeerCipher.AES_256_GCM,
             64 << 20,
             4_096));
   }

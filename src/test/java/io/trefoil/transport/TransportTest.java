@@ -38,9 +38,9 @@ import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.EncodedMessage;
 import io.trefoil.wire.packet.PacketCodec;
+import io.trefoil.wire.packet.PacketEncryptor;
 import io.trefoil.wire.packet.PacketHeader;
-import io.trefoil.wire.packet.PacketSealer;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -389,7 +389,7 @@ class TransportTest {
   private byte[] hello(int id) {
     long cluster = a.envelope(b.id, nack(1)).cluster();
     return PacketCodec.encodeHello(
-        PacketSealer.NONE,
+        PacketEncryptor.NONE,
         PacketHeader.of(cluster, new NodeId(id), 1),
         new Address("127.0.0.1", 7_000 + id));
   }
@@ -397,7 +397,7 @@ class TransportTest {
   @Test
   void aStreamCarriesOnlyItsOwnSendersPackets() {
     var header = PacketHeader.of(a.envelope(b.id, nack(1)));
-    byte[] hello = PacketCodec.encodeHello(PacketSealer.NONE, header, a.transport.address());
+    byte[] hello = PacketCodec.encodeHello(PacketEncryptor.NONE, header, a.transport.address());
     byte[] another = streamed(b.envelope(b.id, nack(2)));
 
     streamIsClosedFor("other-sender", Buffer.buffer(hello).appendBytes(another).getBytes());
@@ -548,7 +548,7 @@ class TransportTest {
             new NodeId(5),
             1,
             () -> ClusterKeys.NONE,
-            SealCipher.AES_256_GCM,
+            PeerCipher.AES_256_GCM,
             1 << 20,
             4_096);
 
@@ -563,7 +563,7 @@ class TransportTest {
 
   private static byte[] streamed(Envelope envelope) {
     return PacketCodec.encodeForStream(
-        PacketSealer.NONE,
+        PacketEncryptor.NONE,
         PacketHeader.of(envelope),
         List.of(EncodedMessage.of(envelope.message())));
   }

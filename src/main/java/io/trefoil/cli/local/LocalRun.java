@@ -54,7 +54,7 @@ final class LocalRun {
       Thread onSignal = new Thread(() -> stop(cluster));
       Runtime.getRuntime().addShutdownHook(onSignal);
       try {
-        start(cluster, sealed(plan, folder), program, timeout);
+        start(cluster, encrypted(plan, folder), program, timeout);
         takeOrders(cluster, plan, timeout);
       } finally {
         removeHook(onSignal);
@@ -122,7 +122,7 @@ final class LocalRun {
   }
 
   /// The nodes have a key of their own, unless the environment has one for them.
-  private static LocalPlan sealed(LocalPlan plan, LocalFolder folder) throws IOException {
+  private static LocalPlan encrypted(LocalPlan plan, LocalFolder folder) throws IOException {
     boolean hasKeys =
         System.getenv("TREFOIL_PEER_KEYS") != null
             || System.getenv("TREFOIL_PEER_KEYS_FILE") != null;

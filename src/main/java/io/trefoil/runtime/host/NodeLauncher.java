@@ -105,10 +105,10 @@ public class NodeLauncher {
     }
     status.setName(configuration.node().name());
     Gauge.builder(
-            "trefoil.unsealed.accepted",
+            "trefoil.unencrypted.accepted",
             configuration.keys(),
-            keys -> keys.get().acceptUnsealed() ? 1 : 0)
-        .description("1 if the node takes packets of peers that are not sealed")
+            keys -> keys.get().acceptUnencrypted() ? 1 : 0)
+        .description("1 if the node takes packets of peers that are not encrypted")
         .register(meters);
     // Tests inside Quarkus run no command that could start the node.
     if (LaunchMode.current() == LaunchMode.TEST) {

@@ -49,10 +49,10 @@ public final class NodeMetrics implements NodeListener {
           "too-many-streams",
           "too-slow",
           MALFORMED,
-          "not-sealed",
+          "unencrypted",
           "unknown-key",
           "forged",
-          "sealed",
+          "encrypted",
           "framing",
           "no-hello",
           "other-sender");

@@ -23,7 +23,7 @@ final class Exposure {
 
   private final TrefoilSettings settings;
   private final LocalHost machine;
-  private final boolean isSealed;
+  private final boolean isEncrypted;
   private final boolean hasTokens;
 
   /// @param keys the keys for peers
@@ -31,13 +31,13 @@ final class Exposure {
   Exposure(TrefoilSettings settings, LocalHost machine, ClusterKeys keys, boolean hasProvider) {
     this.settings = settings;
     this.machine = machine;
-    this.isSealed = !keys.isNone();
+    this.isEncrypted = !keys.isNone();
     this.hasTokens = hasProvider || settings.security().tokens().isPresent();
   }
 
   /// The host for the sockets of peers if none is set.
   String peerHost() {
-    return isSealed || isOpen() ? ALL : LOCAL;
+    return isEncrypted || isOpen() ? ALL : LOCAL;
   }
 
   /// Refuses settings by which others could reach an unprotected port.
@@ -61,7 +61,7 @@ final class Exposure {
               + " 'trefoil token' and set trefoil.security.tokens"
               + ADVICE);
     }
-    if (isSealed) {
+    if (isEncrypted) {
       return;
     }
     settings
@@ -85,9 +85,9 @@ final class Exposure {
             + ADVICE);
   }
 
-  /// Warns of keys with which a node also takes packets that are not sealed.
-  static void warnIfHalfSealed(ClusterKeys keys) {
-    if (!keys.isNone() && keys.acceptUnsealed()) {
+  /// Warns of keys with which a node also takes packets that are not encrypted.
+  static void warnIfHalfEncrypted(ClusterKeys keys) {
+    if (!keys.isNone() && keys.acceptUnencrypted()) {
       LOG.warn(
           "Anyone who reaches this node can act as another one while 'none' is among its keys");
     }
@@ -95,18 +95,18 @@ final class Exposure {
 
   /// Logs who can reach this node, unless it is protected.
   void log() {
-    if (isOpen() && !(hasTokens && isSealed)) {
+    if (isOpen() && !(hasTokens && isEncrypted)) {
       LOG.warnf(
           "trefoil.security=open: anyone who reaches this node can %s",
           hasTokens
               ? "act as another node, because there is no key for peers"
-              : isSealed
+              : isEncrypted
                   ? "read and change all keys, because there are no tokens"
                   : "read and change all keys, and act as another node");
     } else if (!hasTokens) {
       LOG.info("Only this machine reaches the port for clients, because there are no tokens");
     }
-    if (!isOpen() && !isSealed) {
+    if (!isOpen() && !isEncrypted) {
       LOG.info("Only this machine reaches the port for peers, because there is no key");
     }
   }

@@ -143,7 +143,7 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
 
   /// The budget for packets that wait for other nodes. The largest one must fit.
   public long peers() {
-    return Math.max(heap / 8, WireLimits.SEALED_PACKET_BYTES + MIB);
+    return Math.max(heap / 8, WireLimits.ENCRYPTED_PACKET_BYTES + MIB);
   }
 
   /// How many connections of clients a process serves by default. Each needs a file descriptor.

@@ -7,7 +7,7 @@ import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.storage.StoreSettings;
 import io.trefoil.storage.SyncPolicy;
 import io.trefoil.wire.packet.ClusterKeys;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,7 +33,7 @@ public record NodeConfiguration(
     FixedSettings fixed,
     Address listen,
     LiveSetting<ClusterKeys> keys,
-    SealCipher cipher,
+    PeerCipher cipher,
     Path dataDir,
     Engine engine,
     long reserveBytes,

@@ -147,7 +147,7 @@ public final class SettingsReader {
   private LiveSetting<ClusterKeys> keys() {
     List<String> given = settings.peer().keys();
     Optional<Path> file = settings.peer().keysFile();
-    if (file.isPresent() && !given.equals(List.of(ClusterKeys.UNSEALED))) {
+    if (file.isPresent() && !given.equals(List.of(ClusterKeys.UNENCRYPTED))) {
       throw new InvalidSettingException(
           "trefoil.peer.keys-file", "and trefoil.peer.keys are both set; use one of them");
     }
@@ -156,7 +156,7 @@ public final class SettingsReader {
     }
     try {
       ClusterKeys keys = ClusterKeys.parse(given);
-      Exposure.warnIfHalfSealed(keys);
+      Exposure.warnIfHalfEncrypted(keys);
       return LiveSetting.of(keys);
     } catch (IllegalArgumentException wrong) {
       throw new InvalidSettingException("trefoil.peer.keys", wrong.getMessage());
@@ -169,7 +169,7 @@ public final class SettingsReader {
     if (keys.isNone() && settings.security().mode() == TrefoilSettings.Mode.CLOSED) {
       throw new IllegalArgumentException("it has no key, and trefoil.security is not open");
     }
-    Exposure.warnIfHalfSealed(keys);
+    Exposure.warnIfHalfEncrypted(keys);
     return keys;
   }
 

@@ -5,7 +5,7 @@ import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithParentName;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.ring.Partitions;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import io.vertx.core.http.ClientAuth;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,7 +201,7 @@ public interface TrefoilSettings {
     /// What the node encrypts with. ChaCha20 needs a quarter of the CPU time where Java has only
     /// its quick compiler. Every node decrypts both.
     @WithDefault("aes-256-gcm")
-    SealCipher cipher();
+    PeerCipher cipher();
   }
 
   /// Who may use the HTTP API.

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// A sender that is not a member, but can send packets to the nodes of an unsealed cluster. It
+/// A sender that is not a member, but can send packets to the nodes of an unencrypted cluster. It
 /// knows everything that `GET /v1/cluster` shows. It sends under a member's name, and receives
 /// nothing.
 ///

@@ -2,7 +2,7 @@ package io.trefoil.transport.message;
 
 import io.trefoil.wire.packet.EncodedMessage;
 import io.trefoil.wire.packet.PacketCodec;
-import io.trefoil.wire.packet.PacketSealer;
+import io.trefoil.wire.packet.PacketEncryptor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,11 +35,11 @@ public final class PacketBatch {
     return last.to().equals(message.to());
   }
 
-  public byte[] datagram(PacketSealer packetSealer) {
-    return PacketCodec.encode(packetSealer, last.header(), messages);
+  public byte[] datagram(PacketEncryptor packetEncryptor) {
+    return PacketCodec.encode(packetEncryptor, last.header(), messages);
   }
 
-  public byte[] streamed(PacketSealer packetSealer) {
-    return PacketCodec.encodeForStream(packetSealer, last.header(), messages);
+  public byte[] streamed(PacketEncryptor packetEncryptor) {
+    return PacketCodec.encodeForStream(packetEncryptor, last.header(), messages);
   }
 }

@@ -3,7 +3,7 @@ package io.trefoil.transport.message;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.wire.packet.ClusterKeys;
-import io.trefoil.wire.packet.SealCipher;
+import io.trefoil.wire.packet.PeerCipher;
 import java.util.function.Supplier;
 
 /// The settings of one node's transport.
@@ -27,6 +27,6 @@ public record TransportSettings(
     NodeId self,
     long run,
     Supplier<ClusterKeys> keys,
-    SealCipher cipher,
+    PeerCipher cipher,
     long memoryBytes,
     int streams) {}

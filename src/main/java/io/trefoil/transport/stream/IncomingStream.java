@@ -15,7 +15,7 @@ import java.util.Optional;
 /// The hello is small, so a stranger without the cluster's key can make this node keep little.
 public final class IncomingStream {
 
-  /// The size of the largest hello: the header, an address, and what sealing adds.
+  /// The size of the largest hello: the header, an address, and what encryption adds.
   static final int HELLO_BYTES = 1 << 10;
 
   private final PacketReceiver packetReceiver;
@@ -83,7 +83,7 @@ public final class IncomingStream {
     }
     var peer = new Peer(packet.header().from(), packet.hello().get());
     sender = Optional.of(peer);
-    frames.allow(WireLimits.SEALED_PACKET_BYTES);
+    frames.allow(WireLimits.ENCRYPTED_PACKET_BYTES);
     packetReceiver.deliver(peer, packet);
   }
 

@@ -174,7 +174,7 @@ public final class OutgoingStream {
       if (writtenBytes >= TURN_BYTES && hasMessages()) {
         awaitNextTurn();
       }
-      write(connection, batch.streamed(hello.sealer())).onComplete(_ -> queue.written(batch));
+      write(connection, batch.streamed(hello.encryptor())).onComplete(_ -> queue.written(batch));
     }
     if (connection.writeQueueFull() && stallTimer < 0) {
       stallTimer = vertx.setTimer(STALL_MILLIS, _ -> stalled(connection));

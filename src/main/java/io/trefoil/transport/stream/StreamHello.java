@@ -3,17 +3,17 @@ package io.trefoil.transport.stream;
 import io.trefoil.core.model.Address;
 import io.trefoil.transport.message.TransportSettings;
 import io.trefoil.wire.packet.PacketCodec;
+import io.trefoil.wire.packet.PacketEncryptor;
 import io.trefoil.wire.packet.PacketHeader;
-import io.trefoil.wire.packet.PacketSealer;
 import java.security.SecureRandom;
 
-/// Makes the first packet of a node's streams. It also holds the node's only packet sealer: with a
-/// single one, no nonce can be used twice.
+/// Makes the first packet of a node's streams. It also holds the node's only packet encryptor: with
+/// a single one, no nonce can be used twice.
 ///
-/// @param sealer encrypts packets
+/// @param encryptor encrypts packets
 /// @param header the header of the first packet
 /// @param address the address for answers to this node
-public record StreamHello(PacketSealer sealer, PacketHeader header, Address address) {
+public record StreamHello(PacketEncryptor encryptor, PacketHeader header, Address address) {
 
   /// The hello of a node whose sockets are bound.
   ///
@@ -22,7 +22,7 @@ public record StreamHello(PacketSealer sealer, PacketHeader header, Address addr
     long first = new SecureRandom().nextLong();
     var header = PacketHeader.of(settings.cluster(), settings.self(), settings.run());
     return new StreamHello(
-        new PacketSealer(
+        new PacketEncryptor(
             settings.cipher(), settings.keys(), settings.self(), settings.run(), first),
         header,
         address);
@@ -30,6 +30,6 @@ public record StreamHello(PacketSealer sealer, PacketHeader header, Address addr
 
   /// The first packet of a stream. If it is encrypted, it is different each time.
   byte[] packet() {
-    return PacketCodec.encodeHello(sealer, header, address);
+    return PacketCodec.encodeHello(encryptor, header, address);
   }
 }

@@ -9,7 +9,7 @@ public final class WireLimits {
   public static final int DATAGRAM_BYTES = 1_200;
 
   /// What encryption adds to a packet: key id, sender, run, counter and tag.
-  public static final int SEAL_BYTES = 44;
+  public static final int ENCRYPTION_BYTES = 44;
 
   /// The longest value, in bytes.
   public static final int VALUE_BYTES = Value.MAX_BYTES;
@@ -21,7 +21,7 @@ public final class WireLimits {
   public static final int MAP_PACKET_BYTES = 16 << 20;
 
   /// The longest packet of all, with encryption.
-  public static final int SEALED_PACKET_BYTES = MAP_PACKET_BYTES + SEAL_BYTES;
+  public static final int ENCRYPTED_PACKET_BYTES = MAP_PACKET_BYTES + ENCRYPTION_BYTES;
 
   /// The longest name, zone or host, in bytes.
   static final int NAME_BYTES = 255;

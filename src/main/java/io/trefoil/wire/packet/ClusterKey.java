@@ -51,7 +51,7 @@ public final class ClusterKey {
   /// @param cipher what uses the key
   /// @param sender the node's id
   /// @param run its boot counter
-  SecretKey derive(SealCipher cipher, long sender, long run) {
+  SecretKey derive(PeerCipher cipher, long sender, long run) {
     byte[] use = cipher.keyUse();
     byte[] info =
         ByteBuffer.allocate(use.length + 2 * Long.BYTES)

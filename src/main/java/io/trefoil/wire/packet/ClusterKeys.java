@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class ClusterKeys {
 
   /// The entry for packets without encryption.
-  public static final String UNSEALED = "none";
+  public static final String UNENCRYPTED = "none";
 
   /// Encryption is off.
   public static final ClusterKeys NONE = new ClusterKeys(List.of(Optional.empty()));
@@ -64,7 +64,7 @@ public final class ClusterKeys {
   }
 
   private static Optional<ClusterKey> entry(String text, int number) {
-    if (text.equals(UNSEALED)) {
+    if (text.equals(UNENCRYPTED)) {
       return Optional.empty();
     }
     try {
@@ -84,7 +84,7 @@ public final class ClusterKeys {
   }
 
   private static String name(Optional<ClusterKey> entry) {
-    return entry.map(ClusterKey::toString).orElse(UNSEALED);
+    return entry.map(ClusterKey::toString).orElse(UNENCRYPTED);
   }
 
   /// The key for sending; empty if packets are not encrypted.
@@ -93,7 +93,7 @@ public final class ClusterKeys {
   }
 
   /// Whether packets without encryption are accepted.
-  public boolean acceptUnsealed() {
+  public boolean acceptUnencrypted() {
     return entries.contains(Optional.<ClusterKey>empty());
   }
 

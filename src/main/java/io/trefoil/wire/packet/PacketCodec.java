@@ -35,7 +35,7 @@ public final class PacketCodec {
 
   /// How many bytes of a packet are not messages, at most. This always includes the bytes for
   /// encryption, so that encryption does not change which messages share a packet.
-  public static final int OVERHEAD_BYTES = 114 + WireLimits.SEAL_BYTES;
+  public static final int OVERHEAD_BYTES = 114 + WireLimits.ENCRYPTION_BYTES;
 
   /// The size of the length before each packet on a stream.
   public static final int LENGTH_BYTES = 4;
@@ -52,38 +52,38 @@ public final class PacketCodec {
   /// sender learns of the difference, too. Empty if the datagram is such an answer itself.
   public static Optional<byte[]> refusalOf(int datagramBytes) {
     return datagramBytes > FRAME_BYTES
-        ? Optional.of(new byte[] {MAGIC_1, MAGIC_2, VERSION, SealHeader.NOT_SEALED})
+        ? Optional.of(new byte[] {MAGIC_1, MAGIC_2, VERSION, EncryptionHeader.UNENCRYPTED})
         : Optional.empty();
   }
 
   /// Encodes a packet with one message.
   public static byte[] encode(Envelope envelope) {
     var messages = List.of(EncodedMessage.of(envelope.message()));
-    return encode(PacketSealer.NONE, PacketHeader.of(envelope), messages);
+    return encode(PacketEncryptor.NONE, PacketHeader.of(envelope), messages);
   }
 
   /// Encodes a packet for a datagram.
   ///
-  /// @param packetSealer encrypts the packet
+  /// @param packetEncryptor encrypts the packet
   public static byte[] encode(
-      PacketSealer packetSealer, PacketHeader header, List<EncodedMessage> messages) {
-    return write(0, packetSealer, body(header, messages));
+      PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
+    return write(0, packetEncryptor, body(header, messages));
   }
 
   /// Encodes a packet for a stream, with its length first.
   public static byte[] encodeForStream(
-      PacketSealer packetSealer, PacketHeader header, List<EncodedMessage> messages) {
-    return withLength(write(LENGTH_BYTES, packetSealer, body(header, messages)));
+      PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
+    return withLength(write(LENGTH_BYTES, packetEncryptor, body(header, messages)));
   }
 
   /// Encodes the first packet of a stream, with its length first.
   ///
   /// @param address the address for answers to the sender
   public static byte[] encodeHello(
-      PacketSealer packetSealer, PacketHeader header, Address address) {
+      PacketEncryptor packetEncryptor, PacketHeader header, Address address) {
     var hello = PacketProto.Hello.newBuilder().setAddress(ModelCodec.encode(address)).build();
     var body = new Body(header.encode(), Optional.of(hello), List.of());
-    return withLength(write(LENGTH_BYTES, packetSealer, body));
+    return withLength(write(LENGTH_BYTES, packetEncryptor, body));
   }
 
   private static Body body(PacketHeader header, List<EncodedMessage> messages) {
@@ -125,20 +125,20 @@ public final class PacketCodec {
     }
   }
 
-  private static byte[] write(int offset, PacketSealer packetSealer, Body body) {
+  private static byte[] write(int offset, PacketEncryptor packetEncryptor, Body body) {
     int size = body.size();
-    byte kind = packetSealer.takeKey();
-    boolean isSealed = kind != SealHeader.NOT_SEALED;
-    int head = isSealed ? SealHeader.HEAD_BYTES : FRAME_BYTES;
-    int tail = isSealed ? SealHeader.TAG_BYTES : 0;
+    byte kind = packetEncryptor.takeKey();
+    boolean isEncrypted = kind != EncryptionHeader.UNENCRYPTED;
+    int head = isEncrypted ? EncryptionHeader.HEAD_BYTES : FRAME_BYTES;
+    int tail = isEncrypted ? EncryptionHeader.TAG_BYTES : 0;
     var bytes = new byte[offset + head + size + tail];
     bytes[offset] = MAGIC_1;
     bytes[offset + 1] = MAGIC_2;
     bytes[offset + 2] = VERSION;
     bytes[offset + 3] = kind;
     body.write(bytes, offset + head, size);
-    if (isSealed) {
-      packetSealer.seal(bytes, offset);
+    if (isEncrypted) {
+      packetEncryptor.encrypt(bytes, offset);
     }
     return bytes;
   }
@@ -175,7 +175,7 @@ public final class PacketCodec {
     unless(bytes.length >= FRAME_BYTES, "short");
     unless(bytes[0] == MAGIC_1 && bytes[1] == MAGIC_2, "magic");
     unless(bytes[2] == VERSION, OTHER_VERSION);
-    unless(bytes.length <= WireLimits.SEALED_PACKET_BYTES, "too-large");
+    unless(bytes.length <= WireLimits.ENCRYPTED_PACKET_BYTES, "too-large");
   }
 
   private static PacketProto.Packet parse(PacketOpener.Opened opened) throws IOException {

@@ -14,7 +14,7 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 
-/// Decrypts packets that the [PacketSealer]s of other nodes encrypted. Not thread-safe.
+/// Decrypts packets that the [PacketEncryptor]s of other nodes encrypted. Not thread-safe.
 ///
 /// A packet's contents are not used before its tag has been verified. Derived keys are also kept
 /// only after that, so that forged packets cost CPU time but no memory.
@@ -24,10 +24,10 @@ public final class PacketOpener {
   static final int MAX_SENDER_KEYS = 4_096;
 
   private static final List<String> REASONS =
-      List.of("sealed", "not-sealed", "unknown-key", "forged");
+      List.of("encrypted", "unencrypted", "unknown-key", "forged");
 
   /// The packets that a derived key decrypts.
-  private record SenderRun(SealCipher cipher, int keyId, long sender, long run) {}
+  private record SenderRun(PeerCipher cipher, int keyId, long sender, long run) {}
 
   /// A derived key with a cipher of its own: AES prepares a key anew whenever it gets another one.
   private record SenderKey(SecretKey secret, Cipher cipher) {}
@@ -35,7 +35,7 @@ public final class PacketOpener {
   private final Supplier<ClusterKeys> keys;
 
   /// For the first packet of a sender.
-  private final Map<SealCipher, Cipher> ciphers = new EnumMap<>(SealCipher.class);
+  private final Map<PeerCipher, Cipher> ciphers = new EnumMap<>(PeerCipher.class);
 
   private final LinkedHashMap<SenderRun, SenderKey> senderKeys =
       new LinkedHashMap<>(16, 0.75f, true);
@@ -45,7 +45,7 @@ public final class PacketOpener {
   /// @param keys can change at any time
   public PacketOpener(Supplier<ClusterKeys> keys) {
     this.keys = keys;
-    for (SealCipher each : SealCipher.values()) {
+    for (PeerCipher each : PeerCipher.values()) {
       ciphers.put(each, each.create());
     }
   }
@@ -61,13 +61,14 @@ public final class PacketOpener {
   ///
   /// @param bytes the array that holds the body
   /// @param from the index at which the body begins; it ends with the array
-  /// @param seal the packet's seal; empty if it was not encrypted
-  record Opened(byte[] bytes, int from, Optional<SealHeader> seal) {
+  /// @param encryption the packet's encryption header; empty if it was not encrypted
+  record Opened(byte[] bytes, int from, Optional<EncryptionHeader> encryption) {
 
-    /// Whether the header inside matches the seal outside.
+    /// Whether the header inside matches the encryption header outside.
     boolean isOf(PacketHeader header) {
-      return seal.isEmpty()
-          || (seal.get().sender() == header.from().bits() && seal.get().run() == header.run());
+      return encryption.isEmpty()
+          || (encryption.get().sender() == header.from().bits()
+              && encryption.get().run() == header.run());
     }
 
     /// The length of the packet without encryption.
@@ -79,43 +80,53 @@ public final class PacketOpener {
   /// Decrypts a packet whose first bytes have been checked.
   Opened open(byte[] packet) throws UndecodableException {
     byte kind = packet[PacketCodec.FRAME_BYTES - 1];
-    if (kind == SealHeader.NOT_SEALED) {
-      unless(keys.get().acceptUnsealed(), "not-sealed");
+    if (kind == EncryptionHeader.UNENCRYPTED) {
+      unless(keys.get().acceptUnencrypted(), "unencrypted");
       return new Opened(packet, PacketCodec.FRAME_BYTES, Optional.empty());
     }
-    Optional<SealCipher> sealCipher = SealCipher.of(kind);
-    unless(!keys.get().isNone() && sealCipher.isPresent(), "sealed");
-    unless(packet.length >= SealHeader.HEAD_BYTES + SealHeader.TAG_BYTES, "short");
-    return unsealed(packet, sealCipher.get(), SealHeader.read(packet));
+    Optional<PeerCipher> peerCipher = PeerCipher.of(kind);
+    unless(!keys.get().isNone() && peerCipher.isPresent(), "encrypted");
+    unless(packet.length >= EncryptionHeader.HEAD_BYTES + EncryptionHeader.TAG_BYTES, "short");
+    return unencrypted(packet, peerCipher.get(), EncryptionHeader.read(packet));
   }
 
-  private Opened unsealed(byte[] packet, SealCipher sealCipher, SealHeader sealHeader)
+  private Opened unencrypted(
+      byte[] packet, PeerCipher peerCipher, EncryptionHeader encryptionHeader)
       throws UndecodableException {
-    Optional<ClusterKey> key = keys.get().key(sealHeader.keyId());
+    Optional<ClusterKey> key = keys.get().key(encryptionHeader.keyId());
     unless(key.isPresent(), "unknown-key");
     var origin =
-        new SenderRun(sealCipher, sealHeader.keyId(), sealHeader.sender(), sealHeader.run());
+        new SenderRun(
+            peerCipher,
+            encryptionHeader.keyId(),
+            encryptionHeader.sender(),
+            encryptionHeader.run());
     SenderKey known = senderKeys.get(origin);
     SenderKey used =
         known != null
             ? known
             : new SenderKey(
-                key.get().derive(sealCipher, origin.sender, origin.run), ciphers.get(sealCipher));
-    byte[] body = decrypted(packet, origin, sealHeader.counter(), used);
+                key.get().derive(peerCipher, origin.sender, origin.run), ciphers.get(peerCipher));
+    byte[] body = decrypted(packet, origin, encryptionHeader.counter(), used);
     if (known == null) {
       keep(origin, used.secret);
     }
-    return new Opened(body, 0, Optional.of(sealHeader));
+    return new Opened(body, 0, Optional.of(encryptionHeader));
   }
 
   private byte[] decrypted(byte[] packet, SenderRun origin, long counter, SenderKey key)
       throws UndecodableException {
-    var body = new byte[packet.length - SealHeader.HEAD_BYTES - SealHeader.TAG_BYTES];
+    var body = new byte[packet.length - EncryptionHeader.HEAD_BYTES - EncryptionHeader.TAG_BYTES];
     Cipher cipher = key.cipher;
     try {
       cipher.init(Cipher.DECRYPT_MODE, key.secret, origin.cipher.nonce(counter));
-      cipher.updateAAD(packet, 0, SealHeader.HEAD_BYTES);
-      cipher.doFinal(packet, SealHeader.HEAD_BYTES, packet.length - SealHeader.HEAD_BYTES, body, 0);
+      cipher.updateAAD(packet, 0, EncryptionHeader.HEAD_BYTES);
+      cipher.doFinal(
+          packet,
+          EncryptionHeader.HEAD_BYTES,
+          packet.length - EncryptionHeader.HEAD_BYTES,
+          body,
+          0);
       return body;
     } catch (AEADBadTagException _) {
       throw UndecodableException.because("forged");

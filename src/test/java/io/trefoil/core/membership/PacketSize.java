@@ -5,8 +5,8 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import java.util.List;
 
-/// What a message costs on the wire, estimated from above: IP and UDP headers (28), frame with seal
-/// (44), envelope (60), fields, and claims by [Claim#encodedBytes].
+/// What a message costs on the wire, estimated from above: IP and UDP headers (28), frame with
+/// encryption header (44), envelope (60), fields, and claims by [Claim#encodedBytes].
 final class PacketSize {
 
   private static final int AROUND = 28 + 44 + 60;

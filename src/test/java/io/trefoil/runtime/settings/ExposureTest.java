@@ -41,8 +41,8 @@ class ExposureTest {
   @Test
   void aKeyOpensThePortForPeers() {
     assertEquals("127.0.0.1", SettingsReaderTest.read("127.0.0.1", Map.of()).listen().host());
-    var sealed = SettingsReaderTest.read("127.0.0.1", Map.of("trefoil.peer.keys", KEY));
-    assertEquals("0.0.0.0", sealed.listen().host());
+    var encrypted = SettingsReaderTest.read("127.0.0.1", Map.of("trefoil.peer.keys", KEY));
+    assertEquals("0.0.0.0", encrypted.listen().host());
   }
 
   @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A stranger sends every node of an unsealed cluster false claims about one of them, and false
+/// A stranger sends every node of an unencrypted cluster false claims about one of them, and false
 /// maps.
 @Tag("simulation")
 class StrangersTest {

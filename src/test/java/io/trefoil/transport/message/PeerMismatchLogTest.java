@@ -17,7 +17,7 @@ class PeerMismatchLogTest {
     long now = -5;
     unopened.add("unknown-key", "10.0.0.7", now);
     for (int i = 0; i < 9; i++) {
-      unopened.add("not-sealed", "10.0.0." + i, now + i);
+      unopened.add("unencrypted", "10.0.0." + i, now + i);
     }
     assertEquals(
         List.of(
@@ -29,7 +29,7 @@ class PeerMismatchLogTest {
 
     assertEquals(2, log.size());
     assertTrue(
-        log.getLast().contains("{forged=1, not-sealed=9}, from [10.0.0.0, 10.0.0.1"),
+        log.getLast().contains("{forged=1, unencrypted=9}, from [10.0.0.0, 10.0.0.1"),
         log.getLast());
     assertTrue(log.getLast().contains(" and perhaps others;"), log.getLast());
   }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class FrameReaderTest {
 
   private final List<byte[]> packets = new ArrayList<>();
-  private final FrameReader reader = new FrameReader(packets::add, WireLimits.SEALED_PACKET_BYTES);
+  private final FrameReader reader =
+      new FrameReader(packets::add, WireLimits.ENCRYPTED_PACKET_BYTES);
 
   @Test
   void packetsComeOutWholeHoweverTheStreamIsCut() {
@@ -55,9 +56,9 @@ class FrameReaderTest {
 
   @Test
   void aLengthThatNoPacketHasEndsTheStream() {
-    for (int length : new int[] {0, -1, WireLimits.SEALED_PACKET_BYTES + 1, Integer.MIN_VALUE}) {
+    for (int length : new int[] {0, -1, WireLimits.ENCRYPTED_PACKET_BYTES + 1, Integer.MIN_VALUE}) {
       assertFalse(
-          new FrameReader(packets::add, WireLimits.SEALED_PACKET_BYTES)
+          new FrameReader(packets::add, WireLimits.ENCRYPTED_PACKET_BYTES)
               .read(Buffer.buffer().appendInt(length)));
     }
     assertEquals(List.of(), packets);

@@ -32,8 +32,8 @@ class ClusterKeysTest {
 
     assertEquals(key(K).id(), key(base64).id());
     assertArrayEquals(
-        key(K).derive(SealCipher.AES_256_GCM, 1, 2).getEncoded(),
-        key(base64).derive(SealCipher.AES_256_GCM, 1, 2).getEncoded());
+        key(K).derive(PeerCipher.AES_256_GCM, 1, 2).getEncoded(),
+        key(base64).derive(PeerCipher.AES_256_GCM, 1, 2).getEncoded());
   }
 
   @Test
@@ -41,10 +41,10 @@ class ClusterKeysTest {
     ClusterKeys keys = ClusterKeys.parse(List.of(K, " none ", L));
 
     assertEquals(key(K).id(), keys.sendingKey().orElseThrow().id());
-    assertTrue(keys.acceptUnsealed());
+    assertTrue(keys.acceptUnencrypted());
     assertTrue(keys.key(key(L).id()).isPresent());
     assertEquals(Optional.empty(), keys.key(1));
-    assertFalse(ClusterKeys.parse(List.of(K)).acceptUnsealed());
+    assertFalse(ClusterKeys.parse(List.of(K)).acceptUnencrypted());
     assertEquals(Optional.empty(), ClusterKeys.parse(List.of("none", K)).sendingKey());
   }
 
@@ -70,16 +70,16 @@ class ClusterKeysTest {
                     + "01");
 
     assertArrayEquals(
-        hmac(extracted, info), key(K).derive(SealCipher.AES_256_GCM, 7, 10).getEncoded());
+        hmac(extracted, info), key(K).derive(PeerCipher.AES_256_GCM, 7, 10).getEncoded());
     assertFalse(
         Arrays.equals(
-            key(K).derive(SealCipher.AES_256_GCM, 7, 10).getEncoded(),
-            key(K).derive(SealCipher.CHACHA20_POLY1305, 7, 10).getEncoded()));
-    assertEquals("AES", key(K).derive(SealCipher.AES_256_GCM, 7, 10).getAlgorithm());
+            key(K).derive(PeerCipher.AES_256_GCM, 7, 10).getEncoded(),
+            key(K).derive(PeerCipher.CHACHA20_POLY1305, 7, 10).getEncoded()));
+    assertEquals("AES", key(K).derive(PeerCipher.AES_256_GCM, 7, 10).getAlgorithm());
     assertFalse(
         Arrays.equals(
-            key(K).derive(SealCipher.AES_256_GCM, 7, 10).getEncoded(),
-            key(K).derive(SealCipher.AES_256_GCM, 7, 11).getEncoded()));
+            key(K).derive(PeerCipher.AES_256_GCM, 7, 10).getEncoded(),
+            key(K).derive(PeerCipher.AES_256_GCM, 7, 11).getEncoded()));
   }
 
   private static byte[] hmac(byte[] key, byte[] text) throws Exception {
@@ -119,7 +119,7 @@ class ClusterKeysTest {
       damaged[bit / 8] ^= (byte) (1 << bit % 8);
       List<String> lines = new String(damaged, StandardCharsets.ISO_8859_1).lines().toList();
       try {
-        assertFalse(ClusterKeys.parseFile(lines).acceptUnsealed());
+        assertFalse(ClusterKeys.parseFile(lines).acceptUnencrypted());
       } catch (IllegalArgumentException wrong) {
         assertTrue(wrong.getMessage().startsWith("has "), wrong.getMessage());
         refused++;

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PacketCodecTest {
 
   private static final long CLUSTER = 0x5eedL;
-  private static final PacketSealer UNSEALED = PacketSealer.NONE;
+  private static final PacketEncryptor UNENCRYPTED = PacketEncryptor.NONE;
   private static final Set<Class<?>> EVERY_KIND =
       Stream.of(
               RegisterMessage.class,
@@ -118,7 +118,7 @@ class PacketCodecTest {
       size += encoded.bytes();
     }
 
-    byte[] bytes = PacketCodec.encode(UNSEALED, HEADER, encodeds);
+    byte[] bytes = PacketCodec.encode(UNENCRYPTED, HEADER, encodeds);
 
     assertTrue(bytes.length > size && bytes.length <= size + PacketCodec.OVERHEAD_BYTES);
     assertEquals(sent.stream().map(HEADER::envelope).toList(), decoded(bytes).envelopes());
@@ -138,14 +138,14 @@ class PacketCodecTest {
                 Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
 
     assertTrue(
-        PacketCodec.encode(UNSEALED, header, List.of()).length <= PacketCodec.OVERHEAD_BYTES);
+        PacketCodec.encode(UNENCRYPTED, header, List.of()).length <= PacketCodec.OVERHEAD_BYTES);
   }
 
   @Test
   void aHelloTellsWhereItsSenderIsReached() {
     var address = new Address("fe80::1", 7_400);
 
-    byte[] bytes = PacketCodec.encodeHello(UNSEALED, HEADER, address);
+    byte[] bytes = PacketCodec.encodeHello(UNENCRYPTED, HEADER, address);
 
     byte[] packet = Arrays.copyOfRange(bytes, PacketCodec.LENGTH_BYTES, bytes.length);
     assertEquals(
@@ -157,9 +157,9 @@ class PacketCodecTest {
   void aPacketOnAStreamStandsAfterItsLength() {
     EncodedMessage encoded = EncodedMessage.of(new RandomMessages(1).next());
 
-    byte[] bytes = PacketCodec.encodeForStream(UNSEALED, HEADER, List.of(encoded));
+    byte[] bytes = PacketCodec.encodeForStream(UNENCRYPTED, HEADER, List.of(encoded));
 
-    byte[] packet = PacketCodec.encode(UNSEALED, HEADER, List.of(encoded));
+    byte[] packet = PacketCodec.encode(UNENCRYPTED, HEADER, List.of(encoded));
     assertEquals(packet.length, ByteBuffer.wrap(bytes).getInt());
     assertTrue(
         Arrays.equals(bytes, PacketCodec.LENGTH_BYTES, bytes.length, packet, 0, packet.length));
@@ -167,7 +167,7 @@ class PacketCodecTest {
 
   @Test
   void anotherClustersPacketIsRefused() {
-    byte[] bytes = PacketCodec.encode(UNSEALED, HEADER, List.of());
+    byte[] bytes = PacketCodec.encode(UNENCRYPTED, HEADER, List.of());
 
     assertEquals(
         new DecodedPacket.Rejected("foreign-cluster"),
@@ -176,12 +176,12 @@ class PacketCodecTest {
 
   @Test
   void anotherFrameIsRefused() {
-    byte[] good = PacketCodec.encode(UNSEALED, HEADER, List.of());
+    byte[] good = PacketCodec.encode(UNENCRYPTED, HEADER, List.of());
 
     assertEquals("short", rejected(Arrays.copyOf(good, 3)));
     assertEquals("magic", rejected(with(good, 0, 'H')));
     assertEquals("version", rejected(with(good, 2, PacketCodec.VERSION + 1)));
-    assertEquals("sealed", rejected(with(good, 3, 1)));
+    assertEquals("encrypted", rejected(with(good, 3, 1)));
     assertEquals("too-large", rejected(Arrays.copyOf(good, WireLimits.MAP_PACKET_BYTES + 1)));
   }
 
@@ -190,8 +190,8 @@ class PacketCodecTest {
     var anonymous = new PacketHeader(CLUSTER, NodeId.NONE, 1, NodeId.NONE, 0, HEADER.at(), CLOCKS);
     var unborn = new PacketHeader(CLUSTER, new NodeId(7), 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
 
-    assertEquals("node", rejected(PacketCodec.encode(UNSEALED, anonymous, List.of())));
-    assertEquals("run", rejected(PacketCodec.encode(UNSEALED, unborn, List.of())));
+    assertEquals("node", rejected(PacketCodec.encode(UNENCRYPTED, anonymous, List.of())));
+    assertEquals("run", rejected(PacketCodec.encode(UNENCRYPTED, unborn, List.of())));
   }
 
   @Test
@@ -236,7 +236,7 @@ class PacketCodecTest {
   @Test
   void randomBytesNeverDoMoreThanBeRejected() {
     var random = new Random(42);
-    byte[] good = PacketCodec.encode(UNSEALED, HEADER, List.of());
+    byte[] good = PacketCodec.encode(UNENCRYPTED, HEADER, List.of());
     for (int i = 0; i < Integer.getInteger("trefoil.packets", 20_000); i++) {
       var bytes = new byte[random.nextInt(200)];
       random.nextBytes(bytes);
@@ -253,7 +253,7 @@ class PacketCodecTest {
     var random = new Random(seed);
     for (int i = 0; i < Math.max(10 * KINDS, Integer.getInteger("trefoil.packets", 0) / 80); i++) {
       byte[] good =
-          PacketCodec.encode(UNSEALED, HEADER, List.of(EncodedMessage.of(messages.next())));
+          PacketCodec.encode(UNENCRYPTED, HEADER, List.of(EncodedMessage.of(messages.next())));
       for (int j = 0; j < 20; j++) {
         byte[] bad = good.clone();
         for (int k = 0; k <= random.nextInt(3); k++) {
@@ -299,7 +299,7 @@ class PacketCodecTest {
   }
 
   private static byte[] frame(PacketProto.Message... messages) {
-    byte[] frame = PacketCodec.encode(UNSEALED, HEADER, List.of());
+    byte[] frame = PacketCodec.encode(UNENCRYPTED, HEADER, List.of());
     byte[] body =
         PacketProto.Packet.newBuilder().addAllMessages(List.of(messages)).build().toByteArray();
     byte[] whole = Arrays.copyOf(frame, frame.length + body.length);

@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 /// @param sender the id of the node that encrypted it
 /// @param run that node's boot counter
 /// @param counter different for each packet of a sender and run
-record SealHeader(int keyId, long sender, long run, long counter) {
+record EncryptionHeader(int keyId, long sender, long run, long counter) {
 
-  /// The fourth byte of a packet without encryption; [SealCipher] has the others.
-  static final byte NOT_SEALED = 0;
+  /// The fourth byte of a packet without encryption; [PeerCipher] has the others.
+  static final byte UNENCRYPTED = 0;
 
   /// The size of everything before the ciphertext, including the first four bytes.
   static final int HEAD_BYTES = PacketCodec.FRAME_BYTES + Integer.BYTES + 3 * Long.BYTES;
@@ -20,9 +20,9 @@ record SealHeader(int keyId, long sender, long run, long counter) {
   /// The size of the authentication tag after the ciphertext.
   static final int TAG_BYTES = 16;
 
-  static SealHeader read(byte[] packet) {
+  static EncryptionHeader read(byte[] packet) {
     var head = ByteBuffer.wrap(packet).position(PacketCodec.FRAME_BYTES);
-    return new SealHeader(head.getInt(), head.getLong(), head.getLong(), head.getLong());
+    return new EncryptionHeader(head.getInt(), head.getLong(), head.getLong(), head.getLong());
   }
 
   /// Writes it after a packet's first four bytes.

@@ -54,7 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-class SealedTransportTest {
+class EncryptedTransportTest {
 
   private static final String K = "11".repeat(32);
   private static final String L = "22".repeat(32);
@@ -74,7 +74,7 @@ class SealedTransportTest {
   }
 
   @Test
-  void theLongestValueAndABurstTravelSealed() {
+  void theLongestValueAndABurstTravelEncrypted() {
     TestPeer a = open(1, K);
     TestPeer b = open(2, K);
     List<Message> messages = new ArrayList<>(List.of(accept(WireLimits.VALUE_BYTES)));
@@ -118,7 +118,7 @@ class SealedTransportTest {
 
   /// Membership's messages are never paced: whatever fits goes by datagram.
   @Test
-  void theLongestSealedDatagramKeepsToTheLimit() {
+  void theLongestEncryptedDatagramKeepsToTheLimit() {
     TestPeer a = open(1, K);
     List<Integer> lengths = Collections.synchronizedList(new ArrayList<>());
     DatagramSocket wire = listen(bytes -> lengths.add(bytes.length));
@@ -252,14 +252,14 @@ class SealedTransportTest {
   }
 
   @Test
-  void withoutKeysNobodyHearsASealedCluster() {
+  void withoutKeysNobodyHearsAnEncryptedCluster() {
     TestPeer a = open(1, K);
     TestPeer b = open(2, "none");
 
     a.send(b.peer(), List.of(nack(1)));
     b.send(a.peer(), List.of(nack(2)));
 
-    eventually(() -> b.rejectedCount("sealed") == 1 && a.rejectedCount("not-sealed") == 1);
+    eventually(() -> b.rejectedCount("encrypted") == 1 && a.rejectedCount("unencrypted") == 1);
   }
 
   @Test
@@ -293,7 +293,7 @@ class SealedTransportTest {
 
   private static List<byte[]> packets(List<byte[]> parts) {
     List<byte[]> packets = new ArrayList<>();
-    var reader = new FrameReader(packets::add, WireLimits.SEALED_PACKET_BYTES);
+    var reader = new FrameReader(packets::add, WireLimits.ENCRYPTED_PACKET_BYTES);
     List.copyOf(parts).forEach(part -> reader.read(Buffer.buffer(part)));
     return packets;
   }

@@ -41,12 +41,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
-class SealedClusterTest {
+class EncryptedClusterTest {
 
   private static final Key APPLE = new Key("apple");
   private static final Value LARGE = Value.of(new byte[1 << 20]);
 
-  /// Still too large for a datagram. The quick compiler's code needs long to seal a mebibyte.
+  /// Still too large for a datagram. The quick compiler's code needs long to encrypt a mebibyte.
   private static final Value STREAMED = Value.of(new byte[1 << 17]);
 
   private static final String K = "11".repeat(32);
@@ -55,7 +55,7 @@ class SealedClusterTest {
   @TempDir Path folder;
 
   @Test
-  void aSealedClusterServes() throws Exception {
+  void anEncryptedClusterServes() throws Exception {
     servesWith(LARGE, K, K, K);
   }
 
@@ -71,9 +71,9 @@ class SealedClusterTest {
 
   private void servesWith(Value value, String a, String b, String c) throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
-      cluster.sealWith("a", a);
-      cluster.sealWith("b", b);
-      cluster.sealWith("c", c);
+      cluster.encryptWith("a", a);
+      cluster.encryptWith("b", b);
+      cluster.encryptWith("c", c);
       cluster.startAll();
 
       assertInstanceOf(Done.class, cluster.insist("a", put(value)));
@@ -81,7 +81,7 @@ class SealedClusterTest {
       for (String reader : List.of("a", "b", "c")) {
         Found found = assertInstanceOf(Found.class, cluster.insist(reader, get()));
         assertEquals(Optional.of(value), found.record().orElseThrow().value());
-        assertEquals(0, rejected(cluster, reader, "unknown-key", "not-sealed", "sealed"));
+        assertEquals(0, rejected(cluster, reader, "unknown-key", "unencrypted", "encrypted"));
       }
     }
   }
@@ -89,9 +89,9 @@ class SealedClusterTest {
   @Test
   void aNodeWithAnotherKeyNeverBecomesAMemberAndWithTheRightOneDoes() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
-      startSealedAndStopC(cluster);
+      startEncryptedAndStopC(cluster);
 
-      cluster.sealWith("c", L);
+      cluster.encryptWith("c", L);
       cluster.start("c");
       await()
           .atMost(WaitLimit.MAX_WAIT)
@@ -104,7 +104,7 @@ class SealedClusterTest {
       assertInstanceOf(Done.class, cluster.insist("a", put(STREAMED)));
 
       cluster.stop("c");
-      cluster.sealWith("c", K);
+      cluster.encryptWith("c", K);
       cluster.start("c");
       cluster.awaitReady("c");
     }
@@ -115,7 +115,7 @@ class SealedClusterTest {
   @Test
   void recordedPacketsAreRefusedAfterRestarts() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a", "b", "c")) {
-      startSealedAndStopC(cluster);
+      startEncryptedAndStopC(cluster);
       var c = new InetSocketAddress(cluster.peer("c").host(), cluster.peer("c").port());
       DatagramPacket write = recordWrite(cluster, c);
       cluster.stop("a");
@@ -141,8 +141,8 @@ class SealedClusterTest {
     }
   }
 
-  private static void startSealedAndStopC(TestCluster cluster) {
-    List.of("a", "b", "c").forEach(name -> cluster.sealWith(name, K));
+  private static void startEncryptedAndStopC(TestCluster cluster) {
+    List.of("a", "b", "c").forEach(name -> cluster.encryptWith(name, K));
     cluster.startAll();
     cluster.stop("c");
   }
@@ -167,7 +167,7 @@ class SealedClusterTest {
         byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
         if (PacketCodec.decode(bytes, Node.clusterHash("orchard"), opener)
                 instanceof DecodedPacket.Packet opened
-            && opened.envelopes().stream().anyMatch(SealedClusterTest::isQuestion)
+            && opened.envelopes().stream().anyMatch(EncryptedClusterTest::isQuestion)
             && packet.getPort() == cluster.peer("a").port()) {
           write.join();
           return packet;

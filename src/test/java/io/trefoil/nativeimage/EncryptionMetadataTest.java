@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// A cluster's key is derived in an executable too. Builders register the ciphers that a program
 /// asks for by themselves, but not all of them what derives keys.
-class SealMetadataTest {
+class EncryptionMetadataTest {
 
   @Test
   void whatDerivesKeysIsRegistered() throws Exception {

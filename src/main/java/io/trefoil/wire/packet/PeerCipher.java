@@ -14,13 +14,13 @@ import javax.crypto.spec.IvParameterSpec;
 ///
 /// Java's AES is fast only after its optimizing compiler has compiled it, and only on processors
 /// with instructions for it. ChaCha20 needs neither.
-public enum SealCipher {
+public enum PeerCipher {
   /// AES-256-GCM.
   AES_256_GCM(1, "AES/GCM/NoPadding", "AES", "trefoil packet"),
   /// ChaCha20-Poly1305 (RFC 8439).
   CHACHA20_POLY1305(2, "ChaCha20-Poly1305", "ChaCha20", "trefoil packet chacha20");
 
-  private static final SealCipher[] ALL = values();
+  private static final PeerCipher[] ALL = values();
   private static final int NONCE_BYTES = 12;
 
   /// The fourth byte of a packet.
@@ -32,7 +32,7 @@ public enum SealCipher {
   private final String transformation;
   private final byte[] keyUse;
 
-  SealCipher(int kind, String transformation, String keyAlgorithm, String keyUse) {
+  PeerCipher(int kind, String transformation, String keyAlgorithm, String keyUse) {
     this.kind = (byte) kind;
     this.transformation = transformation;
     this.keyAlgorithm = keyAlgorithm;
@@ -40,8 +40,8 @@ public enum SealCipher {
   }
 
   /// The cipher of a packet with this fourth byte; empty if it has another one, or none.
-  static Optional<SealCipher> of(byte kind) {
-    for (SealCipher cipher : ALL) {
+  static Optional<PeerCipher> of(byte kind) {
+    for (PeerCipher cipher : ALL) {
       if (cipher.kind == kind) {
         return Optional.of(cipher);
       }
@@ -66,7 +66,7 @@ public enum SealCipher {
   AlgorithmParameterSpec nonce(long counter) {
     byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(counter).array();
     return switch (this) {
-      case AES_256_GCM -> new GCMParameterSpec(Byte.SIZE * SealHeader.TAG_BYTES, nonce);
+      case AES_256_GCM -> new GCMParameterSpec(Byte.SIZE * EncryptionHeader.TAG_BYTES, nonce);
       case CHACHA20_POLY1305 -> new IvParameterSpec(nonce);
     };
   }

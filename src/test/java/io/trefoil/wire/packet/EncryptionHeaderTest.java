@@ -31,9 +31,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass
-@EnumSource(SealCipher.class)
+@EnumSource(PeerCipher.class)
 @Tag("slow")
-class SealHeaderTest {
+class EncryptionHeaderTest {
 
   private static final long CLUSTER = 0x5eedL;
   private static final NodeId SENDER = new NodeId(0x0102030405060708L);
@@ -47,13 +47,13 @@ class SealHeaderTest {
   private static final List<EncodedMessage> NACK =
       List.of(EncodedMessage.of(new Message.OfMembership(new MembershipMessage.Nack(1))));
 
-  private final SealCipher sealCipher;
-  private final PacketSealer packetSealer;
+  private final PeerCipher peerCipher;
+  private final PacketEncryptor packetEncryptor;
   private final PacketOpener packetOpener = new PacketOpener(() -> K);
 
-  SealHeaderTest(SealCipher sealCipher) {
-    this.sealCipher = sealCipher;
-    packetSealer = new PacketSealer(sealCipher, () -> K, SENDER, RUN, 41);
+  EncryptionHeaderTest(PeerCipher peerCipher) {
+    this.peerCipher = peerCipher;
+    packetEncryptor = new PacketEncryptor(peerCipher, () -> K, SENDER, RUN, 41);
   }
 
   @ParameterizedTest
@@ -64,49 +64,49 @@ class SealHeaderTest {
       Envelope envelope = HEADER.envelope(messages.next());
       var encodeds = List.of(EncodedMessage.of(envelope.message()));
 
-      byte[] bytes = PacketCodec.encode(packetSealer, HEADER, encodeds);
+      byte[] bytes = PacketCodec.encode(packetEncryptor, HEADER, encodeds);
       DecodedPacket.Packet packet =
           assertInstanceOf(
               DecodedPacket.Packet.class, PacketCodec.decode(bytes, CLUSTER, packetOpener));
 
       assertEquals(List.of(envelope), packet.envelopes());
-      byte[] plain = PacketCodec.encode(PacketSealer.NONE, HEADER, encodeds);
-      assertEquals(plain.length + WireLimits.SEAL_BYTES, bytes.length);
+      byte[] plain = PacketCodec.encode(PacketEncryptor.NONE, HEADER, encodeds);
+      assertEquals(plain.length + WireLimits.ENCRYPTION_BYTES, bytes.length);
     }
   }
 
   @Test
   void whatStandsInClearIsLaidOutAsDrawn() {
-    byte[] bytes = PacketCodec.encode(packetSealer, HEADER, NACK);
+    byte[] bytes = PacketCodec.encode(packetEncryptor, HEADER, NACK);
 
-    String head = HexFormat.of().formatHex(bytes, 0, SealHeader.HEAD_BYTES);
+    String head = HexFormat.of().formatHex(bytes, 0, EncryptionHeader.HEAD_BYTES);
     String id = K.toString().substring("key ".length());
     assertEquals(
         "5446050"
-            + sealCipher.kind
+            + peerCipher.kind
             + id
             + "0102030405060708"
             + "0000000000000009"
             + "0000000000000029",
         head);
-    byte[] plain = PacketCodec.encode(PacketSealer.NONE, HEADER, NACK);
+    byte[] plain = PacketCodec.encode(PacketEncryptor.NONE, HEADER, NACK);
     String body = HexFormat.of().formatHex(plain, 4, plain.length);
     assertFalse(HexFormat.of().formatHex(bytes).contains(body));
   }
 
   @Test
-  void aStreamsPacketsAndItsHelloAreSealedToo() {
+  void aStreamsPacketsAndItsHelloAreEncryptedToo() {
     var address = new Address("fe80::1", 7_400);
 
-    byte[] hello = withoutLength(PacketCodec.encodeHello(packetSealer, HEADER, address));
-    byte[] next = withoutLength(PacketCodec.encodeForStream(packetSealer, HEADER, NACK));
+    byte[] hello = withoutLength(PacketCodec.encodeHello(packetEncryptor, HEADER, address));
+    byte[] next = withoutLength(PacketCodec.encodeForStream(packetEncryptor, HEADER, NACK));
 
     assertEquals(
         new DecodedPacket.Packet(HEADER, Optional.of(address), List.of(), 0),
         PacketCodec.decode(hello, CLUSTER, packetOpener));
     assertInstanceOf(DecodedPacket.Packet.class, PacketCodec.decode(next, CLUSTER, packetOpener));
-    assertEquals(sealCipher.kind, hello[3]);
-    assertEquals(SealHeader.read(hello).counter() + 1, SealHeader.read(next).counter());
+    assertEquals(peerCipher.kind, hello[3]);
+    assertEquals(EncryptionHeader.read(hello).counter() + 1, EncryptionHeader.read(next).counter());
   }
 
   private static byte[] withoutLength(byte[] bytes) {
@@ -116,17 +116,17 @@ class SealHeaderTest {
 
   @ParameterizedTest
   @ValueSource(longs = {31, 32})
-  void noBitOfASealedPacketCanBeFlipped(long seed) {
+  void noBitOfAnEncryptedPacketCanBeFlipped(long seed) {
     var messages = new RandomMessages(seed);
     var random = new Random(seed);
     for (int i = 0; i < 50; i++) {
       byte[] good =
-          PacketCodec.encode(packetSealer, HEADER, List.of(EncodedMessage.of(messages.next())));
+          PacketCodec.encode(packetEncryptor, HEADER, List.of(EncodedMessage.of(messages.next())));
       for (int j = 0; j < 100; j++) {
         assertRejectedWithout(good, random.nextInt(8 * good.length));
       }
     }
-    byte[] small = PacketCodec.encode(packetSealer, HEADER, NACK);
+    byte[] small = PacketCodec.encode(packetEncryptor, HEADER, NACK);
     for (int bit = 0; bit < 8 * small.length; bit++) {
       assertRejectedWithout(small, bit);
     }
@@ -142,7 +142,8 @@ class SealHeaderTest {
     for (int i = 0; i < Integer.getInteger("trefoil.packets", 5_000); i++) {
       if (i % 100 == 0) {
         good =
-            PacketCodec.encode(packetSealer, HEADER, List.of(EncodedMessage.of(messages.next())));
+            PacketCodec.encode(
+                packetEncryptor, HEADER, List.of(EncodedMessage.of(messages.next())));
       }
       int length = random.nextBoolean() ? good.length : 1 + random.nextInt(good.length + 50);
       byte[] bad = Arrays.copyOf(good, Math.min(length, WireLimits.DATAGRAM_BYTES));
@@ -164,7 +165,7 @@ class SealHeaderTest {
         switch (bit / 8) {
           case 0, 1 -> "magic";
           case 2 -> "version";
-          case 3 -> bad[3] == 0 ? "not-sealed" : "sealed";
+          case 3 -> bad[3] == 0 ? "unencrypted" : "encrypted";
           case 4, 5, 6, 7 -> "unknown-key";
           default -> "forged";
         };
@@ -173,28 +174,29 @@ class SealHeaderTest {
 
   @Test
   void whatIsCutShortIsRejected() {
-    byte[] good = PacketCodec.encode(packetSealer, HEADER, NACK);
+    byte[] good = PacketCodec.encode(packetEncryptor, HEADER, NACK);
     for (int length = 4; length < good.length; length++) {
-      String expected = length < SealHeader.HEAD_BYTES + SealHeader.TAG_BYTES ? "short" : "forged";
+      String expected =
+          length < EncryptionHeader.HEAD_BYTES + EncryptionHeader.TAG_BYTES ? "short" : "forged";
       assertEquals(expected, rejected(Arrays.copyOf(good, length), packetOpener));
     }
   }
 
   @Test
   void theReasonOfARejectionTellsHowTheKeysDiffer() {
-    byte[] sealed = PacketCodec.encode(packetSealer, HEADER, NACK);
-    byte[] open = PacketCodec.encode(PacketSealer.NONE, HEADER, NACK);
+    byte[] encrypted = PacketCodec.encode(packetEncryptor, HEADER, NACK);
+    byte[] open = PacketCodec.encode(PacketEncryptor.NONE, HEADER, NACK);
 
-    assertEquals("unknown-key", rejected(sealed, new PacketOpener(() -> L)));
-    assertEquals("sealed", rejected(sealed, new PacketOpener(() -> ClusterKeys.NONE)));
-    assertEquals("not-sealed", rejected(open, packetOpener));
+    assertEquals("unknown-key", rejected(encrypted, new PacketOpener(() -> L)));
+    assertEquals("encrypted", rejected(encrypted, new PacketOpener(() -> ClusterKeys.NONE)));
+    assertEquals("unencrypted", rejected(open, packetOpener));
     assertInstanceOf(
         DecodedPacket.Packet.class,
         PacketCodec.decode(open, CLUSTER, new PacketOpener(() -> BOTH)));
     assertInstanceOf(
         DecodedPacket.Packet.class,
-        PacketCodec.decode(sealed, CLUSTER, new PacketOpener(() -> BOTH)));
-    for (String reason : List.of("unknown-key", "sealed", "not-sealed", "forged")) {
+        PacketCodec.decode(encrypted, CLUSTER, new PacketOpener(() -> BOTH)));
+    for (String reason : List.of("unknown-key", "encrypted", "unencrypted", "forged")) {
       assertTrue(PacketOpener.isKeyMismatch(reason));
     }
     assertFalse(PacketOpener.isKeyMismatch("malformed"));
@@ -207,11 +209,12 @@ class SealHeaderTest {
             CLUSTER + 1, SENDER, RUN, NodeId.NONE, 3, new HybridTimestamp(1), ClockReading.NONE);
 
     assertEquals(
-        "foreign-cluster", rejected(PacketCodec.encode(packetSealer, foreign, NACK), packetOpener));
+        "foreign-cluster",
+        rejected(PacketCodec.encode(packetEncryptor, foreign, NACK), packetOpener));
   }
 
   @Test
-  void nobodySealsForAnother() {
+  void nobodyEncryptsForAnother() {
     var another =
         new PacketHeader(
             CLUSTER, new NodeId(5), RUN, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
@@ -219,36 +222,38 @@ class SealHeaderTest {
         new PacketHeader(CLUSTER, SENDER, RUN + 1, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
 
     assertEquals(
-        "malformed", rejected(PacketCodec.encode(packetSealer, another, NACK), packetOpener));
+        "malformed", rejected(PacketCodec.encode(packetEncryptor, another, NACK), packetOpener));
     assertEquals(
-        "malformed", rejected(PacketCodec.encode(packetSealer, later, NACK), packetOpener));
+        "malformed", rejected(PacketCodec.encode(packetEncryptor, later, NACK), packetOpener));
   }
 
   @Test
   void theSamePacketTwiceIsNeverTheSameBytes() {
-    byte[] first = PacketCodec.encode(packetSealer, HEADER, NACK);
-    byte[] second = PacketCodec.encode(packetSealer, HEADER, NACK);
+    byte[] first = PacketCodec.encode(packetEncryptor, HEADER, NACK);
+    byte[] second = PacketCodec.encode(packetEncryptor, HEADER, NACK);
 
-    assertEquals(SealHeader.read(first).counter() + 1, SealHeader.read(second).counter());
-    byte[] body = Arrays.copyOfRange(first, SealHeader.HEAD_BYTES, first.length);
+    assertEquals(
+        EncryptionHeader.read(first).counter() + 1, EncryptionHeader.read(second).counter());
+    byte[] body = Arrays.copyOfRange(first, EncryptionHeader.HEAD_BYTES, first.length);
     assertFalse(
-        Arrays.equals(body, Arrays.copyOfRange(second, SealHeader.HEAD_BYTES, second.length)));
+        Arrays.equals(
+            body, Arrays.copyOfRange(second, EncryptionHeader.HEAD_BYTES, second.length)));
     byte[] nonce =
-        switch (sealCipher.nonce(0x29)) {
+        switch (peerCipher.nonce(0x29)) {
           case GCMParameterSpec gcm -> gcm.getIV();
           case IvParameterSpec plain -> plain.getIV();
-          default -> throw new AssertionError(sealCipher);
+          default -> throw new AssertionError(peerCipher);
         };
     assertArrayEquals(HexFormat.of().parseHex("000000000000000000000029"), nonce);
   }
 
   @Test
   void theCounterMayBeginAnywhere() {
-    PacketSealer last = new PacketSealer(sealCipher, () -> K, SENDER, RUN, -1);
+    PacketEncryptor last = new PacketEncryptor(peerCipher, () -> K, SENDER, RUN, -1);
 
     for (long counter = -1; counter < 2; counter++) {
       byte[] bytes = PacketCodec.encode(last, HEADER, NACK);
-      assertEquals(counter, SealHeader.read(bytes).counter());
+      assertEquals(counter, EncryptionHeader.read(bytes).counter());
       assertInstanceOf(
           DecodedPacket.Packet.class, PacketCodec.decode(bytes, CLUSTER, packetOpener));
     }
@@ -260,7 +265,7 @@ class SealHeaderTest {
       var id = new NodeId(i);
       var header = new PacketHeader(CLUSTER, id, 1, NodeId.NONE, 0, HEADER.at(), ClockReading.NONE);
       byte[] bytes =
-          PacketCodec.encode(new PacketSealer(sealCipher, () -> K, id, 1, 0), header, NACK);
+          PacketCodec.encode(new PacketEncryptor(peerCipher, () -> K, id, 1, 0), header, NACK);
       assertInstanceOf(
           DecodedPacket.Packet.class, PacketCodec.decode(bytes, CLUSTER, packetOpener));
       bytes[20]++;

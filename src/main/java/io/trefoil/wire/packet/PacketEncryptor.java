@@ -10,15 +10,16 @@ import javax.crypto.SecretKey;
 /// Encrypts the packets that one node sends in one run. Not thread-safe.
 ///
 /// Both ciphers are broken if one nonce is used twice with one key. Each sender and run has its own
-/// key, and a counter, the nonce, rises by one with each packet. So there must be only one sealer
-/// in a process, for datagrams and streams together. The counter goes on when the cluster's key
-/// changes, because the old one may return. It starts at a random number: if a data directory was
-/// copied or restored, two processes have the same sender and run, but their counters do not meet.
-public final class PacketSealer {
+/// key, and a counter, the nonce, rises by one with each packet. So there must be only one
+/// encryptor in a process, for datagrams and streams together. The counter goes on when the
+/// cluster's key changes, because the old one may return. It starts at a random number: if a data
+/// directory was copied or restored, two processes have the same sender and run, but their counters
+/// do not meet.
+public final class PacketEncryptor {
 
   /// Does not encrypt.
-  public static final PacketSealer NONE =
-      new PacketSealer(SealCipher.AES_256_GCM, () -> ClusterKeys.NONE, NodeId.NONE, 0, 0);
+  public static final PacketEncryptor NONE =
+      new PacketEncryptor(PeerCipher.AES_256_GCM, () -> ClusterKeys.NONE, NodeId.NONE, 0, 0);
 
   /// Long packets are encrypted in pieces of this size. Java switches to the processor's AES
   /// instructions only after many calls, which makes encryption fifty times as fast, and long
@@ -28,21 +29,21 @@ public final class PacketSealer {
   private final Supplier<ClusterKeys> keys;
   private final long sender;
   private final long run;
-  private final SealCipher sealCipher;
+  private final PeerCipher peerCipher;
   private final Cipher cipher;
   private Optional<ClusterKey> key = Optional.empty();
   private Optional<SecretKey> secret = Optional.empty();
   private long counter;
 
-  /// A sealer that always uses the first of the present keys.
+  /// An encryptor that always uses the first of the present keys.
   ///
-  /// @param sealCipher how packets are encrypted
+  /// @param peerCipher how packets are encrypted
   /// @param keys can change at any time
   /// @param first the start of the counter: a random 64-bit number
-  public PacketSealer(
-      SealCipher sealCipher, Supplier<ClusterKeys> keys, NodeId sender, long run, long first) {
-    this.sealCipher = sealCipher;
-    this.cipher = sealCipher.create();
+  public PacketEncryptor(
+      PeerCipher peerCipher, Supplier<ClusterKeys> keys, NodeId sender, long run, long first) {
+    this.peerCipher = peerCipher;
+    this.cipher = peerCipher.create();
     this.keys = keys;
     this.sender = sender.bits();
     this.run = run;
@@ -56,30 +57,31 @@ public final class PacketSealer {
     Optional<ClusterKey> now = keys.get().sendingKey();
     if (!now.equals(key)) {
       key = now;
-      secret = now.map(each -> each.derive(sealCipher, sender, run));
+      secret = now.map(each -> each.derive(peerCipher, sender, run));
     }
-    return key.isPresent() ? sealCipher.kind : SealHeader.NOT_SEALED;
+    return key.isPresent() ? peerCipher.kind : EncryptionHeader.UNENCRYPTED;
   }
 
   /// Encrypts a packet in place, with the key of the last [#takeKey].
   ///
   /// @param bytes from the offset on: the packet's first bytes; room for the rest of
-  ///   [SealHeader#HEAD_BYTES]; the body; and room for [SealHeader#TAG_BYTES] at the end
-  void seal(byte[] bytes, int offset) {
-    var sealHeader = new SealHeader(key.orElseThrow().id(), sender, run, counter++);
-    sealHeader.write(bytes, offset);
-    int at = offset + SealHeader.HEAD_BYTES;
-    int end = bytes.length - SealHeader.TAG_BYTES;
+  ///   [EncryptionHeader#HEAD_BYTES]; the body; and room for [EncryptionHeader#TAG_BYTES] at the
+  ///   end
+  void encrypt(byte[] bytes, int offset) {
+    var encryptionHeader = new EncryptionHeader(key.orElseThrow().id(), sender, run, counter++);
+    encryptionHeader.write(bytes, offset);
+    int at = offset + EncryptionHeader.HEAD_BYTES;
+    int end = bytes.length - EncryptionHeader.TAG_BYTES;
     try {
       cipher.init(
-          Cipher.ENCRYPT_MODE, secret.orElseThrow(), sealCipher.nonce(sealHeader.counter()));
-      cipher.updateAAD(bytes, offset, SealHeader.HEAD_BYTES);
+          Cipher.ENCRYPT_MODE, secret.orElseThrow(), peerCipher.nonce(encryptionHeader.counter()));
+      cipher.updateAAD(bytes, offset, EncryptionHeader.HEAD_BYTES);
       for (; end - at > PIECE_BYTES; at += PIECE_BYTES) {
         cipher.update(bytes, at, PIECE_BYTES, bytes, at);
       }
       cipher.doFinal(bytes, at, end - at, bytes, at);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a packet cannot be sealed", e);
+      throw new IllegalStateException("a packet cannot be encrypted", e);
     }
   }
 }
