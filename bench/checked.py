@@ -10,7 +10,7 @@ import time
 import uuid
 from collections import Counter
 
-PATIENCE = 50  # seconds; less than trefoil.idempotency-time
+TIMEOUT = 50  # seconds; less than trefoil.idempotency-time
 
 
 class Clients:
@@ -62,7 +62,7 @@ class Clients:
         if method != "GET":
             headers["Idempotency-Key"] = str(uuid.uuid4())
         began = time.monotonic()
-        while time.monotonic() - began < PATIENCE:
+        while time.monotonic() - began < TIMEOUT:
             if not getattr(self.own, "connection", None) or random.random() < 0.01:
                 self.own.connection = self.connect()
             try:
@@ -77,7 +77,7 @@ class Clients:
             self.own.connection.close()
             self.own.connection = None
             time.sleep(0.05)
-        raise TimeoutError(f"no answer to {method} {key} in {PATIENCE} s")
+        raise TimeoutError(f"no answer to {method} {key} in {TIMEOUT} s")
 
     def check(self, key):
         answer = self.ask("GET", key)
@@ -145,12 +145,12 @@ class Clients:
         """Writes a key only when the watch has told the write before, so that no later write hides a missed one."""
         number, beginnings = next(self.numbers), self.counts["watches begun anew"]
         self.ask("PUT", "kept/watched", str(number))
-        self.stored["kept/watched"], end = number, time.monotonic() + PATIENCE
+        self.stored["kept/watched"], end = number, time.monotonic() + TIMEOUT
         while self.seen.get("kept/watched") != number and self.counts["watches begun anew"] == beginnings:
             if self.is_over.wait(0.02):
                 return
             if time.monotonic() > end:
-                raise TimeoutError(f"the watch does not tell write {number} in {PATIENCE} s")
+                raise TimeoutError(f"the watch does not tell write {number} in {TIMEOUT} s")
 
     def told(self, event, data):
         self.counts["events"] += 1
@@ -162,7 +162,7 @@ class Clients:
             self.seen[key] = max(number, self.seen.get(key, 0))
 
     def check_all(self):
-        end = time.monotonic() + PATIENCE
+        end = time.monotonic() + TIMEOUT
 
         def is_done():
             return self.seen == self.stored or time.monotonic() > end

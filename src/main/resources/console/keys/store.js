@@ -20,7 +20,7 @@ const MIN_TTL_MS = 100;
 /** The largest number that a node takes before a unit of time. */
 const MAX_UNITS = 99_999_999_999;
 const DOUBT = "The change may or may not have been made. It is safe to try again.";
-const PATIENT = { "Trefoil-Timeout": "10s" };
+const LONG_TIMEOUT = { "Trefoil-Timeout": "10s" };
 
 let nodeAheadMs = 0;
 
@@ -48,7 +48,7 @@ export async function list(prefix, after, signal) {
     keys,
     prefixes = [],
     ...page
-  } = await requestJson("v1/kv", { query, headers: PATIENT, signal });
+  } = await requestJson("v1/kv", { query, headers: LONG_TIMEOUT, signal });
   const entries = [...prefixes.map((key) => ({ key, isFolder: true })), ...keys];
   return { ...page, entries: entries.sort((a, b) => compare(utf8(a.key), utf8(b.key))) };
 }
@@ -57,7 +57,7 @@ export async function list(prefix, after, signal) {
 export async function read(key, known, signal) {
   const askedAt = Date.now();
   try {
-    const headers = { ...PATIENT, ...(known && { "If-None-Match": known.etag }) };
+    const headers = { ...LONG_TIMEOUT, ...(known && { "If-None-Match": known.etag }) };
     const response = await request("v1/kv", { query: { key }, headers, signal });
     setClock(askedAt, response.headers);
     if (response.status === 304) return known;
@@ -97,7 +97,7 @@ function saveWithItsExpiry(draft) {
   };
   return repeated(async (idempotencyKey) => {
     const json = { operations: [{ ...put, idempotencyKey }] };
-    const options = { method: "POST", json, headers: PATIENT, timeoutMs: WRITE_TIMEOUT_MS };
+    const options = { method: "POST", json, headers: LONG_TIMEOUT, timeoutMs: WRITE_TIMEOUT_MS };
     const [outcome] = (await requestJson("v1/kv:batch", options)).outcomes;
     if (outcome.status >= 300) throw new ApiError(outcome.status, outcome);
   });
@@ -120,7 +120,7 @@ export const setExpiry = (key, seen, expire) => change("POST", { key, expire }, 
 /** A conditional write. */
 function change(method, query, seen, content = {}) {
   const headers = {
-    ...PATIENT,
+    ...LONG_TIMEOUT,
     ...content.headers,
     ...(seen ? { "If-Match": seen.etag } : { "If-None-Match": "*" }),
   };

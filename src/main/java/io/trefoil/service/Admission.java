@@ -52,7 +52,7 @@ final class Admission {
   private static final long BURST_NANOS = 100 * NANOS_PER_MILLI;
 
   /// A request that its rate would delay for longer is refused.
-  private static final long PATIENCE_MILLIS = 1_000;
+  private static final long MAX_DELAY_MILLIS = 1_000;
 
   /// More are not remembered. The one that asked longest ago then counts as a new one.
   static final int MAX_CLIENTS = 10_000;
@@ -193,21 +193,21 @@ final class Admission {
   /// @param then takes the milliseconds that were waited
   <T> Uni<T> atRate(Client client, int operations, LongFunction<Uni<T>> then) {
     long wait = nanosPerOperation == 0 ? 0 : reserve(client, operations, System.nanoTime());
-    if (wait <= PATIENCE_MILLIS) {
+    if (wait <= MAX_DELAY_MILLIS) {
       return wait == 0 ? then.apply(0) : after(wait).chain(() -> then.apply(wait));
     }
     tooFast.count(client.name);
     var refusal =
         ProblemException.overloaded(
             "This client asks too fast (%s). Nothing was done.".formatted(rateText));
-    return after(PATIENCE_MILLIS / 2 + ThreadLocalRandom.current().nextLong(PATIENCE_MILLIS))
+    return after(MAX_DELAY_MILLIS / 2 + ThreadLocalRandom.current().nextLong(MAX_DELAY_MILLIS))
         .chain(() -> Uni.createFrom().failure(refusal));
   }
 
   /// Counts operations, unless they would wait too long. Returns their wait in milliseconds.
   synchronized long reserve(Client client, int operations, long nowNanos) {
     long wait = Math.max(0, client.dueNanos - nowNanos - BURST_NANOS) / NANOS_PER_MILLI;
-    if (wait <= PATIENCE_MILLIS) {
+    if (wait <= MAX_DELAY_MILLIS) {
       count(client, operations, nowNanos);
     }
     return wait;

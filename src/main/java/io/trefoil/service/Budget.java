@@ -21,7 +21,7 @@ import java.util.function.LongUnaryOperator;
 /// no room, it is refused.
 public final class Budget {
 
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long EVICTION_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final String unit;
   private final long capacity;
@@ -140,7 +140,7 @@ public final class Budget {
             .filter(
                 each ->
                     each.held > spared
-                        || now - each.evictable.getFirst().sinceNanos > PATIENCE_NANOS)
+                        || now - each.evictable.getFirst().sinceNanos > EVICTION_DELAY_NANOS)
             .max(Comparator.comparingLong(each -> each.held))
             .map(largest -> largest.evictable.getFirst());
     oldest.ifPresent(

@@ -40,16 +40,16 @@ public class Computations {
   /// Does work in its client's turn, and goes on at the caller's event loop. Subscribe at once.
   ///
   /// @param heldBytes the size of its input, which counts as an unread answer meanwhile
-  /// @param patience if its turn comes later, it fails with a [ProblemException]
+  /// @param timeout if its turn comes later, it fails with a [ProblemException]
   /// @throws ProblemException if there is no memory for the input
-  public <T> Uni<T> run(String client, long heldBytes, Duration patience, Supplier<T> work) {
+  public <T> Uni<T> run(String client, long heldBytes, Duration timeout, Supplier<T> work) {
     Context context = vertx.getOrCreateContext();
     Budget.Hold input = memory.answers().take(client, heldBytes);
     long since = System.nanoTime();
     return Uni.createFrom()
         .item(
             () -> {
-              if (System.nanoTime() - since > patience.toNanos()) {
+              if (System.nanoTime() - since > timeout.toNanos()) {
                 tooLate.count(client);
                 throw ProblemException.overloaded(
                     "Too many long commands wait at this node. Nothing was done.");

@@ -57,7 +57,7 @@ public class KeyService {
       Problem.of(
           ProblemKind.OVERLOADED,
           "The time of the batch was over before this operation's turn. Nothing was done.");
-  private static final Duration MEMORY_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(5);
 
   final NodeFacade node;
   final Vertx vertx;
@@ -84,7 +84,7 @@ public class KeyService {
     this.answerBytes = limits.batchBytes();
     this.valueBytes = limits.valueBytes();
     this.admission = new Admission(vertx, limits.operationsAtOnce(), limits.operationsPerSecond());
-    this.readMemory = new ReadMemory(memory.reads(), valueBytes, MEMORY_PATIENCE);
+    this.readMemory = new ReadMemory(memory.reads(), valueBytes, MEMORY_TIMEOUT);
     this.watches = Budget.ofCount("watches", limits.watchers());
     Gauge.builder("trefoil.watchers", watches, Budget::used)
         .description("Clients that watch keys at this node")

@@ -21,16 +21,16 @@ final class ReadMemory {
 
   private final Budget budget;
   private final long largestValue;
-  private final Duration patience;
+  private final Duration timeout;
 
   /// By client, the next one first.
   private final SequencedMap<String, Queue<Share>> waiting = new LinkedHashMap<>();
 
-  /// @param patience how long a request waits for its turn
-  ReadMemory(Budget budget, long largestValue, Duration patience) {
+  /// @param timeout how long a request waits for its turn
+  ReadMemory(Budget budget, long largestValue, Duration timeout) {
     this.budget = budget;
     this.largestValue = largestValue;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /// Reads values when there is room for them. The memory is free again when that has ended. Fails
@@ -44,7 +44,7 @@ final class ReadMemory {
         .<Share>emitter(
             turn -> enter(client, share, () -> loop.execute(() -> turn.complete(share))))
         .ifNoItem()
-        .after(patience)
+        .after(timeout)
         .failWith(share.hold::refuse)
         .flatMap(work::apply)
         .onTermination()

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// normalise them first.
 public final class RawHttp implements AutoCloseable {
 
-  private static final int PATIENCE_MILLIS = (int) WaitLimit.MAX_WAIT.toMillis();
+  private static final int TIMEOUT_MILLIS = (int) WaitLimit.MAX_WAIT.toMillis();
 
   private final Socket socket;
   private final InputStream in;
@@ -26,7 +26,7 @@ public final class RawHttp implements AutoCloseable {
 
   public RawHttp() throws IOException {
     socket = new Socket("localhost", RestAssured.port);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     in = socket.getInputStream();
     out = socket.getOutputStream();
   }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.Ports;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Packaged;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class FailingDiskIT {
     try (SingleNode again = new SingleNode(folder, peerPort)) {
       again.awaitReady();
       for (String key : acknowledged) {
-        int code = Patient.run(captured, "get", key, "-e", again.endpoint());
+        int code = Retrying.run(captured, "get", key, "-e", again.endpoint());
         assertEquals(0, code, key + captured.err());
         assertEquals(VALUE_BYTES, captured.outBytes().length);
       }

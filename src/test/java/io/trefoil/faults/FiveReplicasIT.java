@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,11 +67,11 @@ class FiveReplicasIT {
       clients.awaitProgress();
       assertEquals(List.of(), clients.stop());
       assertEquals(List.of(), clients.readAllThrough(cluster.endpoints(2)));
-      assertEquals(0, Patient.run(console, "list", first), console.err());
+      assertEquals(0, Retrying.run(console, "list", first), console.err());
       assertEquals(clients.values(), console.out().lines().count());
       assertEquals(
           0,
-          Patient.run(console, "backup", "--resume", folder.resolve("backup").toString(), first),
+          Retrying.run(console, "backup", "--resume", folder.resolve("backup").toString(), first),
           console.err());
     }
   }

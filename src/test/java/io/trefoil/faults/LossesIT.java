@@ -11,7 +11,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import io.trefoil.processes.cluster.WatchingClient;
 import java.io.IOException;
@@ -119,11 +119,12 @@ class LossesIT {
   void oneOfThreeDoesNothingAndSaysWhy() throws IOException {
     cluster.kill(left.get(1));
     String last = cluster.endpoints(left.get(0));
-    assertEquals(3, Patient.runUntilKnown(captured, "get", "client 0 key 0", "--json", "-e", last));
+    assertEquals(
+        3, Retrying.runUntilKnown(captured, "get", "client 0 key 0", "--json", "-e", last));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText(), captured.out());
     assertEquals(
-        3, Patient.runUntilKnown(captured, "put", "unheard of", "1", "--json", "-e", last));
+        3, Retrying.runUntilKnown(captured, "put", "unheard of", "1", "--json", "-e", last));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText(), captured.out());
   }
@@ -266,7 +267,7 @@ class LossesIT {
   }
 
   private List<Integer> replicas(String key) throws IOException {
-    assertEquals(0, Patient.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
+    assertEquals(0, Retrying.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
     List<Integer> nodes = new ArrayList<>();
     json().path("replicas").forEach(r -> nodes.add(cluster.number(r.path("name").asText())));
     assertFalse(nodes.isEmpty(), captured.out());

@@ -11,8 +11,8 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
-import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.PauseLog;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.SplitCluster;
 import io.trefoil.processes.cluster.SplitNetwork;
 import java.io.IOException;
@@ -284,7 +284,7 @@ class NetworkSplitIT {
     Map<String, String> values = new ConcurrentSkipListMap<>();
     for (String key : keys.keySet()) {
       TestConsole captured = new TestConsole();
-      Patient.run(captured, "get", key, "-e", cluster.endpoints(List.of(node)));
+      Retrying.run(captured, "get", key, "-e", cluster.endpoints(List.of(node)));
       values.put(key, captured.out() + captured.err());
     }
     return values;

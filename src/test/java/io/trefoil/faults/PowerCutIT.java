@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +52,8 @@ class PowerCutIT {
 
   @Test
   void withAllReplicasOfAKeyDeadItIsUnavailableAndBackWhenTheyAre() throws IOException {
-    assertEquals(0, Patient.run(captured, "put", "oak", "acorn", "-e", cluster.endpoints(1)));
-    assertEquals(0, Patient.run(captured, "explain", "oak", "--json", "-e", cluster.endpoints(1)));
+    assertEquals(0, Retrying.run(captured, "put", "oak", "acorn", "-e", cluster.endpoints(1)));
+    assertEquals(0, Retrying.run(captured, "explain", "oak", "--json", "-e", cluster.endpoints(1)));
     List<Integer> replicas = new ArrayList<>();
     json().path("replicas").forEach(r -> replicas.add(cluster.number(r.path("name").asText())));
     assertEquals(3, replicas.size(), captured.out());
@@ -61,12 +61,12 @@ class PowerCutIT {
 
     cluster.kill(replicas);
     String[] get = {"get", "oak", "--json", "-e", cluster.endpoints(left)};
-    assertEquals(3, Patient.runUntilKnown(captured, get));
+    assertEquals(3, Retrying.runUntilKnown(captured, get));
     assertEquals(503, json().path("status").asInt(), captured.out());
     assertEquals("quorum-unavailable", json().path("problem").asText());
 
     restart(replicas);
-    int code = Patient.run(captured, "get", "oak", "-e", cluster.endpoints(left));
+    int code = Retrying.run(captured, "get", "oak", "-e", cluster.endpoints(left));
     assertEquals(0, code, captured.err());
     assertEquals("acorn", captured.out());
   }
@@ -85,7 +85,7 @@ class PowerCutIT {
                           "load",
                           records.toString(),
                           "--clients=4",
-                          "--patience=0",
+                          "--retry-timeout=0",
                           WaitLimit.OPTION,
                           deadline,
                           "--acknowledged=" + acknowledged,
@@ -103,7 +103,7 @@ class PowerCutIT {
         String endpoint = cluster.endpoints(node);
         String only = "--only=" + acknowledged;
         String[] verify = {
-          "load", records.toString(), "--verify-only", only, Patient.OPTION, "-e", endpoint
+          "load", records.toString(), "--verify-only", only, Retrying.OPTION, "-e", endpoint
         };
         assertEquals(0, captured.run(verify), "round " + round + ": " + captured.out());
       }

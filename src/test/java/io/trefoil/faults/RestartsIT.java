@@ -10,8 +10,8 @@ import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.AddingClients;
 import io.trefoil.processes.cluster.CheckingClients;
 import io.trefoil.processes.cluster.ClusterObserver;
-import io.trefoil.processes.cluster.Patient;
 import io.trefoil.processes.cluster.PauseLog;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -144,7 +144,7 @@ class RestartsIT {
   @Order(4)
   void theLossOfAProposerFailsNoAdditionAndTheSumIsExact(String signal) throws IOException {
     String key = "sum-" + signal;
-    assertEquals(0, Patient.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
+    assertEquals(0, Retrying.run(captured, "explain", key, "--json", "-e", cluster.endpoints(1)));
     int proposer =
         cluster.number(new ObjectMapper().readTree(captured.out()).at("/replicas/0/name").asText());
     String others = cluster.endpoints(proposer % 3 + 1, (proposer + 1) % 3 + 1);
@@ -164,7 +164,7 @@ class RestartsIT {
 
       List<Long> sums = adding.stop();
       assertEquals(LongStream.rangeClosed(1, sums.size()).boxed().toList(), sums);
-      assertEquals(0, Patient.run(captured, "get", key, "-e", cluster.endpoints(proposer)));
+      assertEquals(0, Retrying.run(captured, "get", key, "-e", cluster.endpoints(proposer)));
       assertEquals(Integer.toString(sums.size()), captured.out());
     }
     observer.awaitStable(ALL);

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Packaged;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class BackupIT {
 
   private static final String PARTITIONS = "trefoil.cluster.partitions=512";
 
-  /// A restore repeats a write only while the nodes remember it, whatever its patience.
+  /// A restore repeats a write only while the nodes remember it, whatever its retry timeout.
   private static final String REPEATS =
       "trefoil.idempotency-time=" + WaitLimit.MAX_WAIT.toSeconds() + "s";
 
@@ -57,8 +57,8 @@ class BackupIT {
       String all = cluster.endpoints(1, 2, 3);
       assertEquals(0, run("load", records, all, "--repeat-unknown"), captured.out());
       String second = cluster.endpoints(2);
-      assertEquals(0, Patient.run(captured, "put", "deleted before", "x", once(), "-e", second));
-      assertEquals(0, Patient.run(captured, "delete", "deleted before", once(), "-e", second));
+      assertEquals(0, Retrying.run(captured, "put", "deleted before", "x", once(), "-e", second));
+      assertEquals(0, Retrying.run(captured, "delete", "deleted before", once(), "-e", second));
       fillDisk(cluster.endpoints(2));
       Thread writer = Thread.ofVirtual().start(() -> write(cluster.endpoints(3)));
       killHalfway(saved, cluster.endpoints(1));
@@ -80,7 +80,7 @@ class BackupIT {
       assertTrue(told.path("equal").asInt() > RECORDS, captured.out());
       assertEquals(0, told.path("missing").asInt() + told.path("different").asInt());
       assertEquals(0, run("load", records, all, "--verify-only"), captured.out());
-      assertEquals(1, Patient.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
+      assertEquals(1, Retrying.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
     }
   }
 
@@ -167,7 +167,7 @@ class BackupIT {
 
   private int run(String command, Path path, String endpoints, String... more) {
     List<String> arguments = new ArrayList<>(List.of(command, path.toString(), "-e", endpoints));
-    arguments.add(Patient.OPTION);
+    arguments.add(Retrying.OPTION);
     arguments.addAll(List.of(more));
     return captured.run(arguments.toArray(String[]::new));
   }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ class LocalClusterIT {
       assertEquals(3, awaitStable(cluster.endpoints(node)).path("members").size());
     }
     String second = cluster.endpoints(2);
-    assertEquals(0, Patient.run(captured, "explain", "before 7", "--json", "-e", second));
+    assertEquals(0, Retrying.run(captured, "explain", "before 7", "--json", "-e", second));
     assertEquals(3, json().path("replicas").size());
   }
 
@@ -105,7 +105,7 @@ class LocalClusterIT {
   }
 
   private JsonNode view(String endpoint) throws IOException {
-    assertEquals(0, Patient.run(captured, "cluster", "--json", "-e", endpoint));
+    assertEquals(0, Retrying.run(captured, "cluster", "--json", "-e", endpoint));
     return json();
   }
 
@@ -149,7 +149,7 @@ class LocalClusterIT {
     cluster.kill(3);
     assertEquals(3, captured.run("get", "before 7", "-e", cluster.endpoints(1)));
     String[] put = {"put", "a", "1", "--json", "-e", cluster.endpoints(1)};
-    assertEquals(3, Patient.runUntilKnown(captured, put), captured.out());
+    assertEquals(3, Retrying.runUntilKnown(captured, put), captured.out());
     JsonNode problem = json();
     assertEquals("quorum-unavailable", problem.path("problem").asText());
     assertEquals(503, problem.path("status").asInt());
@@ -167,7 +167,7 @@ class LocalClusterIT {
     Awaitility.await()
         .atMost(AGAIN)
         .until(() -> captured.run("put", "a", "2", "-e", cluster.endpoints(1)) == 0);
-    assertEquals(0, Patient.run(captured, "get", "a", "-e", cluster.endpoints(3)), captured.err());
+    assertEquals(0, Retrying.run(captured, "get", "a", "-e", cluster.endpoints(3)), captured.err());
     assertEquals("2", captured.out());
     assertEquals(0, load(before, cluster.endpoints(3), "--verify-only"), captured.out());
     assertEquals(0, load(during, cluster.endpoints(3), "--verify-only"), captured.out());
@@ -195,7 +195,7 @@ class LocalClusterIT {
 
   private int load(Path file, String endpoints, String... more) {
     List<String> arguments = new ArrayList<>(List.of("load", file.toString(), "-e", endpoints));
-    arguments.add(Patient.OPTION);
+    arguments.add(Retrying.OPTION);
     arguments.addAll(List.of(more));
     return captured.run(arguments.toArray(String[]::new));
   }

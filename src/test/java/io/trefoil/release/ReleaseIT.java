@@ -62,7 +62,7 @@ class ReleaseIT {
             .formatted(Ports.free(3, 1), Ports.free(3, 10), Ports.free(3, 1));
     Path log = folder.resolve("local.log");
     Process local =
-        new ProcessBuilder(asAStranger("local --json --patience=300" + ports))
+        new ProcessBuilder(asAStranger("local --json --start-timeout=300" + ports))
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())

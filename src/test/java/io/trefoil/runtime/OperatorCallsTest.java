@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class OperatorCallsTest {
 
   private static final Duration SOON = WaitLimit.MAX_WAIT;
-  private static final int PATIENCE_MILLIS = 120_000;
+  private static final int TIMEOUT_MILLIS = 120_000;
 
   @TempDir Path folder;
 
@@ -75,14 +75,14 @@ class OperatorCallsTest {
 
       var order = new GivenOrder("decommission", Optional.of("d"), "decommission d", "ann");
       assertEquals(
-          CommandResult.DONE, cluster.get(b.noted(order, b.decommission("d", PATIENCE_MILLIS))));
+          CommandResult.DONE, cluster.get(b.noted(order, b.decommission("d", TIMEOUT_MILLIS))));
       awaitReportOfB(cluster);
       await()
           .until(
               () -> member(cluster, "a", "d").status(), Optional.of(MemberStatus.LEAVING)::equals);
       await().atMost(SOON).until(() -> member(cluster, "a", "d").replicas() == 0);
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
-      assertEquals(Kind.REFUSED, cluster.get(b.decommission("c", PATIENCE_MILLIS)).kind());
+      assertEquals(Kind.REFUSED, cluster.get(b.decommission("c", TIMEOUT_MILLIS)).kind());
 
       Member last = await().until(() -> member(cluster, "d", "d"), own -> own.replicas() == 0);
       await()
@@ -145,7 +145,7 @@ class OperatorCallsTest {
       cluster.startAll();
       NodeFacade b = cluster.facade("b");
       long epoch = b.epoch();
-      assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("c", PATIENCE_MILLIS)));
+      assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("c", TIMEOUT_MILLIS)));
       CommandResult second = answerToStop(cluster, b, "a");
       assertEquals(Kind.REFUSED, second.kind());
       assertTrue(second.reason().contains("c is away"), second.reason());
@@ -159,7 +159,7 @@ class OperatorCallsTest {
       assertEquals(Kind.REFUSED, answerToStop(cluster, b, "a").kind());
       cluster.start("c");
       cluster.awaitReady("c");
-      assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("a", PATIENCE_MILLIS)));
+      assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("a", TIMEOUT_MILLIS)));
       assertEquals(epoch, b.epoch());
     }
   }

@@ -25,7 +25,7 @@ class AdmissionTest {
   private static final Demand ONE = new Demand(1, 0);
 
   private static final int LIMIT = 8;
-  private static final long PATIENCE_MILLIS = WaitLimit.MAX_WAIT.toMillis();
+  private static final long TIMEOUT_MILLIS = WaitLimit.MAX_WAIT.toMillis();
 
   /// Its bytes would need ten minutes, so it counts for longer than a test waits.
   private static final Demand HUGE = new Demand(1, 600 << 20);
@@ -52,7 +52,7 @@ class AdmissionTest {
         .inTurn(
             queue.client("oldest"),
             HUGE,
-            PATIENCE_MILLIS,
+            TIMEOUT_MILLIS,
             _ -> Uni.createFrom().<String>nothing(),
             "late")
         .subscribe()
@@ -93,10 +93,10 @@ class AdmissionTest {
   void clientsTakeTurns() {
     forgetOnlyByTimer(new RecordedTimers().in(vertx));
     for (int i = 0; i < 2 * LIMIT; i++) {
-      ask("many", PATIENCE_MILLIS);
+      ask("many", TIMEOUT_MILLIS);
     }
-    ask("few", PATIENCE_MILLIS);
-    ask("few", PATIENCE_MILLIS);
+    ask("few", TIMEOUT_MILLIS);
+    ask("few", TIMEOUT_MILLIS);
     assertEquals(LIMIT, clients.indexOf("few"), "the first one need not wait");
     List.copyOf(begun.subList(0, 3)).forEach(first -> first.complete("done"));
     await().atMost(WaitLimit.MAX_WAIT).until(() -> clients.size() == LIMIT + 3);
@@ -106,18 +106,18 @@ class AdmissionTest {
 
   @Test
   void besideManySlowOperationsAClientWithFewNeedNotWait() {
-    IntStream.range(0, LIMIT).forEach(_ -> ask("slow", PATIENCE_MILLIS));
-    IntStream.range(0, 2).forEach(_ -> ask("slow", new Demand(LIMIT, 0), PATIENCE_MILLIS));
+    IntStream.range(0, LIMIT).forEach(_ -> ask("slow", TIMEOUT_MILLIS));
+    IntStream.range(0, 2).forEach(_ -> ask("slow", new Demand(LIMIT, 0), TIMEOUT_MILLIS));
     await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == LIMIT + 2);
 
-    IntStream.range(0, 3).forEach(_ -> ask("few", PATIENCE_MILLIS));
+    IntStream.range(0, 3).forEach(_ -> ask("few", TIMEOUT_MILLIS));
 
     assertEquals(LIMIT + 4, clients.lastIndexOf("few"));
   }
 
   @Test
   void aLargeValueCountsAsManyOperations() {
-    ask("a", HUGE, PATIENCE_MILLIS);
+    ask("a", HUGE, TIMEOUT_MILLIS);
     ask("a", 2 * Admission.MAX_SLOT_TIME.toMillis());
     await().atMost(WaitLimit.MAX_WAIT).until(() -> answers.equals(List.of("late")));
 
@@ -127,9 +127,9 @@ class AdmissionTest {
   @Test
   void aClientWithNothingUnderWayWaitsOnlyIfItsValueIsLarge() {
     queue = new Admission(vertx, OptionalInt.of(HUGE.weight()), OptionalInt.empty());
-    ask("a", HUGE, PATIENCE_MILLIS);
-    ask("large", new Demand(1, 1 << 20), PATIENCE_MILLIS);
-    ask("small", PATIENCE_MILLIS);
+    ask("a", HUGE, TIMEOUT_MILLIS);
+    ask("large", new Demand(1, 1 << 20), TIMEOUT_MILLIS);
+    ask("small", TIMEOUT_MILLIS);
 
     assertEquals(List.of("a", "small"), clients.subList(0, 2));
   }
@@ -139,7 +139,7 @@ class AdmissionTest {
   void whatTakesLongKeepsNobodyWaitingBehindALargeValue() {
     Admission wide = new Admission(vertx, OptionalInt.of(HUGE.weight() + 1), OptionalInt.empty());
     for (Demand load : List.of(HUGE, ONE, ONE)) {
-      wide.inTurn(wide.client("a"), load, PATIENCE_MILLIS, _ -> begin("a"), "late")
+      wide.inTurn(wide.client("a"), load, TIMEOUT_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
     }
@@ -149,7 +149,7 @@ class AdmissionTest {
   @Test
   void whatTakesLongKeepsNobodyWaiting() {
     for (int i = 0; i < 2 * LIMIT; i++) {
-      ask("a", PATIENCE_MILLIS);
+      ask("a", TIMEOUT_MILLIS);
     }
     await().atMost(WaitLimit.MAX_WAIT).until(() -> begun.size() == 2 * LIMIT);
   }
@@ -160,7 +160,7 @@ class AdmissionTest {
     RecordedTimers timers = new RecordedTimers();
     Admission busy = new Admission(timers.in(vertx), OptionalInt.of(1), OptionalInt.empty());
     for (int i = 1; i <= 10; i++) {
-      busy.inTurn(busy.client("a"), ONE, PATIENCE_MILLIS, _ -> begin("a"), "late")
+      busy.inTurn(busy.client("a"), ONE, TIMEOUT_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
       int expected = i;
@@ -175,9 +175,9 @@ class AdmissionTest {
   @Test
   void aClientThatLeftWhileItWaitedHasNothingUnderWay() {
     for (int i = 0; i < LIMIT; i++) {
-      ask("a", PATIENCE_MILLIS);
+      ask("a", TIMEOUT_MILLIS);
     }
-    ask("a", PATIENCE_MILLIS).cancel();
+    ask("a", TIMEOUT_MILLIS).cancel();
     List.copyOf(begun).forEach(work -> work.complete("done"));
     var isTold = new CompletableFuture<Void>();
     vertx.runOnContext(isTold::complete);
@@ -185,9 +185,9 @@ class AdmissionTest {
 
     clients.clear();
     for (int i = 0; i < LIMIT; i++) {
-      ask("b", PATIENCE_MILLIS);
+      ask("b", TIMEOUT_MILLIS);
     }
-    ask("a", PATIENCE_MILLIS);
+    ask("a", TIMEOUT_MILLIS);
     assertEquals(LIMIT, clients.indexOf("a"), "nobody waits: " + clients);
   }
 
@@ -197,7 +197,7 @@ class AdmissionTest {
     var isEnded = new AtomicBoolean();
     Uni<String> work = begin("b").onTermination().invoke(() -> isEnded.set(true));
     queue
-        .inTurn(queue.client("b"), ONE, PATIENCE_MILLIS, _ -> work, "late")
+        .inTurn(queue.client("b"), ONE, TIMEOUT_MILLIS, _ -> work, "late")
         .subscribe()
         .with(answers::add)
         .cancel();

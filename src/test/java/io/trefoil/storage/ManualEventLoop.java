@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// An event loop that the test runs on its own thread.
 public final class ManualEventLoop implements Executor {
 
-  private static final long PATIENCE_SECONDS = WaitLimit.MAX_WAIT.toSeconds();
+  private static final long TIMEOUT_SECONDS = WaitLimit.MAX_WAIT.toSeconds();
 
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
 
@@ -32,9 +32,9 @@ public final class ManualEventLoop implements Executor {
   public void runUntil(BooleanSupplier condition) {
     try {
       while (!condition.getAsBoolean()) {
-        Runnable task = tasks.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Runnable task = tasks.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (task == null) {
-          fail("nothing happened for " + PATIENCE_SECONDS + " s");
+          fail("nothing happened for " + TIMEOUT_SECONDS + " s");
         }
         task.run();
       }

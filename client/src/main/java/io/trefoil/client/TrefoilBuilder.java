@@ -21,7 +21,7 @@ public final class TrefoilBuilder {
   private Optional<Path> tokenFile = Optional.empty();
   private Optional<SSLContext> tls = Optional.empty();
   private Duration timeout = Duration.ofSeconds(30);
-  private Duration patience = RetryPolicy.FOREVER;
+  private Duration retryTimeout = RetryPolicy.FOREVER;
   private boolean isBulk;
   private InstantSource wallClock = InstantSource.system();
 
@@ -88,8 +88,8 @@ public final class TrefoilBuilder {
    * For how long nodes that have failed a request are asked again. With zero each is asked once.
    * The default is until the timeout.
    */
-  public TrefoilBuilder patience(Duration time) {
-    patience = time.isZero() ? time : WriteOptions.positive("patience", time);
+  public TrefoilBuilder retryTimeout(Duration time) {
+    retryTimeout = time.isZero() ? time : WriteOptions.positive("retryTimeout", time);
     return this;
   }
 
@@ -127,7 +127,7 @@ public final class TrefoilBuilder {
                 .toList(),
             credentials,
             tls,
-            new RetryPolicy(timeout, patience, isBulk),
+            new RetryPolicy(timeout, retryTimeout, isBulk),
             wallClock));
   }
 }

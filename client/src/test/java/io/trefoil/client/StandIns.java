@@ -59,8 +59,8 @@ public abstract class StandIns {
   }
 
   /** A client that asks each node once. */
-  protected Trefoil impatient(Object... nodes) {
-    return open(builder(nodes).patience(Duration.ZERO));
+  protected Trefoil withoutRetries(Object... nodes) {
+    return open(builder(nodes).retryTimeout(Duration.ZERO));
   }
 
   @AfterEach

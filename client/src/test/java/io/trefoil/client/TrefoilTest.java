@@ -65,7 +65,7 @@ class TrefoilTest extends StandIns {
 
   @Test
   void whatCouldReachOtherKeysIsNotSent() {
-    Trefoil store = impatient(DEAD);
+    Trefoil store = withoutRetries(DEAD);
     for (String key : List.of("", "a\ud800", "ä".repeat(257))) {
       assertThrows(IllegalArgumentException.class, () -> store.delete(key));
     }
@@ -141,7 +141,7 @@ class TrefoilTest extends StandIns {
   @Test
   void httpsToAPortWithoutTlsIsNotDoneAndSaysWhy() throws IOException {
     try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      var call = impatient("https://127.0.0.1:" + server.getLocalPort()).async().put("k", "v");
+      var call = withoutRetries("https://127.0.0.1:" + server.getLocalPort()).async().put("k", "v");
       try (Socket socket = server.accept()) {
         socket.getOutputStream().write(Value.of("HTTP/1.1 400 Bad Request\r\n\r\n").bytes());
         String message = assertInstanceOf(NotDoneException.class, failure(call)).getMessage();

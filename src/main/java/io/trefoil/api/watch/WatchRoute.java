@@ -51,8 +51,9 @@ public class WatchRoute {
       http.addEndHandler(_ -> poll.close());
       poll.begin();
     } else {
-      long patience = limits.slowWatcher().toMillis();
-      var stream = new WatchStream(http, watch, answers, query, texts, unreadAnswers, patience);
+      long unreadTimeout = limits.slowWatcher().toMillis();
+      var stream =
+          new WatchStream(http, watch, answers, query, texts, unreadAnswers, unreadTimeout);
       http.addEndHandler(_ -> stream.close());
       stream.begin();
     }

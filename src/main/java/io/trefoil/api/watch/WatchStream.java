@@ -42,7 +42,7 @@ final class WatchStream {
   private final WatchQuery query;
   private final EventText texts;
   private final UnreadAnswers unreadAnswers;
-  private final long patienceMillis;
+  private final long unreadTimeoutMillis;
   private final long heartbeat;
   private Optional<String> position;
 
@@ -54,7 +54,7 @@ final class WatchStream {
   private boolean isPaused;
   private boolean isEnded;
 
-  /// @param patienceMillis how long the client may leave events unread
+  /// @param unreadTimeoutMillis how long the client may leave events unread
   WatchStream(
       RoutingContext http,
       KeyWatch watch,
@@ -62,7 +62,7 @@ final class WatchStream {
       WatchQuery query,
       EventText texts,
       UnreadAnswers unreadAnswers,
-      long patienceMillis) {
+      long unreadTimeoutMillis) {
     this.request = http.request();
     this.unreadAnswers = unreadAnswers;
     this.vertx = http.vertx();
@@ -71,7 +71,7 @@ final class WatchStream {
     this.response = request.response();
     this.query = query;
     this.texts = texts;
-    this.patienceMillis = patienceMillis;
+    this.unreadTimeoutMillis = unreadTimeoutMillis;
     this.position = query.position();
     this.heartbeat = vertx.setPeriodic(HEARTBEAT_MILLIS, _ -> beat());
   }
@@ -170,7 +170,7 @@ final class WatchStream {
     isPaused = true;
     watch.pause();
     unreadAnswers.sending(request, watch.caller().client(), bytes + TOLD_BYTES * told.size(), sent);
-    long timer = vertx.setTimer(patienceMillis, _ -> cutOff());
+    long timer = vertx.setTimer(unreadTimeoutMillis, _ -> cutOff());
     sent.onSuccess(
         _ -> {
           if (vertx.cancelTimer(timer) && !isEnded) {
@@ -186,10 +186,10 @@ final class WatchStream {
     if (isEnded) {
       return;
     }
-    long timer = vertx.setTimer(patienceMillis, _ -> response.reset());
+    long timer = vertx.setTimer(unreadTimeoutMillis, _ -> response.reset());
     String detail =
         "The client left events unread for %d ms (trefoil.limits.slow-watcher)."
-            .formatted(patienceMillis);
+            .formatted(unreadTimeoutMillis);
     answers
         .document(Problem.of(ProblemKind.ANSWER_NOT_READ, detail))
         .subscribe()

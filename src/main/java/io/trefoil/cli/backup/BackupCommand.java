@@ -56,7 +56,7 @@ public final class BackupCommand extends ResultCommand {
     int clients = options.clients();
     String prefix = options.prefix();
     try (BackupFolder folder = BackupFolder.open(directory);
-        Trefoil client = nodes.bulk(options.patience())) {
+        Trefoil client = nodes.bulk(options.retryTimeout())) {
       ClusterRecords cluster = options.cluster(client);
       Optional<Manifest> before = folder.finished(cluster.state().origin(), prefix);
       if (before.isPresent() && !resume) {

@@ -19,13 +19,13 @@ final class CopyOptions {
   private int clients;
 
   @Option(
-      names = "--patience",
+      names = "--retry-timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
       description =
           "How long to retry a request that was not done. The pauses grow. Default:"
               + " ${DEFAULT-VALUE}.")
-  private int patienceSeconds;
+  private int retryTimeoutSeconds;
 
   @Option(
       names = "--prefix",
@@ -53,9 +53,9 @@ final class CopyOptions {
   /// How long a request is repeated.
   ///
   /// @throws CommandFailedException if it is below 0
-  Duration patience() {
-    OptionCheck.atLeast("--patience", patienceSeconds, 0);
-    return Duration.ofSeconds(patienceSeconds);
+  Duration retryTimeout() {
+    OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
+    return Duration.ofSeconds(retryTimeoutSeconds);
   }
 
   /// The records of the cluster that a client is connected to.

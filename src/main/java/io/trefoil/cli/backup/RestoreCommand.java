@@ -127,7 +127,7 @@ public final class RestoreCommand extends ResultCommand {
   }
 
   private ExitCode restore(Backup backup, int clients) throws IOException, InterruptedException {
-    try (Trefoil client = nodes.bulk(options.patience())) {
+    try (Trefoil client = nodes.bulk(options.retryTimeout())) {
       return restore(backup, options.cluster(client), clients);
     }
   }

@@ -197,12 +197,16 @@ public final class EndpointOptions {
 
   /// The same for requests that a node may take this much longer to answer.
   public Trefoil client(Duration nodeWaits) {
-    return builder().patience(Duration.ZERO).timeout(timeout().plus(nodeWaits)).build();
+    return builder().retryTimeout(Duration.ZERO).timeout(timeout().plus(nodeWaits)).build();
   }
 
   /// A client for many requests, each of which is repeated for this long. The caller closes it.
-  public Trefoil bulk(Duration patience) {
-    return builder().bulk().patience(patience).timeout(timeout().plus(patience)).build();
+  public Trefoil bulk(Duration retryTimeout) {
+    return builder()
+        .bulk()
+        .retryTimeout(retryTimeout)
+        .timeout(timeout().plus(retryTimeout))
+        .build();
   }
 
   /// Sends one request.
@@ -222,7 +226,7 @@ public final class EndpointOptions {
   /// The same for an operation on one key. A timeout above the default raises the node's deadline,
   /// unless the header file sets one.
   public <T> Outcome.Done<T> run(Operation<T> operation) {
-    TrefoilBuilder builder = builder().patience(Duration.ZERO);
+    TrefoilBuilder builder = builder().retryTimeout(Duration.ZERO);
     long seconds = Math.min(timeoutSeconds - MARGIN_SECONDS, HttpCall.MAX_DEADLINE_SECONDS);
     if (seconds * 1_000 > Request.DEFAULT_TIMEOUT_MILLIS
         && ofHeaderFile().stream().noneMatch(HttpCall.DEADLINE::equalsIgnoreCase)) {

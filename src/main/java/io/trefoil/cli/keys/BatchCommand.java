@@ -63,22 +63,22 @@ public final class BatchCommand extends Subcommand {
   private Path file;
 
   @Option(
-      names = "--patience",
+      names = "--retry-timeout",
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
           "How long to repeat an operation that was not done. Default: ${DEFAULT-VALUE}, which"
               + " asks each node once.")
-  private int patienceSeconds;
+  private int retryTimeoutSeconds;
 
   @Option(names = "--json", description = "Print each outcome as a JSON document in one line.")
   private boolean json;
 
   @Override
   protected void run() {
-    OptionCheck.atLeast("--patience", patienceSeconds, 0);
+    OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
 
-    try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds));
+    try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds));
         BufferedReader lines =
             new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
       setExitCode(run(lines, client.transport()).code());

@@ -97,13 +97,13 @@ public final class LoadCommand extends ResultCommand {
   private String ttl;
 
   @Option(
-      names = "--patience",
+      names = "--retry-timeout",
       paramLabel = "SECONDS",
       defaultValue = "30",
       description =
           "How long to retry a record that was not written. The pauses grow. Default:"
               + " ${DEFAULT-VALUE}.")
-  private int patienceSeconds;
+  private int retryTimeoutSeconds;
 
   @Option(
       names = "--repeat-unknown",
@@ -147,7 +147,7 @@ public final class LoadCommand extends ResultCommand {
   @Override
   protected void run() throws InterruptedException {
     check();
-    try (Trefoil client = nodes.bulk(Duration.ofSeconds(patienceSeconds))) {
+    try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds))) {
       boolean isPipe = file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
       setExitCode((isPipe ? runOnCopy(client) : run(file, client)).code());
     } catch (IOException e) {
@@ -174,7 +174,7 @@ public final class LoadCommand extends ResultCommand {
     }
     OptionCheck.atLeast("--clients", clients, 1);
     OptionCheck.between("--batch", batch, 1, 1_000);
-    OptionCheck.atLeast("--patience", patienceSeconds, 0);
+    OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
   }
 
   private static boolean isSame(Path written, Path read) {

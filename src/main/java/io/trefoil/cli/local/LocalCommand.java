@@ -96,11 +96,11 @@ public final class LocalCommand extends ResultCommand {
   private boolean memory;
 
   @Option(
-      names = "--patience",
+      names = "--start-timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
       description = "How long to wait until all nodes are ready. Default: ${DEFAULT-VALUE}.")
-  private int patienceSeconds;
+  private int startTimeoutSeconds;
 
   @Option(
       names = "-D",
@@ -112,7 +112,7 @@ public final class LocalCommand extends ResultCommand {
   protected void run() throws InterruptedException {
     try {
       new LocalRun(console, isJson(), ClusterFile.defaultLink(System.getenv()))
-          .run(plan(), NodeCommandLine.ofThisProcess(), fresh, patience());
+          .run(plan(), NodeCommandLine.ofThisProcess(), fresh, startTimeout());
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     } catch (IOException e) {
@@ -149,8 +149,8 @@ public final class LocalCommand extends ResultCommand {
     }
   }
 
-  private Duration patience() {
-    OptionCheck.atLeast("--patience", patienceSeconds, 1);
-    return Duration.ofSeconds(patienceSeconds);
+  private Duration startTimeout() {
+    OptionCheck.atLeast("--start-timeout", startTimeoutSeconds, 1);
+    return Duration.ofSeconds(startTimeoutSeconds);
   }
 }

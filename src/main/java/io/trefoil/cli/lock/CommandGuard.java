@@ -36,7 +36,7 @@ public final class CommandGuard {
   private final Descendants processes = new Descendants(libc);
   private final int group = libc.call("getpgrp");
   private final GuardLine line;
-  private final Duration patience;
+  private final Duration stopTimeout;
   private final Duration killAfter;
   private long heldUntilNanos = System.nanoTime();
   private Stopwatch sinceTold = new Stopwatch(InstantSource.system());
@@ -50,7 +50,7 @@ public final class CommandGuard {
 
   private CommandGuard(String... arguments) {
     line = new GuardLine(libc, Integer.parseInt(arguments[1]));
-    patience = Duration.ofMillis(Long.parseLong(arguments[2]));
+    stopTimeout = Duration.ofMillis(Long.parseLong(arguments[2]));
     killAfter = Duration.ofMillis(Long.parseLong(arguments[3]));
   }
 
@@ -66,7 +66,7 @@ public final class CommandGuard {
     } catch (EOFException _) {
       // Nobody renews the lock any more.
     } finally {
-      guard.processes.stop(guard.patience);
+      guard.processes.stop(guard.stopTimeout);
     }
     guard.line.send(outcome.topic(), outcome.number());
   }

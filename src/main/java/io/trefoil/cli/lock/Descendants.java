@@ -47,9 +47,9 @@ final class Descendants {
     return isAnySeen || earlier.isEmpty() && child.pid() == 0;
   }
 
-  /// Sends SIGTERM to all, and kills those that are left after `patience`.
-  void stop(Duration patience) {
-    long end = System.nanoTime() + patience.toNanos();
+  /// Sends SIGTERM to all, and kills those that are left after `stopTimeout`.
+  void stop(Duration stopTimeout) {
+    long end = System.nanoTime() + stopTimeout.toNanos();
     all().forEach(ProcessHandle::destroy);
     while (remain(_ -> {}) && System.nanoTime() - end < 0) {
       LockSupport.parkNanos(PAUSE.toNanos());

@@ -38,14 +38,14 @@ final class GuardedRun {
   private final Libc libc = new Libc();
   private final Invocation command;
   private final String program;
-  private final Duration patience;
+  private final Duration stopTimeout;
   private final Duration killAfter;
 
   /// To be made before this process opens connections, which the command would inherit.
   GuardedRun(List<String> words, Duration ttl, Duration killAfter) {
     this.command = Invocation.inheriting(libc, words);
     this.program = words.getFirst();
-    this.patience = ttl.dividedBy(STOPS_PER_TTL);
+    this.stopTimeout = ttl.dividedBy(STOPS_PER_TTL);
     this.killAfter = killAfter;
   }
 
@@ -111,7 +111,7 @@ final class GuardedRun {
       }
     }
     line.send(Topic.HELD_UNTIL, System.nanoTime());
-    return line.isReadable((int) patience.toMillis())
+    return line.isReadable((int) stopTimeout.toMillis())
         ? line.note()
         : new GuardNote(Topic.STOPPED, 0);
   }
@@ -131,7 +131,7 @@ final class GuardedRun {
         List.of(
             CommandGuard.ARGUMENT,
             "" + descriptor,
-            "" + patience.toMillis(),
+            "" + stopTimeout.toMillis(),
             "" + killAfter.toMillis()));
     return command
         .running(words)

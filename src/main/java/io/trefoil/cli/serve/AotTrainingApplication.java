@@ -33,7 +33,7 @@ public class AotTrainingApplication implements QuarkusApplication {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /// How long a request is repeated. The build must not fail because its machine is busy.
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
 
   /// With less time, some methods have no profile. With more time, the build takes longer.
   private static final Duration BENCHMARK_TIME = Duration.ofSeconds(8);
@@ -79,7 +79,7 @@ public class AotTrainingApplication implements QuarkusApplication {
     peers.forEach(TrainingPeer::start);
     new ReadinessReporter(node, Console.ofThisProcess(), false).awaitReady();
     List<URI> endpoints = List.of(URI.create(arguments[0]));
-    try (Trefoil client = Trefoil.builder().endpoints(endpoints).timeout(PATIENCE).build()) {
+    try (Trefoil client = Trefoil.builder().endpoints(endpoints).timeout(RETRY_TIMEOUT).build()) {
       client.put(KEY, "once");
       client.update(KEY, _ -> Value.of("again"));
       client.delete(KEY);

@@ -99,7 +99,7 @@ public final class MembershipCodec {
         .setNumber(relay.number())
         .setTarget(relay.target().id().bits())
         .setAddress(ModelCodec.encode(relay.target().address()))
-        .setPatienceMillis(relay.timeout().toMillis())
+        .setTimeoutMillis(relay.timeout().toMillis())
         .addAllClaims(ClaimCodec.encode(relay.claims()))
         .build();
   }
@@ -108,7 +108,7 @@ public final class MembershipCodec {
     return new Relay(
         wire.getNumber(),
         new Peer(ModelCodec.node(wire.getTarget()), ModelCodec.decode(wire.getAddress())),
-        ClaimCodec.duration(wire.getPatienceMillis()),
+        ClaimCodec.duration(wire.getTimeoutMillis()),
         ClaimCodec.decode(wire.getClaimsList()));
   }
 

@@ -129,13 +129,13 @@ class IdentityProviderTest extends ApiTest {
   @Test
   void aTokenExpiresOnAnOpenConnection() throws Exception {
     try (var client = new RawResp(ClientProtocol.respPort())) {
-      var patiently = Awaitility.await().atMost(WaitLimit.MAX_WAIT);
-      patiently.until(
+      var eventually = Awaitility.await().atMost(WaitLimit.MAX_WAIT);
+      eventually.until(
           () ->
               client
                   .ask("AUTH " + token(Duration.ofSeconds(2), "reader") + "; GET k")
                   .equals("+OK; nil"));
-      patiently.untilAsserted(() -> client.expect("GET k", "-NOAUTH *it has expired*"));
+      eventually.untilAsserted(() -> client.expect("GET k", "-NOAUTH *it has expired*"));
       client.expect("AUTH " + token(Duration.ofHours(1), "reader") + "; GET k", "+OK; nil");
     }
   }

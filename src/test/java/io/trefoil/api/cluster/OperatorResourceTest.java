@@ -162,7 +162,7 @@ class OperatorResourceTest extends ApiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"?timeout=2", "?timeout=2m", "?patience=2s", "?timeout="})
+  @ValueSource(strings = {"?timeout=2", "?timeout=2m", "?wait=2s", "?timeout="})
   void aWrongQueryIsRefused(String query) {
     var answer = request().post("/v1/cluster/members/node-b:prepare-stop" + query).then();
     assertProblem(answer, 400, "bad-request", "none");

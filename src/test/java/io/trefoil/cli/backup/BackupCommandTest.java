@@ -301,7 +301,9 @@ class BackupCommandTest {
   @Test
   void nobodyThereIsNotDone() {
     assertEquals(
-        3, captured.run("backup", saved.toString(), "-e", "http://localhost:1", "--patience", "0"));
+        3,
+        captured.run(
+            "backup", saved.toString(), "-e", "http://localhost:1", "--retry-timeout", "0"));
     assertTrue(captured.err().contains("cannot be reached"), captured.err());
   }
 

@@ -103,11 +103,11 @@ class LoadCommandTest {
   }
 
   @Test
-  void whatIsNeverDoneIsToldWithItsReasonWhenPatienceEnds() throws IOException {
+  void whatIsNeverDoneIsReportedWithItsReasonAfterTheRetryTimeout() throws IOException {
     for (int i = 0; i < 3; i++) {
       store.next(Reply.problem(503, "quorum-unavailable", "none", "No quorum."));
     }
-    assertEquals(3, run(records(3), "--patience", "0", "--clients", "1"));
+    assertEquals(3, run(records(3), "--retry-timeout", "0", "--clients", "1"));
     assertTrue(captured.out().contains("3 none:\n  line 1 (key 0): No quorum.\n"), captured.out());
   }
 
@@ -119,9 +119,9 @@ class LoadCommandTest {
   }
 
   @Test
-  void whatMayHaveBeenDoneIsToldWhenPatienceEnds() throws IOException {
+  void whatMayHaveBeenDoneIsReportedAfterTheRetryTimeout() throws IOException {
     store.next(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows."));
-    assertEquals(4, run(records(1), "--patience", "0"));
+    assertEquals(4, run(records(1), "--retry-timeout", "0"));
     assertTrue(captured.out().contains("1 unknown:\n  line 1 (key 0): Nobody knows.\n"));
     assertEquals(1, store.requests().size());
     store.next(Reply.none());
@@ -180,7 +180,7 @@ class LoadCommandTest {
             "1",
             "--batch",
             "1",
-            "--patience",
+            "--retry-timeout",
             "0",
             "--acknowledged",
             keys.toString()));

@@ -69,7 +69,7 @@ class LocalClusterTest {
   }
 
   @Test
-  void aNodeThatDoesNotGetReadyIsToldWhenPatienceEnds() throws IOException {
+  void aNodeThatDoesNotGetReadyIsReportedAfterTheStartTimeout() throws IOException {
     cluster.start(FakeClusters.plan(1, folder, "unready"), FakeClusters.program());
     var refused =
         assertThrows(

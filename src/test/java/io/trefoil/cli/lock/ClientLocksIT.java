@@ -47,7 +47,7 @@ class ClientLocksIT {
   @BeforeAll
   static void start() throws IOException {
     cluster = RunningCluster.start(1, home);
-    store = patient(cluster.endpoints(1));
+    store = withLongTimeout(cluster.endpoints(1));
     store.put("ready", "");
   }
 
@@ -176,7 +176,7 @@ class ClientLocksIT {
   @Test
   void aLockWithoutATokenIsFreed() throws IOException {
     try (var proxy = new FakeStore();
-        var client = patient(proxy.endpoint())) {
+        var client = withLongTimeout(proxy.endpoint())) {
       proxy.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
       proxy.next(new Reply(200, "application/json", "{\"keys\":[],\"next\":null}"));
       proxy.next(Reply.problem(404, "not-found", "refused", "The key has no value."));
@@ -190,7 +190,7 @@ class ClientLocksIT {
   @Test
   void aWaiterDoesNotWriteToALockThatIsHeld() throws IOException {
     try (var node = new FakeStore();
-        var client = patient(node.endpoint())) {
+        var client = withLongTimeout(node.endpoint())) {
       node.values().put("/v1/kv/locks/job", new byte[] {1});
       assertEquals(Optional.empty(), client.lock("job").tryAcquire(Duration.ZERO));
       assertTrue(node.requests().stream().allMatch(each -> each.startsWith("GET")));
@@ -204,7 +204,7 @@ class ClientLocksIT {
     }
   }
 
-  private static Trefoil patient(String endpoint) {
+  private static Trefoil withLongTimeout(String endpoint) {
     return Trefoil.builder()
         .endpoints(endpoint)
         .timeout(WaitLimit.MAX_WAIT)

@@ -425,14 +425,14 @@ class RegisterMachineTest {
   @Test
   void aWriteThatWaitsForAllVotersKeepsNoOtherWaiting() {
     write(0, put("a"));
-    long patient = network.ask(0, new Request(update("b"), Request.Ack.ALL, 0, 60_000));
+    long withLongDeadline = network.ask(0, new Request(update("b"), Request.Ack.ALL, 0, 60_000));
     network.run(50, f -> to(f) != 2);
     long next = network.ask(0, update("c"));
     network.run(2_500, f -> to(f) != 2);
     done(next);
     assertEquals(Optional.of("c"), read(1));
     network.run(60_000, f -> to(f) != 2);
-    done(patient);
+    done(withLongDeadline);
   }
 
   @Test

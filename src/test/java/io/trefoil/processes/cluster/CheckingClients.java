@@ -41,7 +41,7 @@ public final class CheckingClients implements AutoCloseable {
 
   private static final int KEYS_OF_EACH = 100;
   private static final Duration ANSWER = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = WaitLimit.MAX_WAIT;
+  private static final Duration TIMEOUT = WaitLimit.MAX_WAIT;
 
   /// Between two requests of a client. With less, the clients take the machine's time from the
   /// nodes.
@@ -95,7 +95,7 @@ public final class CheckingClients implements AutoCloseable {
 
   /// Clients for which each failed request is an error. Their requests have the longest deadline.
   public static CheckingClients withoutRepetition(int keysOfEach, String endpoints) {
-    var clients = new CheckingClients("client", keysOfEach, endpoints, PATIENCE);
+    var clients = new CheckingClients("client", keysOfEach, endpoints, TIMEOUT);
     clients.repeats = false;
     return clients;
   }
@@ -158,7 +158,7 @@ public final class CheckingClients implements AutoCloseable {
   /// Waits until a hundred more requests were answered correctly.
   public void awaitProgress() {
     int goal = done() + 100;
-    Awaitility.await().atMost(PATIENCE).until(() -> done() > goal);
+    Awaitility.await().atMost(TIMEOUT).until(() -> done() > goal);
   }
 
   /// How many keys have a value.
@@ -247,7 +247,7 @@ public final class CheckingClients implements AutoCloseable {
   /// Repeats a request until it is done or refused, or until the time is over.
   private Answer repeat(int client, Transport nodes, HttpCall call) {
     List<URI> endpoints = nodes.endpoints();
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     try {
       while (true) {
         URI endpoint = endpoints.get(nodeIndex[client] % endpoints.size());

@@ -136,7 +136,7 @@ public final class ClusterObserver {
   private JsonNode json(String command, int node) {
     TestConsole captured = new TestConsole();
     String timeout = "--timeout=" + ANSWER.toSeconds();
-    int code = Patient.run(captured, command, "--json", timeout, "-e", endpoint.apply(node));
+    int code = Retrying.run(captured, command, "--json", timeout, "-e", endpoint.apply(node));
     assertEquals(0, code, () -> "node " + node + ": " + captured.out() + captured.err());
     try {
       return new ObjectMapper().readTree(captured.out());

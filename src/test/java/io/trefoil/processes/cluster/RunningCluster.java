@@ -101,7 +101,7 @@ public final class RunningCluster implements AutoCloseable {
         "--http-port=" + Ports.free(size + SPARE, 1),
         "--peer-port=" + Ports.free(size + SPARE, PEER_STEP),
         "--resp-port=" + Ports.free(size + SPARE, 1),
-        "--patience=" + START.toSeconds());
+        "--start-timeout=" + START.toSeconds());
   }
 
   /// The endpoints of some nodes, separated by commas.

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.client.Trefoil;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,10 @@ record CollectionSteps(RespCluster cluster, Path folder) {
       jedis.select(3);
       jedis.hset(BINARY, BINARY, BINARY);
       String backup = Files.createTempDirectory(folder, "backup").resolve("saved").toString();
-      run("backup", backup, Patient.OPTION);
+      run("backup", backup, Retrying.OPTION);
       jedis.flushAll();
       assertFalse(jedis.exists(BINARY));
-      run("restore", backup, "--verify", Patient.OPTION);
+      run("restore", backup, "--verify", Retrying.OPTION);
 
       assertArrayEquals(BINARY, jedis.hget(BINARY, BINARY));
       jedis.select(0);

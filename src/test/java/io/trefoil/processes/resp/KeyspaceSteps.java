@@ -9,7 +9,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.processes.cluster.Patient;
+import io.trefoil.processes.cluster.Retrying;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -152,10 +152,10 @@ record KeyspaceSteps(RespCluster cluster) {
       long end = Instant.now().plus(Duration.ofDays(3_650)).getEpochSecond();
       redis.expireAt("", end);
       assertEquals(
-          0, Patient.run(console, "backup", "--resume", backup, node, token), console::err);
+          0, Retrying.run(console, "backup", "--resume", backup, node, token), console::err);
       redis.flushDB();
       assertEquals(
-          0, Patient.run(console, "restore", backup, node, token, Patient.OPTION), console::err);
+          0, Retrying.run(console, "restore", backup, node, token, Retrying.OPTION), console::err);
 
       assertArrayEquals(BINARY, redis.hget(BINARY, BINARY));
       assertEquals("empty", redis.get(""));

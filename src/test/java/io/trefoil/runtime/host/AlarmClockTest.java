@@ -86,12 +86,12 @@ class AlarmClockTest {
 
   @Test
   void alarmNeverRingsEarly() {
-    onLoop(() -> clock.set("patient", Duration.ofMillis(3)));
+    onLoop(() -> clock.set("waiting", Duration.ofMillis(3)));
     vertxMillis(30);
     assertEquals(List.of(), rung, "its time, which is the test's, has not come");
 
     now.set(3 * MILLI);
-    awaitRung("patient late 0 heard 0");
+    awaitRung("waiting late 0 heard 0");
   }
 
   @Test

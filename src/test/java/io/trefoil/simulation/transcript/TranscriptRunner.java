@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 final class TranscriptRunner {
 
   private static final Duration STEP = Duration.ofMillis(10);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final World world;
   private final Names names;
@@ -116,7 +116,7 @@ final class TranscriptRunner {
   }
 
   private void await(BooleanSupplier holds) {
-    long end = world.nanos() + PATIENCE.toNanos();
+    long end = world.nanos() + TIMEOUT.toNanos();
     while (!holds.getAsBoolean()) {
       if (world.nanos() > end) {
         throw new AssertionError("it does not settle");

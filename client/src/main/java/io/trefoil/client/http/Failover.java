@@ -70,7 +70,8 @@ final class Failover {
     this.round = new ArrayDeque<>(firstRound);
     this.deadline = System.nanoTime() + policy.timeout().toNanos();
     this.lastRoundAt =
-        System.nanoTime() + (policy.isBulk() && nodes.areLost ? 0 : policy.patience().toNanos());
+        System.nanoTime()
+            + (policy.isBulk() && nodes.areLost ? 0 : policy.retryTimeout().toNanos());
   }
 
   /**
@@ -256,11 +257,11 @@ final class Failover {
   }
 
   /**
-   * The patience of a bulk is for repetitions. What cannot be repeated gets the rest of the
+   * The retry timeout of a bulk is for repetitions. What cannot be repeated gets the rest of the
    * timeout.
    */
   private boolean isWorthWaiting() {
-    long rest = policy.timeout().minus(policy.patience()).toNanos();
+    long rest = policy.timeout().minus(policy.retryTimeout()).toNanos();
     return !open.isEmpty()
         && (!policy.isBulk()
             || rest <= 0

@@ -8,11 +8,11 @@ import java.util.concurrent.ThreadLocalRandom;
  * of {@code 50 ms * 2^round}, at most 1 s, less up to half of it at random.
  *
  * @param timeout the time for everything: connections, repetitions, and the last byte of the answer
- * @param patience for how long further rounds begin; zero for a single round
+ * @param retryTimeout for how long further rounds begin; zero for a single round
  * @param isBulk whether the requests are many parts of one job. They then begin at all nodes in
  *     turn, and after one has reached no node at all, the next ones get a single round
  */
-public record RetryPolicy(Duration timeout, Duration patience, boolean isBulk) {
+public record RetryPolicy(Duration timeout, Duration retryTimeout, boolean isBulk) {
 
   /** Longer times count as this one, whose nanoseconds fit into a long. */
   public static final Duration FOREVER = Duration.ofDays(36_500);
@@ -20,7 +20,7 @@ public record RetryPolicy(Duration timeout, Duration patience, boolean isBulk) {
   /** Cuts the times to {@link #FOREVER}. */
   public RetryPolicy {
     timeout = timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
-    patience = patience.compareTo(FOREVER) > 0 ? FOREVER : patience;
+    retryTimeout = retryTimeout.compareTo(FOREVER) > 0 ? FOREVER : retryTimeout;
   }
 
   /** The pause after a number of earlier rounds; at least the one that a node has requested. */

@@ -54,7 +54,7 @@ public final class Transport implements AutoCloseable {
 
   /** The same connections with another timeout. If it is not positive, nothing is sent. */
   public Transport withTimeout(Duration timeout) {
-    return new Transport(nodes, new RetryPolicy(timeout, policy.patience(), policy.isBulk()));
+    return new Transport(nodes, new RetryPolicy(timeout, policy.retryTimeout(), policy.isBulk()));
   }
 
   /** The time for one request with all its repetitions. */

@@ -43,7 +43,7 @@ class BatchTest extends StandIns {
     StandIn node = node(outcomes(DONE, NONE, NONE), outcomes(DONE, NONE), outcomes(DONE));
     assertEquals(
         "done done done",
-        run(impatient(node), Operation.get("a"), Operation.get("b"), Operation.get("c")));
+        run(withoutRetries(node), Operation.get("a"), Operation.get("b"), Operation.get("c")));
   }
 
   @Test

@@ -84,7 +84,7 @@ class FailoverTest extends StandIns {
         () ->
             assertThrows(
                     UnknownOutcomeException.class,
-                    () -> impatient(node(Reply.BROKEN), node(NO_QUORUM)).put("k", "v"))
+                    () -> withoutRetries(node(Reply.BROKEN), node(NO_QUORUM)).put("k", "v"))
                 .getMessage()
                 .contains("quorum-unavailable!"));
     StandIn strict = node(Reply.BROKEN, Reply.problem(403, "forbidden", "none"));
@@ -125,7 +125,7 @@ class FailoverTest extends StandIns {
     frozen.isFrozen = true;
     var thrown =
         assertThrows(
-            NotDoneException.class, () -> impatient(node(NO_QUORUM), frozen).put("k", "v"));
+            NotDoneException.class, () -> withoutRetries(node(NO_QUORUM), frozen).put("k", "v"));
     assertEquals("quorum-unavailable", thrown.problem().name());
     assertEquals(List.of(), frozen.seen);
   }
@@ -192,36 +192,44 @@ class FailoverTest extends StandIns {
 
   @Test
   void theMostTellingCauseIsNamed() {
-    Trefoil store = impatient(node(NO_QUORUM), node(Reply.problem(503, "not-ready", "none")), DEAD);
+    Trefoil store =
+        withoutRetries(node(NO_QUORUM), node(Reply.problem(503, "not-ready", "none")), DEAD);
     assertEquals(
         "quorum-unavailable",
         assertThrows(NotDoneException.class, () -> store.list("").toList()).problem().name());
     String message =
-        assertThrows(NotDoneException.class, () -> impatient(DEAD, "127.0.0.1:2").put("k", "v"))
+        assertThrows(
+                NotDoneException.class, () -> withoutRetries(DEAD, "127.0.0.1:2").put("k", "v"))
             .getMessage();
     assertTrue(
         message.contains(":1 cannot be reached") && message.contains(":2 cannot be reached"),
         message);
   }
 
-  /** On a busy machine the first attempt may use up the patience. Then the test begins again. */
+  /**
+   * On a busy machine the first attempt may use up the retry timeout. Then the test begins again.
+   */
   @Test
-  void aDeadClusterCostsTheBulkItsPatienceOnlyOnce() {
+  void aDeadClusterCostsTheBulkItsRetryTimeoutOnlyOnce() {
     List<ObjectNode> read = List.of(Operation.get("k").json());
     StandIn.await(
         () -> {
-          Transport http = open(builder(DEAD).bulk().patience(Duration.ofMillis(300))).transport();
+          Transport http =
+              open(builder(DEAD).bulk().retryTimeout(Duration.ofMillis(300))).transport();
           return http.batch(read, false).get(0).repetitions() > 0
               && http.batch(read, false).get(0).repetitions() == 0;
         });
   }
 
   @Test
-  void thePatienceOfABulkIsNotSpentOnWhatCannotBeRepeated() {
-    Duration patience = Duration.ofDays(1);
+  void theRetryTimeoutOfABulkIsNotSpentOnWhatCannotBeRepeated() {
+    Duration retryTimeout = Duration.ofDays(1);
     Trefoil store =
         open(
-            builder(node(Reply.NEVER)).bulk().patience(patience).timeout(patience.plusMillis(200)));
+            builder(node(Reply.NEVER))
+                .bulk()
+                .retryTimeout(retryTimeout)
+                .timeout(retryTimeout.plusMillis(200)));
     StandIn.await(
         () ->
             store.transport().send(ORDER) instanceof Answer.Failed failed

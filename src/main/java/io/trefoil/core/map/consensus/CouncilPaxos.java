@@ -52,7 +52,7 @@ public final class CouncilPaxos {
   static final Duration RETRY = Duration.ofMillis(300);
 
   /// An attempt without a majority ends after this time. The next one proposes what is due then.
-  private static final Duration PATIENCE = RETRY.multipliedBy(8);
+  private static final Duration ATTEMPT_TIMEOUT = RETRY.multipliedBy(8);
 
   private final MapAcceptor mapAcceptor;
   private final MapProposer mapProposer;
@@ -113,7 +113,7 @@ public final class CouncilPaxos {
   /// Begins or continues an attempt to have a map decided. Without a map, ends an attempt that has
   /// not proposed yet.
   public void pursue(Optional<ClusterMap> next, MapTurn turn) {
-    if (mapProposer.hasProposed() && turn.nanos() - begunNanos > PATIENCE.toNanos()) {
+    if (mapProposer.hasProposed() && turn.nanos() - begunNanos > ATTEMPT_TIMEOUT.toNanos()) {
       mapProposer.abandon();
     }
     if (next.isPresent() && (mapProposer.isBusy() || turn.nanos() >= quietUntilNanos)) {

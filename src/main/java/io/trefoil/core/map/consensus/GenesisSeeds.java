@@ -14,7 +14,7 @@ import java.util.function.Function;
 public final class GenesisSeeds {
 
   /// A seed that has not answered for this many periods counts as missing.
-  private static final int PATIENCE = 3;
+  private static final int MAX_SILENT_PERIODS = 3;
 
   private final MapMember self;
   private final int configured;
@@ -79,7 +79,7 @@ public final class GenesisSeeds {
   /// The seeds that have not answered for some periods, or never.
   public List<Address> unheard() {
     return others().stream()
-        .filter(seed -> silence.getOrDefault(seed, PATIENCE) >= PATIENCE)
+        .filter(seed -> silence.getOrDefault(seed, MAX_SILENT_PERIODS) >= MAX_SILENT_PERIODS)
         .toList();
   }
 

@@ -24,7 +24,7 @@ import java.util.function.ToLongFunction;
 public final class OrderClient {
 
   /// After this time the operator is told that there was no answer.
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Outbox outbox;
   private final ToLongFunction<NodeId> nonces;
@@ -70,7 +70,7 @@ public final class OrderClient {
   public void round(Optional<NodeId> steward, MapTurn turn) {
     for (var entry : new ArrayList<>(open.entrySet())) {
       var given = entry.getValue();
-      if (turn.nanos() - given.sinceNanos > PATIENCE.toNanos()) {
+      if (turn.nanos() - given.sinceNanos > TIMEOUT.toNanos()) {
         answered(new Answered(entry.getKey(), unanswered()), turn);
       } else {
         steward.ifPresent(node -> outbox.send(node, message(given.command, node), turn));
@@ -97,7 +97,6 @@ public final class OrderClient {
   }
 
   private static Optional<String> unanswered() {
-    return Optional.of(
-        "the steward did not confirm it within %d s".formatted(PATIENCE.toSeconds()));
+    return Optional.of("the steward did not confirm it within %d s".formatted(TIMEOUT.toSeconds()));
   }
 }

@@ -109,7 +109,7 @@ public final class Batcher {
     batch.sentNanos = turn.nanos();
     batch.repeatNanos =
         turn.nanos()
-            + choice.patienceNanos(trips.voters(batch.topic.partition()), batch.proposers)
+            + choice.timeoutNanos(trips.voters(batch.topic.partition()), batch.proposers)
             + transferNanos(batch);
     wake(batch, turn);
     trace(batch, number -> new Event.VoterAsked(number, 0, proposer, Event.Question.SUBMIT), turn);

@@ -64,7 +64,7 @@ final class ProposerChoice {
 
   /// How long the last of these proposers may be silent. It is asked twice. Each further one gets
   /// more time, because all may just be slow.
-  long patienceNanos(ReplicaSet voters, List<NodeId> tried) {
+  long timeoutNanos(ReplicaSet voters, List<NodeId> tried) {
     long nanos = timeoutNanos(tried.getLast()) * tried.size();
     int mayBeDead = (voters.old().size() - 1) / 2;
     return tried.size() <= mayBeDead ? Math.min(nanos, FAILOVER_NANOS / (2 * mayBeDead)) : nanos;

@@ -46,10 +46,10 @@ public final class ExpirySweeper {
 
   /// How long after its expiry a value is asked about: then all replicas may forget it, although
   /// their clocks differ a little.
-  private static final Duration PATIENCE = Replica.EXPIRY_GRACE.plusSeconds(1);
+  private static final Duration SWEEP_DELAY = Replica.EXPIRY_GRACE.plusSeconds(1);
 
   /// How much longer each next voter waits.
-  private static final Duration PATIENCE_PER_RANK = Duration.ofSeconds(30);
+  private static final Duration DELAY_PER_RANK = Duration.ofSeconds(30);
 
   /// How long a round pauses after it has reached the last expired key. The removals that the round
   /// began should be finished within this time.
@@ -106,7 +106,7 @@ public final class ExpirySweeper {
   }
 
   private long dueMillis(Now now) {
-    return clock.wallMillis(now) - PATIENCE.toMillis();
+    return clock.wallMillis(now) - SWEEP_DELAY.toMillis();
   }
 
   /// So many values or rows are written here that will expire.
@@ -168,7 +168,7 @@ public final class ExpirySweeper {
   /// Whether it is this voter's turn for what is needed until that time.
   private boolean isMine(ReplicaSet voters, long untilMillis, Now now) {
     int rank = voters.all().indexOf(self);
-    return rank >= 0 && dueMillis(now) - untilMillis >= rank * PATIENCE_PER_RANK.toMillis();
+    return rank >= 0 && dueMillis(now) - untilMillis >= rank * DELAY_PER_RANK.toMillis();
   }
 
   private static Expiry expiryOf(StoredRegister stored) {

@@ -33,7 +33,7 @@ public final class PendingRepair {
 
   /// How long a key is pending before its first voter repairs it: well above what an operation
   /// takes. A large value gets the time for its transfer in addition.
-  static final Duration PATIENCE = Duration.ofSeconds(1);
+  static final Duration REPAIR_DELAY = Duration.ofSeconds(1);
 
   /// How much longer the last of three or more voters waits. The others are evenly between.
   private static final Duration STAGGER = Duration.ofSeconds(2);
@@ -41,7 +41,7 @@ public final class PendingRepair {
   /// How long a key may be pending if all voters are well: until the last of them has looked for it
   /// and repaired it. A single lost message makes that necessary. A key that is pending for longer
   /// is missing on a voter.
-  public static final Duration MAX_DELAY = PATIENCE.plus(STAGGER).plus(EVERY).plusSeconds(1);
+  public static final Duration MAX_DELAY = REPAIR_DELAY.plus(STAGGER).plus(EVERY).plusSeconds(1);
 
   /// How many keys are examined at once.
   private static final int EXAMINED = 4_096;
@@ -119,7 +119,7 @@ public final class PendingRepair {
   private List<Due> due(Now now) {
 
     List<Due> due = new ArrayList<>();
-    long latest = now.nanos() - PATIENCE.toNanos();
+    long latest = now.nanos() - REPAIR_DELAY.toNanos();
     Map<Integer, Boolean> canRepair = new LinkedHashMap<>();
     Predicate<PendingKeys.Entry> mustWait =
         entry -> !canRepair.computeIfAbsent(entry.partition(), proposer::canRepair);
@@ -127,7 +127,7 @@ public final class PendingRepair {
       Optional<ReplicaSet> voters = directory.replicaSet(entry.partition());
       int rank = voters.isPresent() ? voters.get().all().indexOf(self) : -1;
       int steps = voters.isPresent() ? Math.max(2, voters.get().all().size() - 1) : 1;
-      long waitNanos = PATIENCE.toNanos() + rank * STAGGER.toNanos() / steps;
+      long waitNanos = REPAIR_DELAY.toNanos() + rank * STAGGER.toNanos() / steps;
       long dueNanos = entry.sinceNanos() + entry.transferNanos() + waitNanos;
       if (rank >= 0 && dueNanos <= now.nanos()) {
         due.add(new Due(entry, dueNanos));

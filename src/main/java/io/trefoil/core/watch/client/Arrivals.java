@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 final class Arrivals {
 
   /// How long a watcher waits for logs that would spare it a new beginning, or a second one.
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
   /// A voter that works answers more often.
   private static final Duration SILENCE = Duration.ofMillis(1_500);
@@ -136,7 +136,7 @@ final class Arrivals {
             .filter(node -> from.marks().get(node) instanceof Mark mark && mark.isWhole())
             .anyMatch(node -> !hasPassed.test(feeds.get(node)));
     if (!isAnyAwaited && coverage.isSure(keys, coverage.beginning(keys))
-        || turn.nanos() >= groups.get(wish).cameNanos + PATIENCE.toNanos()) {
+        || turn.nanos() >= groups.get(wish).cameNanos + MAX_WAIT.toNanos()) {
       begin(wish, turn);
     }
   }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class OpenChanges {
 
   /// How long the other voters may take to report a change, before the key is written again.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration REWRITE_DELAY = Duration.ofSeconds(1);
 
   private static final int DOUBLINGS = 5;
   private static final int MAX_REWRITES = 100;
@@ -169,10 +169,10 @@ final class OpenChanges {
     Open one = open.computeIfAbsent(held.key(), _ -> new Open(held));
     one.note(held);
     if (one.reports.isEmpty()) {
-      one.dueNanos = nowNanos + PATIENCE.toNanos();
+      one.dueNanos = nowNanos + REWRITE_DELAY.toNanos();
     }
     if (isNew && one.state != State.NEW) {
-      become(held.key(), State.NEW, nowNanos + PATIENCE.toNanos());
+      become(held.key(), State.NEW, nowNanos + REWRITE_DELAY.toNanos());
     }
     ReportedChange before = one.reports.get(feed.node);
     if (before != null && before.feed == feed && before.place.run == feed.run()) {
@@ -321,7 +321,7 @@ final class OpenChanges {
           if (one.state == State.OLD) {
             become(key, State.IGNORED, 0);
           } else if (undecided.size() < MAX_REWRITES) {
-            long pause = PATIENCE.toNanos() << Math.min(++one.rewrites, DOUBLINGS);
+            long pause = REWRITE_DELAY.toNanos() << Math.min(++one.rewrites, DOUBLINGS);
             one.dueNanos = nowNanos + pause;
             undecided.add(key);
           }

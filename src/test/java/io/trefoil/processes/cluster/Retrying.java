@@ -7,12 +7,12 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 
 /// Runs commands like a user who tries again. On a busy machine any one request may be late.
-public final class Patient {
+public final class Retrying {
 
   /// The option for commands that repeat their requests themselves.
-  public static final String OPTION = "--patience=" + WaitLimit.MAX_WAIT.toSeconds();
+  public static final String OPTION = "--retry-timeout=" + WaitLimit.MAX_WAIT.toSeconds();
 
-  private Patient() {}
+  private Retrying() {}
 
   /// Repeats a command while it is not done or its outcome is unknown. It must be safe to repeat.
   ///
