@@ -70,7 +70,7 @@ public final class RespTransaction {
         session.endTransaction();
       }
     } else if (session.isInMulti()
-        || !session.isStranger() && (name.is("WATCH") || name.is("MULTI"))) {
+        || !session.isUnauthenticated() && (name.is("WATCH") || name.is("MULTI"))) {
       session.transaction().isQueueing |= name.is("MULTI");
       session.transaction().abort("of previous errors");
     }

@@ -76,7 +76,7 @@ public final class Session {
   }
 
   /// Whether the client must authenticate before it may do anything.
-  public boolean isStranger() {
+  public boolean isUnauthenticated() {
     return caller == null;
   }
 

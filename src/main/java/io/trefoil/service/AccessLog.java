@@ -44,7 +44,7 @@ public class AccessLog {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /// A stranger could send many requests.
+  /// An unauthenticated client could send many requests.
   private final LogLimit refusals = new LogLimit(INTERVAL);
 
   /// Each client with a token has its own limits, so that nobody else can hide its refusals. The

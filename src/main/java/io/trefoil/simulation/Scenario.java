@@ -66,7 +66,7 @@ public enum Scenario {
   /// The same, with nodes of this release and of the next, whose packets contain fields that this
   /// release does not know.
   UPGRADES(FaultMix.UPGRADES, Scenario::longRegisters),
-  /// The same, and a stranger sends false claims about members, and false maps.
+  /// The same, and a forger sends false claims about members, and false maps.
   FORGERIES(FaultMix.FORGERIES, Scenario::longRegisters),
   /// The same, with all of these faults and others.
   TURMOIL(FaultMix.TURMOIL, Scenario::longRegisters),
@@ -84,8 +84,8 @@ public enum Scenario {
   /// The same, while splits last so long that partitions go on with a survivor.
   SPLIT_LOCKS(FaultMix.LONG_SPLITS, _ -> new Locks(5, 8)),
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
-  /// disks lose parts of their content, strangers send false messages, and some nodes are of the
-  /// next release: every fault there is. Keys have three or five replicas, and the operator changes
+  /// disks lose parts of their content, forgers send false messages, and some nodes are of the next
+  /// release: every fault there is. Keys have three or five replicas, and the operator changes
   /// that.
   MAYHEM(FaultMix.MAYHEM, Scenario::allKinds),
   /// Many keys are created, read, updated and deleted, without faults.

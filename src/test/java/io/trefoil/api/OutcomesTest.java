@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestProfile(FakeNode.class)
 class OutcomesTest extends ApiTest {
 
-  private static final NodeId STRANGER = new NodeId(0xc);
-  private static final Reason NO_QUORUM = new NoQuorum(List.of(FakeFacade.PEER, STRANGER));
+  private static final NodeId UNKNOWN_NODE = new NodeId(0xc);
+  private static final Reason NO_QUORUM = new NoQuorum(List.of(FakeFacade.PEER, UNKNOWN_NODE));
 
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "POST", "DELETE"})
@@ -42,14 +42,14 @@ class OutcomesTest extends ApiTest {
     node.show(ExampleViews.CLUSTER);
     assertProblem(ending(method, new NotDone(NO_QUORUM)), 503, "quorum-unavailable", "none")
         .header("Retry-After", "1")
-        .body("missing", contains("node-b", STRANGER.toString()));
+        .body("missing", contains("node-b", UNKNOWN_NODE.toString()));
   }
 
   @Test
   void theMissingAreNamedByIdWhereNobodyKnowsTheirNames() {
-    Reason strangers = new NoQuorum(List.of(STRANGER));
-    assertProblem(ending("PUT", new NotDone(strangers)), 503, "quorum-unavailable", "none")
-        .body("missing", contains(STRANGER.toString()));
+    Reason unknownNodes = new NoQuorum(List.of(UNKNOWN_NODE));
+    assertProblem(ending("PUT", new NotDone(unknownNodes)), 503, "quorum-unavailable", "none")
+        .body("missing", contains(UNKNOWN_NODE.toString()));
   }
 
   @ParameterizedTest
@@ -82,7 +82,7 @@ class OutcomesTest extends ApiTest {
   @ValueSource(strings = {"PUT", "POST"})
   void aWriteWithoutSpaceForItIsNotDone(String method) {
     assertProblem(
-            ending(method, new NotDone(new DiskFull(List.of(STRANGER, FakeFacade.PEER)))),
+            ending(method, new NotDone(new DiskFull(List.of(UNKNOWN_NODE, FakeFacade.PEER)))),
             507,
             "disk-full",
             "none")

@@ -32,10 +32,10 @@ class ChartSettingsTest {
     Set<String> known = offered();
     known.addAll(DeclaredSetting.SET_BY_CHART);
     Set<String> names = known.stream().map(ChartSettingsTest::variable).collect(Collectors.toSet());
-    Set<String> strangers = new TreeSet<>(environment(Chart.EVERYTHING).keySet());
-    strangers.addAll(environment("").keySet());
-    strangers.addAll(environment(Chart.MINIMAL).keySet());
-    strangers.removeAll(names);
+    Set<String> unknown = new TreeSet<>(environment(Chart.EVERYTHING).keySet());
+    unknown.addAll(environment("").keySet());
+    unknown.addAll(environment(Chart.MINIMAL).keySet());
+    unknown.removeAll(names);
     assertEquals(
         Set.of(
             "JAVA_TOOL_OPTIONS",
@@ -44,7 +44,7 @@ class ChartSettingsTest {
             "TREFOIL_CA",
             "TREFOIL_ENDPOINT",
             "TREFOIL_TOKEN_FILE"),
-        strangers);
+        unknown);
   }
 
   @Test

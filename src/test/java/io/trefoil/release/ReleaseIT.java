@@ -62,7 +62,7 @@ class ReleaseIT {
             .formatted(Ports.free(3, 1), Ports.free(3, 10), Ports.free(3, 1));
     Path log = folder.resolve("local.log");
     Process local =
-        new ProcessBuilder(asAStranger("local --json --start-timeout=300" + ports))
+        new ProcessBuilder(asANewUser("local --json --start-timeout=300" + ports))
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
@@ -70,9 +70,9 @@ class ReleaseIT {
     try {
       Awaitility.await().until(() -> !local.isAlive() || Files.readString(log).endsWith("}\n"));
       assertTrue(local.isAlive(), Files.readString(log));
-      Commands.run(folder, asAStranger("put greeting hello " + WaitLimit.OPTION));
+      Commands.run(folder, asANewUser("put greeting hello " + WaitLimit.OPTION));
       assertEquals(
-          "hello", Commands.run(folder, asAStranger("get greeting " + WaitLimit.OPTION)).strip());
+          "hello", Commands.run(folder, asANewUser("get greeting " + WaitLimit.OPTION)).strip());
       assertEquals(3, local.children().count());
       for (ProcessHandle node : local.children().toList()) {
         String program = node.info().command().orElseThrow();
@@ -85,7 +85,7 @@ class ReleaseIT {
     }
   }
 
-  private static String[] asAStranger(String arguments) {
+  private static String[] asANewUser(String arguments) {
     boolean isRoot = System.getProperty("user.name").equals("root");
     String user = isRoot ? "setpriv --reuid=65534 --regid=65534 --clear-groups " : "";
     String command = user + "env -i PATH=/usr/bin:/bin HOME=\"$PWD\" ./trefoil " + arguments;

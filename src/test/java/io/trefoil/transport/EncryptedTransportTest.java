@@ -91,27 +91,27 @@ class EncryptedTransportTest {
 
   /// One address opens as many streams as it likes, and says nothing on them.
   @Test
-  void peersGetInWhileStrangersFillANode() throws IOException {
+  void peersGetInWhileSilentConnectionsFillANode() throws IOException {
     TestPeer a = open(1, K);
     TestPeer b = open(2, K);
-    List<Socket> strangers = new ArrayList<>();
+    List<Socket> silent = new ArrayList<>();
     try {
       var other =
           new Socket(
               "127.0.0.1", a.transport.address().port(), InetAddress.getByName("127.0.0.2"), 0);
-      strangers.add(other);
-      for (int stranger = 0; stranger < 150; stranger++) {
-        strangers.add(new Socket("127.0.0.1", a.transport.address().port()));
+      silent.add(other);
+      for (int i = 0; i < 150; i++) {
+        silent.add(new Socket("127.0.0.1", a.transport.address().port()));
       }
-      eventually(() -> a.rejectedCount("no-hello") == strangers.size() - 64);
+      eventually(() -> a.rejectedCount("no-hello") == silent.size() - 64);
       other.setSoTimeout(100);
       assertThrows(SocketTimeoutException.class, () -> other.getInputStream().read());
 
       b.send(a.peer(), List.of(accept(WireLimits.VALUE_BYTES)));
       eventually(() -> a.received.size() == 1);
     } finally {
-      for (Socket stranger : strangers) {
-        stranger.close();
+      for (Socket socket : silent) {
+        socket.close();
       }
     }
   }
@@ -235,16 +235,16 @@ class EncryptedTransportTest {
   /// All kinds of messages, under a member's id: claims, maps, promises, accepts, orders.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void noMessageOfAStrangerReachesANode(boolean hasOtherKey) {
+  void noMessageOfAForgerReachesANode(boolean hasOtherKey) {
     TestPeer node = open(2, K);
-    TestPeer stranger = open(1, hasOtherKey ? L : "none");
+    TestPeer forger = open(1, hasOtherKey ? L : "none");
     var messages = new RandomMessages(1);
     for (int i = 0; i < 100; i++) {
       Message forged = messages.next();
       int before = node.rejected.size();
       eventually(
           () -> {
-            stranger.send(node.peer(), List.of(forged));
+            forger.send(node.peer(), List.of(forged));
             return node.rejected.size() > before || !node.received.isEmpty();
           });
     }

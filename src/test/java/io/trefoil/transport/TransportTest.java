@@ -257,9 +257,9 @@ class TransportTest {
 
   @Test
   void whatIsMeantForAnotherNodeIsDroppedUnlessItIsMemberships() {
-    var stranger = new Peer(new NodeId(99), b.transport.address());
+    var unknown = new Peer(new NodeId(99), b.transport.address());
 
-    a.send(stranger, List.of(accept(1), new Message.OfMap(MapMessage.Pull.tell(1)), nack(1)));
+    a.send(unknown, List.of(accept(1), new Message.OfMap(MapMessage.Pull.tell(1)), nack(1)));
 
     eventually(() -> b.received.size() == 1);
     assertEquals(List.of(nack(1)), b.messages());
@@ -323,22 +323,22 @@ class TransportTest {
   }
 
   @Test
-  void aStrangerCannotAnnounceALargePacket() {
+  void aSenderWithoutAHelloCannotAnnounceALargePacket() {
     streamIsClosedFor("framing", new byte[] {0, 0, 4, 1});
   }
 
   @Test
-  void strangersThatSayNothingKeepNoPeerOut() throws IOException {
-    List<Socket> strangers = new ArrayList<>();
+  void silentConnectionsKeepNoPeerOut() throws IOException {
+    List<Socket> silent = new ArrayList<>();
     try {
-      for (int stranger = 0; stranger < 80; stranger++) {
-        strangers.add(new Socket("127.0.0.1", a.transport.address().port()));
+      for (int i = 0; i < 80; i++) {
+        silent.add(new Socket("127.0.0.1", a.transport.address().port()));
       }
       eventually(
           () -> a.rejectedCount("no-hello") == 80 - 64 && a.transport.stats().streams() == 64);
     } finally {
-      for (Socket stranger : strangers) {
-        stranger.close();
+      for (Socket socket : silent) {
+        socket.close();
       }
     }
   }
@@ -349,10 +349,10 @@ class TransportTest {
     int half = 32 << 10;
     List<Socket> slow = new ArrayList<>();
     try {
-      for (int stranger = 0; stranger < 40; stranger++) {
+      for (int i = 0; i < 40; i++) {
         Socket socket = new Socket("127.0.0.1", small.transport.address().port());
         slow.add(socket);
-        socket.getOutputStream().write(hello(100 + stranger));
+        socket.getOutputStream().write(hello(100 + i));
         socket.getOutputStream().write(ByteBuffer.allocate(4 + half).putInt(2 * half).array());
       }
       eventually(() -> small.rejectedCount("too-slow") == 40 - 16);

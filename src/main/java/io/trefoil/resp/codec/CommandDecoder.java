@@ -30,8 +30,8 @@ public final class CommandDecoder {
   private static final int MAX_LINE_BYTES = 64 << 10;
 
   private static final int MAX_BULK_BYTES = 512 << 20;
-  private static final int STRANGER_WORDS = 10;
-  private static final int STRANGER_BULK = 16 << 10;
+  private static final int MAX_UNAUTHENTICATED_WORDS = 10;
+  private static final int MAX_UNAUTHENTICATED_BULK = 16 << 10;
 
   private static final int MAX_COUNT_LENGTH = 32;
   private static final byte[] NOTHING = {};
@@ -40,8 +40,8 @@ public final class CommandDecoder {
   ///
   /// @param wordBytes the longest argument
   /// @param commandBytes the most memory of one command
-  /// @param isStranger whether it has yet to authenticate, and may send only enough for that
-  public record Allowance(int wordBytes, int commandBytes, boolean isStranger) {}
+  /// @param isUnauthenticated whether it has yet to authenticate, and may send only enough for that
+  public record Allowance(int wordBytes, int commandBytes, boolean isUnauthenticated) {}
 
   private final Allowance allowed;
   private final Supplier<Budget.Hold> uploads;
@@ -135,7 +135,7 @@ public final class CommandDecoder {
       throw new FramingException(
           "too big " + (missingWords == 0 ? "mbulk" : "bulk") + " count string");
     }
-    if (line.length() > (allowed.isStranger ? STRANGER_BULK : MAX_LINE_BYTES)) {
+    if (line.length() > (allowed.isUnauthenticated ? MAX_UNAUTHENTICATED_BULK : MAX_LINE_BYTES)) {
       throw new FramingException("too big inline request");
     }
     if (line.length() == 2 && line.charAt(0) == 0x16 && line.charAt(1) == 3) {
@@ -147,9 +147,10 @@ public final class CommandDecoder {
     if (isInline()) {
       inline(line.toString());
     } else if (missingWords == 0) {
-      missingWords = count("multibulk", Long.MIN_VALUE, Integer.MAX_VALUE, STRANGER_WORDS);
+      missingWords =
+          count("multibulk", Long.MIN_VALUE, Integer.MAX_VALUE, MAX_UNAUTHENTICATED_WORDS);
     } else {
-      wordLength = count("bulk", 0, MAX_BULK_BYTES, STRANGER_BULK);
+      wordLength = count("bulk", 0, MAX_BULK_BYTES, MAX_UNAUTHENTICATED_BULK);
       if (wordLength > allowed.wordBytes) {
         skip(
             tooLarge(
@@ -175,7 +176,8 @@ public final class CommandDecoder {
   }
 
   /// The number between the line's first byte and its carriage return; 0 for a negative one.
-  private int count(String what, long least, int most, int ofStranger) throws FramingException {
+  private int count(String what, long least, int most, int ifUnauthenticated)
+      throws FramingException {
     int end = line.length() - 1;
     long count;
     try {
@@ -186,7 +188,7 @@ public final class CommandDecoder {
     if (count < least || count > most) {
       throw new FramingException("invalid " + what + " length");
     }
-    if (allowed.isStranger && count > ofStranger) {
+    if (allowed.isUnauthenticated && count > ifUnauthenticated) {
       throw new FramingException("unauthenticated " + what + " length");
     }
     return (int) Math.max(0, count);
@@ -232,10 +234,10 @@ public final class CommandDecoder {
       return false;
     }
     bytes += more;
-    if (bytes > (allowed.isStranger ? 3 * STRANGER_BULK : allowed.commandBytes)) {
+    if (bytes > (allowed.isUnauthenticated ? 3 * MAX_UNAUTHENTICATED_BULK : allowed.commandBytes)) {
       skip(
-          allowed.isStranger
-              ? tooLarge("Before AUTH, a command may take %d bytes.", 3 * STRANGER_BULK)
+          allowed.isUnauthenticated
+              ? tooLarge("Before AUTH, a command may take %d bytes.", 3 * MAX_UNAUTHENTICATED_BULK)
               : tooLarge(
                   "The command takes more than %d bytes (trefoil.limits.batch-bytes).",
                   allowed.commandBytes));

@@ -72,14 +72,16 @@ final class CommandInbox {
     return Optional.empty();
   }
 
-  /// Strangers use the budget for what needs no token, so that they take nothing from clients.
+  /// Unauthenticated clients use the budget for what needs no token, so that they take nothing from
+  /// clients.
   private CommandDecoder newDecoder() {
     LimitSettings limits = session.settings().limits();
     int word = Math.max(MIN_WORD, limits.valueBytes());
     int command = Math.max(limits.batchBytes(), word + MIN_WORD);
-    Budget budget = session.isStranger() ? session.memory().files() : session.memory().uploads();
+    Budget budget =
+        session.isUnauthenticated() ? session.memory().files() : session.memory().uploads();
     return new CommandDecoder(
-        new CommandDecoder.Allowance(word, command, session.isStranger()),
+        new CommandDecoder.Allowance(word, command, session.isUnauthenticated()),
         () -> budget.open(session.client()),
         loop);
   }

@@ -38,7 +38,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   /// After so many rounds, other connections of the event loop have their turn.
   private static final int MAX_ROUNDS = 16;
 
-  private static final int MAX_ROUNDS_OF_STRANGER = 2;
+  private static final int MAX_UNAUTHENTICATED_ROUNDS = 2;
 
   /// How long a reply waits for later ones, to be sent with them.
   private static final long FLUSH_MILLIS = 1;
@@ -178,7 +178,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       }
       if (!hasNews) {
         send();
-      } else if (round >= (session.isStranger() ? MAX_ROUNDS_OF_STRANGER : MAX_ROUNDS)) {
+      } else if (round >= (session.isUnauthenticated() ? MAX_UNAUTHENTICATED_ROUNDS : MAX_ROUNDS)) {
         isYielding = true;
         after(0, () -> isYielding = false);
       }
@@ -190,7 +190,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
           .config()
           .setAutoRead(
               !hasInputEnded
-                  && (inbox.bytes() == 0 || !channel.isWritable() && !session.isStranger()));
+                  && (inbox.bytes() == 0 || !channel.isWritable() && !session.isUnauthenticated()));
     }
   }
 
@@ -204,7 +204,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
           }
           return;
         }
-        if (!session.isStranger()) {
+        if (!session.isUnauthenticated()) {
           cancelDeadline();
         }
         if (next.get().isBlank()) {
@@ -261,7 +261,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private Budget budget(Budget ofClients) {
-    return session.isStranger() ? session.memory().files() : ofClients;
+    return session.isUnauthenticated() ? session.memory().files() : ofClients;
   }
 
   private void count() {
@@ -292,7 +292,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     boolean isWaiting = pipeline.isEmpty() || !channel.isWritable();
     boolean isOwed =
         phase == Phase.OPEN
-            ? session.isStranger() || inbox.hasHalfCommand() && inbox.bytes() == 0
+            ? session.isUnauthenticated() || inbox.hasHalfCommand() && inbox.bytes() == 0
             : isWaiting;
     if (!isOwed) {
       cancelDeadline();
@@ -306,7 +306,9 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       end(
           "%s did not arrive within %d s."
               .formatted(
-                  session.isStranger() ? "NOAUTH A valid token" : "ERR The rest of the command",
+                  session.isUnauthenticated()
+                      ? "NOAUTH A valid token"
+                      : "ERR The rest of the command",
                   ClientMemory.UPLOAD_TIME.toSeconds()));
     } else {
       drop();

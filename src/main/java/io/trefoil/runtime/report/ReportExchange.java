@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 /// Asks the members for their reports while somebody looks, sums them up, and gives this node's.
 ///
 /// A report goes only to the address that membership has for the asker, twice a second at most, so
-/// a forged question turns no traffic on a stranger. It is taken only once, and only with the
+/// a forged question directs no traffic at a third party. It is taken only once, and only with the
 /// random number of the open question. A question says what the asker has, so a lost packet loses
 /// nothing.
 final class ReportExchange {
@@ -102,8 +102,8 @@ final class ReportExchange {
       Source source = known != null && known.claim.run() == claim.run() ? known : new Source();
       source.claim = claim;
       sources.put(claim.subject(), source);
-      boolean isStranger = source.release.isEmpty() && !claim.subject().equals(self);
-      if (isStranger && source.isAlive() && source.greetings < GREETINGS) {
+      boolean isNew = source.release.isEmpty() && !claim.subject().equals(self);
+      if (isNew && source.isAlive() && source.greetings < GREETINGS) {
         source.greetings++;
         ask(source, 0, 0);
       }

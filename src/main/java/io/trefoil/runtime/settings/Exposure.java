@@ -80,7 +80,7 @@ final class Exposure {
         key,
         value
             + ", another machine's address or one that other machines reach, but the cluster has"
-            + " no key that keeps strangers out. Make one with 'openssl rand -hex 32' and set"
+            + " no key that keeps forged packets out. Make one with 'openssl rand -hex 32' and set"
             + " TREFOIL_PEER_KEYS on all nodes"
             + ADVICE);
   }

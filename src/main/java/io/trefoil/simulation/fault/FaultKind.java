@@ -72,7 +72,7 @@ public enum FaultKind {
   STOP,
   /// All processes do that at once.
   STOP_ALL,
-  /// A stranger sends false claims and false maps.
+  /// A forger sends false claims and false maps.
   FORGE;
 
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();

@@ -108,7 +108,7 @@ public enum FaultMix {
       FaultKind.JOIN,
       FaultKind.STOP,
       FaultKind.SPLIT),
-  /// A stranger sends false claims and false maps, while processes crash and restart.
+  /// A forger sends false claims and false maps, while processes crash and restart.
   FORGERIES(
       Duration.ofSeconds(1),
       FaultKind.FORGE,
@@ -140,7 +140,7 @@ public enum FaultMix {
       FaultKind.SLOW_DISK,
       FaultKind.FAILING_DISK),
   /// The same, and nodes change their addresses, links flap, disks lose parts of their content,
-  /// strangers send false messages, the number of replicas changes, and some nodes are of the next
+  /// forgers send false messages, the number of replicas changes, and some nodes are of the next
   /// release.
   MAYHEM(
       Duration.ofSeconds(2),

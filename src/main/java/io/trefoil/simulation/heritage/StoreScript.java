@@ -15,7 +15,7 @@ final class StoreScript implements Script {
   private static final int ONE_FAILURE = 175;
   private static final int TWO_FAILURES = 225;
   private static final int REPAIRED = 275;
-  private static final int STRANGER_FAILURE = 285;
+  private static final int FORGER_FAILURE = 285;
 
   private static final int KEYS = 100;
   private static final int DELETES = 50;
@@ -90,7 +90,7 @@ final class StoreScript implements Script {
         driver.crash(List.of(replicas.get(2), replicas.get(1)));
         ask();
       }
-      case STRANGER_FAILURE -> {
+      case FORGER_FAILURE -> {
         List<Integer> replicas = driver.replicas(key);
         driver.crash(List.of(driver.any(host -> !replicas.contains(host))));
         ask();

@@ -103,7 +103,7 @@ public sealed interface Fault {
   /// A process announces that it stops, for good or for a while, and stops a moment later.
   record Stop(int host, boolean forGood) implements Fault {}
 
-  /// A stranger sends false claims about the node on a host, and false maps, to every process.
+  /// A forger sends false claims about the node on a host, and false maps, to every process.
   record Forge(int host) implements Fault {}
 
   /// A disk becomes slower by a factor.

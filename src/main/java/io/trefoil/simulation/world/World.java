@@ -14,9 +14,9 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.simulation.forger.Forger;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.hardware.VirtualDisk;
-import io.trefoil.simulation.stranger.Stranger;
 import io.trefoil.simulation.world.Host.Release;
 import io.trefoil.simulation.world.Host.Status;
 import java.time.Duration;
@@ -287,10 +287,10 @@ public final class World {
 
   private void forge(Host member) {
     var peer = new Peer(member.id(), member.address());
-    var stranger = new Stranger(WorldSettings.CLUSTER, peer, member.name(), member.disk.runs());
-    var lies = new ArrayList<>(stranger.claims());
-    lies.addAll(stranger.orders());
-    member.disk.map().ifPresent(map -> lies.addAll(stranger.maps(map)));
+    var forger = new Forger(WorldSettings.CLUSTER, peer, member.name(), member.disk.runs());
+    var lies = new ArrayList<>(forger.claims());
+    lies.addAll(forger.orders());
+    member.disk.map().ifPresent(map -> lies.addAll(forger.maps(map)));
     for (Host host : hosts) {
       lies.forEach(lie -> inject(host, peer, lie));
     }

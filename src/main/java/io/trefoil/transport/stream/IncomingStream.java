@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A stream that a peer opened. Its first packet must be a hello, with the sender and the address
 /// for answers. A stream that begins otherwise, or that cannot be split into packets, is closed.
-/// The hello is small, so a stranger without the cluster's key can make this node keep little.
+/// The hello is small, so a sender without the cluster's key can make this node keep little.
 public final class IncomingStream {
 
   /// The size of the largest hello: the header, an address, and what encryption adds.

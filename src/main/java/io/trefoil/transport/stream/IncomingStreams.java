@@ -19,7 +19,7 @@ public final class IncomingStreams {
 
   /// The most streams without a hello. Peers send theirs at once, so an old stream is closed when
   /// there are more.
-  private static final int STRANGERS = 64;
+  private static final int MAX_UNAUTHENTICATED = 64;
 
   /// The most streams of one node. It needs one, and another while that is being replaced. Somebody
   /// who has recorded its hello could open many.
@@ -57,7 +57,7 @@ public final class IncomingStreams {
     transportCounters.streamOpened();
     IncomingStream stream = new IncomingStream(packetReceiver, socket);
     streams.put(socket, stream);
-    closeOldestStranger();
+    closeOldestUnauthenticated();
     socket.exceptionHandler(_ -> socket.close());
     socket.closeHandler(
         _ -> {
@@ -119,14 +119,14 @@ public final class IncomingStreams {
 
   /// Closes a stream if too many have not sent their hello. It is the oldest one of the address
   /// that has most of them, so that one address cannot block the others.
-  private void closeOldestStranger() {
-    Map<String, List<NetSocket>> strangers =
+  private void closeOldestUnauthenticated() {
+    Map<String, List<NetSocket>> unauthenticated =
         streams.entrySet().stream()
             .filter(known -> !known.getValue().isOpen())
             .map(Map.Entry::getKey)
             .collect(Collectors.groupingBy(socket -> socket.remoteAddress().hostAddress()));
-    if (strangers.values().stream().mapToInt(List::size).sum() > STRANGERS) {
-      var most = Collections.max(strangers.values(), Comparator.comparingInt(List::size));
+    if (unauthenticated.values().stream().mapToInt(List::size).sum() > MAX_UNAUTHENTICATED) {
+      var most = Collections.max(unauthenticated.values(), Comparator.comparingInt(List::size));
       close(most.getFirst(), "no-hello");
     }
   }

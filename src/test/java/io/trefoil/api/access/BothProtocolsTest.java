@@ -45,7 +45,7 @@ class BothProtocolsTest extends ApiTest {
     "shop,     READ,   customers/1, 403",
     "shop,     LIST,   orders/,     served",
     "shop,     LIST,   customers/,  403",
-    "stranger, READ,   k,           401 The token is not valid: it is not in this node's file",
+    "unknown,  READ,   k,           401 The token is not valid: it is not in this node's file",
     ",         WRITE,  k,           401",
     ",         LIST,   k,           401"
   })

@@ -189,7 +189,7 @@ class TokensTest extends ApiTest {
   })
   void nothingIsDoneWithoutAValidToken(String method, String path) {
     assertRefused(path, method, request());
-    assertRefused(path, method, as("stranger"));
+    assertRefused(path, method, as("unknown"));
     assertRefused(path, method, request().header("Authorization", "Basic cmVhZGVyOg=="));
     assertEquals(0, node.requests().size());
     assertTrue(node.commands().isEmpty());

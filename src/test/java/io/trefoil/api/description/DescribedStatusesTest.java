@@ -90,7 +90,7 @@ class DescribedStatusesTest extends ApiTest {
         operation
             .path()
             .replace("{key}", status == 404 || status == 201 ? "absent" : "k")
-            .replace("{name}", status == 404 ? "stranger" : "node-b")
+            .replace("{name}", status == 404 ? "unknown" : "node-b")
             .replace("{partition}", "0");
     String query =
         switch (operation.path()) {
@@ -103,7 +103,7 @@ class DescribedStatusesTest extends ApiTest {
       case "/v1/cluster:preview" -> request.body("{\"leave\":\"node-b\"}");
       case "/v1/cluster/replication" -> request.body("{\"replicas\":5}");
       case "/v1/cluster/council:force" ->
-          request.body(status == 404 ? "{\"giveUp\":[\"stranger\"]}" : "{\"giveUp\":[\"node-b\"]}");
+          request.body(status == 404 ? "{\"giveUp\":[\"unknown\"]}" : "{\"giveUp\":[\"node-b\"]}");
       default -> {
         // No body is needed.
       }

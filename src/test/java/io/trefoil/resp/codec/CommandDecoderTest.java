@@ -23,9 +23,9 @@ class CommandDecoderTest {
   private final AtomicLong clock = new AtomicLong();
   private final Budget uploads = Budget.ofBytes("uploads", 200_000, clock::get);
 
-  private CommandDecoder decoder(boolean isStranger) {
+  private CommandDecoder decoder(boolean isUnauthenticated) {
     return new CommandDecoder(
-        new CommandDecoder.Allowance(1 << 20, 2 << 20, isStranger),
+        new CommandDecoder.Allowance(1 << 20, 2 << 20, isUnauthenticated),
         () -> uploads.open("client"),
         Runnable::run);
   }
@@ -77,11 +77,12 @@ class CommandDecoderTest {
     true  | *11~            | unauthenticated multibulk length
     true  | *1~$16385~      | unauthenticated bulk length
     """)
-  void malformedBytesAreNamed(boolean isStranger, String sent, String error) {
+  void malformedBytesAreNamed(boolean isUnauthenticated, String sent, String error) {
     ByteBuffer endless = bytes(sent + "1".repeat(70_000));
     assertEquals(
         "Protocol error: " + error,
-        assertThrows(FramingException.class, () -> decoder(isStranger).read(endless)).getMessage());
+        assertThrows(FramingException.class, () -> decoder(isUnauthenticated).read(endless))
+            .getMessage());
   }
 
   @Test

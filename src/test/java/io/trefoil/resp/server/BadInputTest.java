@@ -183,7 +183,7 @@ class BadInputTest extends TestPort {
   }
 
   @Test
-  void aStrangerCannotKeepItsConnection() throws IOException {
+  void anUnauthenticatedClientCannotKeepItsConnection() throws IOException {
     start("security.tokens=src/test/resources/guest.tokens");
     assertEquals("+OK\r\n", sendAndWait(embedded(), "AUTH guest\r\n", 100));
     EmbeddedChannel channel = embedded();

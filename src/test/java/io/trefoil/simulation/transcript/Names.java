@@ -41,7 +41,7 @@ final class Names {
   }
 
   String node(NodeId id) {
-    return id.equals(NodeId.NONE) ? "whoever" : host(id).map(Host::name).orElse("a stranger");
+    return id.equals(NodeId.NONE) ? "whoever" : host(id).map(Host::name).orElse("an unknown node");
   }
 
   String nodes(Collection<NodeId> ids) {

@@ -260,7 +260,7 @@ class EncryptionHeaderTest {
   }
 
   @Test
-  void keysOfOnlySoManySendersAreKeptAndThoseOfStrangersNever() {
+  void keysOfOnlySoManySendersAreKeptAndThoseOfForgersNever() {
     for (int i = 1; i <= PacketOpener.MAX_SENDER_KEYS + 10; i++) {
       var id = new NodeId(i);
       var header = new PacketHeader(CLUSTER, id, 1, NodeId.NONE, 0, HEADER.at(), ClockReading.NONE);

@@ -276,10 +276,10 @@ final class GenesisTest {
     network.site(1).start();
     network.run(4_000);
     var ballot = network.site(1).persistedVotes.genesis().promised();
-    var stranger = network.site(3).member();
+    var unknown = network.site(3).member();
     var promise =
         new GenesisPromised(
-            ballot, stranger, network.seedAddresses(), MapBallot.ZERO, Optional.empty());
+            ballot, unknown, network.seedAddresses(), MapBallot.ZERO, Optional.empty());
     network.deliver(new Packet<>(network.site(3).peer(), network.site(1).peer(), 0, promise));
     network.run(1_000);
     assertEquals(ballot, network.site(1).persistedVotes.genesis().promised());

@@ -22,7 +22,7 @@ class MapProposerTest {
 
   private static final NodeId SELF = new NodeId(1);
   private static final NodeId MEMBER = new NodeId(2);
-  private static final NodeId STRANGER = new NodeId(9);
+  private static final NodeId UNKNOWN_NODE = new NodeId(9);
   private static final long EPOCH = 2;
   private static final ClusterMap MAP =
       new GenesisSettings(1, new Partitions(4), 3, 8)
@@ -35,13 +35,13 @@ class MapProposerTest {
     proposer.begin(EPOCH, List.of(SELF, MEMBER, new NodeId(3)), MapBallot.ZERO);
     proposer.attempt(MAP);
     promise(SELF);
-    promise(STRANGER);
+    promise(UNKNOWN_NODE);
     assertFalse(proposer.hasProposed());
     promise(MEMBER);
     assertTrue(proposer.hasProposed());
 
     accept(SELF);
-    accept(STRANGER);
+    accept(UNKNOWN_NODE);
     assertEquals(Optional.empty(), proposer.decided());
     accept(MEMBER);
     assertEquals(Optional.of(MAP), proposer.decided());

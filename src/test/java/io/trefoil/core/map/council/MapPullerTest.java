@@ -35,7 +35,7 @@ class MapPullerTest {
   private final List<Peer> asked = new ArrayList<>();
 
   @Test
-  void aStrangerIsNotAskedButAMember() {
+  void aMemberIsAskedInsteadOfAnUnknownSender() {
     assertEquals(List.of(peer(OTHER)), pull(Optional.empty()));
   }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClusterMapTest {
 
   private static final Partitions PARTITIONS = new Partitions(64);
-  private static final NodeId STRANGER = new NodeId(-7);
+  private static final NodeId UNKNOWN_NODE = new NodeId(-7);
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 10, 101})
@@ -36,7 +36,7 @@ final class ClusterMapTest {
     for (var member : members) {
       assertEquals(Optional.of(member), map.member(member.id()));
     }
-    assertEquals(Optional.empty(), map.member(STRANGER));
+    assertEquals(Optional.empty(), map.member(UNKNOWN_NODE));
     assertEquals(Optional.empty(), map.member(NodeId.NONE));
   }
 
@@ -88,13 +88,13 @@ final class ClusterMapTest {
     var twice = new ArrayList<>(map.members());
     twice.add(map.members().getFirst());
     var strange = new ArrayList<>(map.replicaSets());
-    strange.set(5, ReplicaSet.of(1, List.of(STRANGER)));
+    strange.set(5, ReplicaSet.of(1, List.of(UNKNOWN_NODE)));
     var empty = new ArrayList<>(map.replicaSets());
     empty.set(5, ReplicaSet.of(1, List.of()));
     var few = map.replicaSets().subList(1, 64);
     assertTrue(map.isSound());
     assertFalse(with(map, twice, map.council(), map.replicaSets()).isSound());
-    assertFalse(with(map, map.members(), List.of(STRANGER), map.replicaSets()).isSound());
+    assertFalse(with(map, map.members(), List.of(UNKNOWN_NODE), map.replicaSets()).isSound());
     assertFalse(with(map, map.members(), List.of(), map.replicaSets()).isSound());
     assertFalse(with(map, map.members(), map.council(), strange).isSound());
     assertFalse(with(map, map.members(), map.council(), empty).isSound());

@@ -52,7 +52,7 @@ class JoinHandshakeTest {
   }
 
   @Test
-  void strangerThatPingsIsAnsweredButNotTakenInBeforeItAnswersToo() {
+  void unknownNodeThatPingsIsAnsweredButNotTakenInBeforeItAnswersToo() {
     OneNode node = OneNode.among(3);
 
     var effects = node.hear(9, new Ping(5, SELF, alive(9, 0), List.of()));

@@ -20,7 +20,7 @@ class ChangeServerTest {
   private final List<Effect<WatchMessage, WatchAlarm, Void>> effects = new ArrayList<>();
   private final WatchTurn turn = new WatchTurn(new Now(0, 0), effects::add);
 
-  /// A stranger can ask under as many names as it likes.
+  /// A forger can ask under as many names as it likes.
   @Test
   void tooManyQuestionsAreDropped() {
     var server = new ChangeServer(1, List::of, () -> 1);

@@ -68,7 +68,7 @@ class ClusterMapCodecTest {
   }
 
   @Test
-  void aMapThatNamesAStrangerIsNeverSent() {
+  void aMapThatNamesAnUnknownNodeIsNeverSent() {
     var map = plain(3, 1);
     var strange =
         new ClusterMap(

@@ -1,3 +1,3 @@
 /// False messages from somebody who is no member of the cluster. The cluster must ignore them,
 /// whatever they claim.
-package io.trefoil.simulation.stranger;
+package io.trefoil.simulation.forger;

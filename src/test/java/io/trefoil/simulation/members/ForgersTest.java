@@ -15,7 +15,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.DataLossGuard;
 import io.trefoil.simulation.Seeds;
-import io.trefoil.simulation.stranger.Stranger;
+import io.trefoil.simulation.forger.Forger;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.WorldSettings;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A stranger sends every node of an unencrypted cluster false claims about one of them, and false
+/// A forger sends every node of an unencrypted cluster false claims about one of them, and false
 /// maps.
 @Tag("simulation")
-class StrangersTest {
+class ForgersTest {
 
   private static final int NODES = 4;
   private static final Duration A_WHILE = Duration.ofSeconds(30);
@@ -70,7 +70,7 @@ class StrangersTest {
   /// He numbered his answers like the reports of a node that has not sent many.
   @ParameterizedTest
   @MethodSource("seeds")
-  void nobodyGetsALeaseFromAStranger(long seed) {
+  void nobodyGetsALeaseFromAForger(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, NODES));
     cluster.world.apply(new Fault.Split(List.of(List.of(0))));
 
@@ -84,7 +84,7 @@ class StrangersTest {
 
   private static void answer(Cluster cluster, Host as) {
     var peer = new Peer(as.id(), as.address());
-    new Stranger(WorldSettings.CLUSTER, peer, as.name(), 1)
+    new Forger(WorldSettings.CLUSTER, peer, as.name(), 1)
         .answers(100)
         .forEach(answer -> cluster.world.inject(cluster.world.host(0), peer, answer));
   }

@@ -1,4 +1,4 @@
-package io.trefoil.simulation.stranger;
+package io.trefoil.simulation.forger;
 
 import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.map.protocol.ClusterMap;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// @param member the subject of the false messages, and the sender that they name
 /// @param name the member's name
 /// @param run the member's run
-public record Stranger(String cluster, Peer member, String name, long run) {
+public record Forger(String cluster, Peer member, String name, long run) {
 
   private static final NodeId GHOST = new NodeId(666);
   private static final Address NOWHERE = new Address("10.66.6.6", 7400);
