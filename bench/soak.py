@@ -14,7 +14,7 @@ from checked import Clients
 from clusters import Trefoil
 
 # Notes the fencing token. Only one process can have the file's lock, which ends with it.
-HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_LOCK_TOKEN >&9; sleep 10'
+HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_FENCING_TOKEN >&9; sleep 10'
 
 
 class ClientsWithLocks(Clients):

@@ -897,7 +897,7 @@ paths:
               schema: {$ref: '#/components/schemas/KeyPlace'}
               example:
                 key: greetings/en
-                token: c2c3d0b1f5a86e97
+                ringPosition: c2c3d0b1f5a86e97
                 partition: 3116
                 epoch: 1
                 replicas:
@@ -1762,10 +1762,10 @@ components:
     KeyPlace:
       description: The position of a key, and what its replicas hold.
       type: object
-      required: [key, token, partition, epoch, replicas]
+      required: [key, ringPosition, partition, epoch, replicas]
       properties:
         key: {type: string, description: The key.}
-        token: {type: string, description: 'Its position on the ring, 16 hexadecimal digits.'}
+        ringPosition: {type: string, description: 'Its position on the ring, 16 hexadecimal digits.'}
         partition: {type: [integer, 'null'], description: Its partition; null while no map is known.}
         epoch: {type: integer, format: int64, description: The map epoch in which its replicas last changed.}
         replicas:

@@ -107,8 +107,8 @@ export function drawNames({ members, replicas }, away, picked) {
   return written.map(({ turn, text }) => label(turn, text));
 }
 
-/** Writes the first digits of the tokens around the ring. */
-export const drawTokens = () =>
+/** Writes the first digits of the ring positions around the ring. */
+export const drawPositions = () =>
   [..."02468ace"].map((digit, index) => label(index / 8, `${digit}000…`));
 
 function label(turn, text) {

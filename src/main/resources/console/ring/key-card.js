@@ -35,7 +35,7 @@ export const keyCard = (key, poll, onKey) =>
 function result({ value, error }) {
   if (error) return notice("warning", prose(error.message));
   if (!value) return html`<p class="muted" role="status">Asking the replicas…</p>`;
-  const { key, token, partition, replicas } = value;
+  const { key, ringPosition, partition, replicas } = value;
   if (partition === null)
     return notice("info", "The key has no replicas yet, as there is no ring.");
   const newest = replicas
@@ -44,7 +44,7 @@ function result({ value, error }) {
     .sort(byAge)
     .at(-1);
   return html`<p role="status">
-      Its token <code>${token}</code> lies in partition ${partition}. ${verdict(replicas)}
+      Its ring position <code>${ringPosition}</code> lies in partition ${partition}. ${verdict(replicas)}
     </p>
     <ol class="ring-replicas" aria-label="Replicas">
       ${replicas.map(

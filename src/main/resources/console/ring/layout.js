@@ -1,7 +1,7 @@
 /**
  * Turns thousands of partitions into arcs that the eye can follow.
  *
- * Neighbours on the ring have different owners, so in the order of tokens every member is spread
+ * Neighbours on the ring have different owners, so in ring order every member is spread
  * like dust. Sorted by their voters, the same partitions form a few wide arcs: one for each
  * primary, divided by the owner of the second replica, and so on. Places are in turns, from 0 to 1.
  */
@@ -19,16 +19,16 @@ const SPOKES = 256;
  *
  * @param ring as `loadRing` gives it
  * @param preview its moves are shown instead of the real ones; may be null
- * @param {boolean} byToken whether to keep the order of tokens
+ * @param {boolean} byPosition whether to keep the ring order
  * @returns `members`, with the one that would join; and for each place its partition (`order`),
  *   its `health`, and indexes into `members`: the `receivers` of new replicas, and the owners in
  *   `replicas[0]` for the primary, `replicas[1]` for the second replica, and so on
  */
-export function arrange(ring, preview, byToken) {
+export function arrange(ring, preview, byPosition) {
   const { members, receivers } = preview ? plannedMoves(ring, preview) : realMoves(ring);
   const depth = ring.voters.reduce((most, voters) => Math.max(most, voters.length), 1);
   const order = ring.voters.map((_, partition) => partition);
-  if (!byToken) {
+  if (!byPosition) {
     const groups = groupNumbers(ring, depth);
     order.sort(
       (a, b) =>

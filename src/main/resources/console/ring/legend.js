@@ -3,7 +3,7 @@ import { count } from "../shared/format.js";
 import { CONDITIONS } from "./ring.js";
 
 /** How to read the picture, and how many partitions are in each condition. */
-export function legend(ring, preview, byToken) {
+export function legend(ring, preview, byPosition) {
   const moving = preview?.partitions ?? Object.keys(ring.moving).length;
   return html`<ul class="ring-legend" aria-label="Partitions">
       ${CONDITIONS.map(({ level, words }, rank) =>
@@ -16,7 +16,7 @@ export function legend(ring, preview, byToken) {
       replicas. Replicas that are away lose their colour.
       ${moving ? "The innermost arcs show who gets a new replica." : null}
       ${
-        byToken
+        byPosition
           ? "A spoke of several partitions shows the first, and any trouble or move."
           : "Partitions with the same members are drawn side by side."
       }

@@ -5,7 +5,7 @@ import { count, percent, plural } from "../shared/format.js";
 import { badge, empty, loaded } from "../shared/parts.js";
 import { Poll } from "../shared/poll.js";
 import { View } from "../shared/view.js";
-import { drawNames, drawNeedle, drawRing, drawTokens } from "./drawing.js";
+import { drawNames, drawNeedle, drawRing, drawPositions } from "./drawing.js";
 import { arrange } from "./layout.js";
 import { absences, CONDITIONS, loadRing } from "./ring.js";
 
@@ -23,8 +23,8 @@ class RingChart extends View {
     partition: { attribute: false },
     /** The name of a member that stands out. */
     picked: { attribute: false },
-    /** Whether partitions are in the order of their tokens, and not grouped by member. */
-    byToken: { attribute: false },
+    /** Whether partitions are in ring order, and not grouped by member. */
+    byPosition: { attribute: false },
     /** Whether to leave out the names. */
     compact: { type: Boolean },
   };
@@ -57,7 +57,7 @@ class RingChart extends View {
       this.preview,
       this.partition,
       this.picked,
-      this.byToken,
+      this.byPosition,
     ];
     return guard(
       shown,
@@ -68,8 +68,8 @@ class RingChart extends View {
   }
 
   #picture(ring, away) {
-    const layout = arrange(ring, this.preview, this.byToken);
-    const drawLabels = this.byToken ? drawTokens : drawNames;
+    const layout = arrange(ring, this.preview, this.byPosition);
+    const drawLabels = this.byPosition ? drawPositions : drawNames;
     const dimmed = this.picked || this.preview ? "dimmed" : "";
     const crowded = ring.members.length > CROWD ? "crowded" : "";
     const box = this.compact ? "-294 -294 588 588" : "-320 -320 640 640";

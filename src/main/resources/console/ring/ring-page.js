@@ -18,7 +18,7 @@ const TYPING_PAUSE_MS = 200;
 /** The ring, with a key's place in it (`#/ring?key=…`) and previews of changes. */
 class RingPage extends View {
   static properties = {
-    byToken: { state: true },
+    byPosition: { state: true },
     picked: { state: true },
     preview: { state: true },
   };
@@ -32,7 +32,7 @@ class RingPage extends View {
 
   constructor() {
     super();
-    this.byToken = false;
+    this.byPosition = false;
     [route, cluster].forEach((store) => store.watch(this));
   }
 
@@ -84,23 +84,23 @@ class RingPage extends View {
       .preview=${this.preview}
       .partition=${this.#place.value?.partition}
       .picked=${this.preview?.leaver ?? this.picked}
-      .byToken=${this.byToken}
+      .byPosition=${this.byPosition}
     ></ring-chart>`;
     if (!ring.partitions) return chart;
-    const order = (title, byToken) =>
+    const order = (title, byPosition) =>
       html`<button
-        aria-pressed=${this.byToken === byToken}
-        @click=${() => (this.byToken = byToken)}
+        aria-pressed=${this.byPosition === byPosition}
+        @click=${() => (this.byPosition = byPosition)}
       >
         ${title}
       </button>`;
     return html`<header>
         <h2>Who holds what</h2>
         <div class="segmented" role="group" aria-label="Order of partitions">
-          ${order("By member", false)}${order("By token", true)}
+          ${order("By member", false)}${order("By position", true)}
         </div>
       </header>
-      ${chart} ${legend(ring, this.preview, this.byToken)}`;
+      ${chart} ${legend(ring, this.preview, this.byPosition)}`;
   }
 
   #cards({ members }) {

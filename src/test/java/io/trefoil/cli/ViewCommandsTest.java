@@ -27,7 +27,7 @@ class ViewCommandsTest {
 
   private static final String EXPLAINED =
       """
-      {"key":"a","token":"00000000000000ff","partition":17,"epoch":1,"replicas":[
+      {"key":"a","ringPosition":"00000000000000ff","partition":17,"epoch":1,"replicas":[
          {"role":"primary","id":"b2","name":"node-2","alive":true,"answered":true,
           "accepted":"1@7f.b2","version":"1-2-3","deleted":false},
          {"role":"secondary","id":"a1","name":"node-1","alive":false,"answered":false,
@@ -84,10 +84,10 @@ class ViewCommandsTest {
         node-2  primary    yes    1-2-3
         node-1  secondary  no     (no answer)
 
-        key        a
-        token      00000000000000ff
-        partition  17
-        epoch      1
+        key           a
+        ringPosition  00000000000000ff
+        partition     17
+        epoch         1
         """,
         captured.out());
   }

@@ -198,7 +198,7 @@ public class FakeFacade extends NodeFacade {
       return Uni.createFrom().nothing();
     }
     return unlessItFails(explained)
-        .map(v -> new KeyView(key, v.token(), v.partition(), v.epoch(), v.replicas()));
+        .map(v -> new KeyView(key, v.ringPosition(), v.partition(), v.epoch(), v.replicas()));
   }
 
   @Override

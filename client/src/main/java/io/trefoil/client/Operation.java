@@ -204,8 +204,9 @@ public final class Operation<T> {
             value,
             EntityTag.bare(done.header("ETag")),
             instant(done.header("Trefoil-Expires")));
-    String token = done.header("Trefoil-Fencing-Token");
-    return result.apply(new Reply(entry, token.isEmpty() ? 0 : Long.parseLong(token)));
+    String fencingToken = done.header("Trefoil-Fencing-Token");
+    return result.apply(
+        new Reply(entry, fencingToken.isEmpty() ? 0 : Long.parseLong(fencingToken)));
   }
 
   T resultOf(JsonNode outcome) {

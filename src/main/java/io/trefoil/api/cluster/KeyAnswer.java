@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 /// The partition of a key, and what each of its replicas stores, as JSON. Unknown values are null.
 ///
 /// @param key the key
-/// @param token its place on the ring, 16 hexadecimal digits
+/// @param ringPosition its place on the ring, 16 hexadecimal digits
 /// @param partition its partition; null while no map is known
 /// @param epoch the map epoch of the partition's last change of voters
 /// @param replicas its voters in ring order
 public record KeyAnswer(
-    String key, String token, Integer partition, long epoch, List<Replica> replicas) {
+    String key, String ringPosition, Integer partition, long epoch, List<Replica> replicas) {
 
   private static final List<String> ROLES = List.of("primary", "secondary", "tertiary");
 
@@ -60,7 +60,7 @@ public record KeyAnswer(
   static KeyAnswer of(KeyView view) {
     return new KeyAnswer(
         view.key().text(),
-        "%016x".formatted(view.token()),
+        "%016x".formatted(view.ringPosition()),
         view.partition() < 0 ? null : view.partition(),
         view.epoch(),
         IntStream.range(0, view.replicas().size())

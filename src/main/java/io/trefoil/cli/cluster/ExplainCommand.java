@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     footer = {"  trefoil explain greeting", "  trefoil explain greeting --json"})
 public final class ExplainCommand extends ResultCommand {
 
-  private static final List<String> FIELDS = List.of("key", "token", "partition", "epoch");
+  private static final List<String> FIELDS = List.of("key", "ringPosition", "partition", "epoch");
 
   private static final List<String> COLUMNS =
       List.of("name", "role", "alive", "complete", "stores");

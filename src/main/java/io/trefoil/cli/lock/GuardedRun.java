@@ -79,7 +79,8 @@ final class GuardedRun {
     }
     signals.begin();
     var line = new GuardLine(libc, ends[0]);
-    line.send(command.asCalled().with(LockCommand.TOKEN, Long.toString(held.fencingToken())));
+    line.send(
+        command.asCalled().with(LockCommand.FENCING_TOKEN, Long.toString(held.fencingToken())));
     try {
       GuardNote outcome = follow(held, line, signals);
       return switch (outcome.topic()) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         "Waits until the lock is free, and frees it when all processes of the command have ended."
             + " They are stopped if the lock is lost. If this process or its"
             + " machine dies, the lock is free after --ttl. The command finds a number in"
-            + " TREFOIL_LOCK_TOKEN. Each later holder has a higher one, so a resource can refuse a"
+            + " TREFOIL_FENCING_TOKEN. Each later holder has a higher one, so a resource can refuse a"
             + " holder that was frozen and does not know that its time is over. The exit code is"
             + " that of the command.",
     exitCodeList = {
@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
 public final class LockCommand extends ResultCommand {
 
   /// The environment variable with the fencing token.
-  static final String TOKEN = "TREFOIL_LOCK_TOKEN";
+  static final String FENCING_TOKEN = "TREFOIL_FENCING_TOKEN";
 
   /// How long a process that is told to stop while it waits tries to leave the queue.
   private static final Duration MAX_LEAVE_TIME = Duration.ofSeconds(5);

@@ -34,7 +34,7 @@ import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import io.trefoil.core.stabilization.Stabilizer;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
@@ -145,7 +145,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   /// The hash of the cluster's name that every packet carries.
   public static long clusterHash(String name) {
-    return Token.hash(name.getBytes(StandardCharsets.UTF_8));
+    return RingPosition.hash(name.getBytes(StandardCharsets.UTF_8));
   }
 
   /// This node's identity.

@@ -28,7 +28,7 @@ import java.util.Set;
 /// @param seeds the addresses that all nodes are given, as written
 /// @param partitions how the ring is divided, if this node founds the cluster
 /// @param replication replicas of each key, if this node founds the cluster
-/// @param tokens ring tokens per unit of weight, if this node founds the cluster
+/// @param virtualNodes number of virtual nodes per unit of weight, if this node founds the cluster
 /// @param maxOpenOperations more client operations at once are refused
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memory how much is kept in memory for the registers
@@ -45,7 +45,7 @@ public record NodeSettings(
     List<Address> seeds,
     Partitions partitions,
     int replication,
-    int tokens,
+    int virtualNodes,
     int maxOpenOperations,
     Duration idempotency,
     RegisterMemory memory,
@@ -78,6 +78,6 @@ public record NodeSettings(
 
   /// The settings of the cluster, if this node founds it.
   GenesisSettings genesis() {
-    return new GenesisSettings(seeds.size(), partitions, replication, tokens);
+    return new GenesisSettings(seeds.size(), partitions, replication, virtualNodes);
   }
 }

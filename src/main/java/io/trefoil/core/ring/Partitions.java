@@ -4,7 +4,8 @@ import io.trefoil.core.machine.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 
-/// The division of the ring into equal partitions. The highest bits of a token give its partition.
+/// The division of the ring into equal partitions. The highest bits of a ring position give its
+/// partition.
 ///
 /// @param count a power of two, 1 to 2^20, fixed when the cluster is founded
 public record Partitions(int count) {
@@ -25,15 +26,15 @@ public record Partitions(int count) {
 
   /// The partition of a key, 0 to count - 1.
   public int of(Key key) {
-    return of(Token.hash(IdempotencyRow.placementOf(key)));
+    return of(RingPosition.hash(IdempotencyRow.placementOf(key)));
   }
 
-  /// The partition of a token.
-  public int of(long token) {
-    return count == 1 ? 0 : (int) (token >>> (Long.SIZE - bits()));
+  /// The partition of a ring position.
+  public int of(long position) {
+    return count == 1 ? 0 : (int) (position >>> (Long.SIZE - bits()));
   }
 
-  /// The lowest token of a partition.
+  /// The lowest ring position of a partition.
   public long start(int partition) {
     return count == 1 ? 0 : (long) partition << (Long.SIZE - bits());
   }

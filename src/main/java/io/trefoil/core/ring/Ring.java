@@ -10,29 +10,30 @@ import java.util.TreeMap;
 /// The target nodes of every partition: a pure function of the nodes, in any order. The cluster map
 /// says which nodes store a partition now; the ring says which ones should.
 ///
-/// A node of weight w has w * tokens places on the ring, at hashes of its id, rounded down to the
-/// start of a partition. The first distinct nodes clockwise from the start of a partition store it.
-/// A node whose zone already has a replica is skipped if there is another zone.
+/// A node of weight w has w * virtualNodes virtual nodes. Their places on the ring are hashes of
+/// the node's id, rounded down to the start of a partition. The first distinct nodes clockwise from
+/// the start of a partition store it. A node whose zone already has a replica is skipped if there
+/// is another zone.
 ///
 /// ## The order of nodes at one place
 ///
-/// After rounding, many nodes share a place (with 30 nodes, seven or eight tokens on each of
+/// After rounding, many nodes share a place (with 30 nodes, seven or eight virtual nodes on each of
 /// 4,096). So the order at one place decides most of the distribution. It goes by *passes*: in each
-/// pass every node takes as many tokens as its weight, and an earlier pass comes before a later
-/// one. Within a pass the lower hash comes first. So all nodes collect first, second and third
-/// positions at the same rate, while an order by hash alone would leave this to chance. The
-/// variance of the load falls to 0.31 and its spread to 0.56 of that. The reason: a token gets one
-/// of the first three positions with a probability f that falls from 1 to 0 over the passes, so the
-/// variance is the sum of f(1-f) instead of f, with f = P[Poisson(x) <= 2]. The tables of Maglev
-/// are filled in passes for the same reason (Eisenbud et al., NSDI 2016, section 3.4). Figures:
-/// docs/internals/protocols/map.md.
+/// pass every node takes as many virtual nodes as its weight, and an earlier pass comes before a
+/// later one. Within a pass the lower hash comes first. So all nodes collect first, second and
+/// third positions at the same rate, while an order by hash alone would leave this to chance. The
+/// variance of the load falls to 0.31 and its spread to 0.56 of that. The reason: a virtual node
+/// gets one of the first three positions with a probability f that falls from 1 to 0 over the
+/// passes, so the variance is the sum of f(1-f) instead of f, with f = P[Poisson(x) <= 2]. The
+/// tables of Maglev are filled in passes for the same reason (Eisenbud et al., NSDI 2016, section
+/// 3.4). Figures: docs/internals/protocols/map.md.
 ///
 /// The place of a node does not depend on other nodes. So a new node only moves others back, a
 /// leaving one only lets them move up, and nothing moves between nodes that stay (except for
 /// zones).
 ///
-/// With tokens = 1 and weights of 1 there is one pass, ordered by hash. This is the classic ring:
-/// the three successive nodes at or clockwise of a partition's start store it.
+/// With virtualNodes = 1 and weights of 1 there is one pass, ordered by hash. This is the classic
+/// ring: the three successive nodes at or clockwise of a partition's start store it.
 public final class Ring {
 
   private final List<RingMember> members;
@@ -50,9 +51,9 @@ public final class Ring {
   /// @param members distinct nodes of weight 1 or more; those without a zone form one zone
   ///   together, because nothing says that they fail independently
   /// @param partitions how the ring is divided
-  /// @param tokens number of places of a node of weight 1; 1 or more
-  public Ring(List<RingMember> members, Partitions partitions, int tokens) {
-    Check.that(tokens >= 1, "a member has at least one token");
+  /// @param virtualNodes number of virtual nodes of a node of weight 1; 1 or more
+  public Ring(List<RingMember> members, Partitions partitions, int virtualNodes) {
+    Check.that(virtualNodes >= 1, "a member has at least one virtual node");
     Check.that(members.stream().allMatch(m -> m.weight() >= 1), "a member's weight is above 0");
     long ids = members.stream().map(RingMember::id).distinct().count();
     Check.that(ids == members.size(), "a member stands on the ring under one id only");
@@ -63,7 +64,7 @@ public final class Ring {
       zoneSizes[zone]++;
     }
     first = new int[partitions.count()];
-    order = place(partitions, tokens);
+    order = place(partitions, virtualNodes);
   }
 
   /// The target of every partition, by its number: see [#replicas(int, int)].
@@ -124,22 +125,22 @@ public final class Ring {
 
   /// The nodes at the start of each partition, in order. Also sets the index at which each
   /// partition begins.
-  private int[] place(Partitions partitions, int tokens) {
-    int total = tokens * members.stream().mapToInt(RingMember::weight).sum();
+  private int[] place(Partitions partitions, int virtualNodes) {
+    int total = virtualNodes * members.stream().mapToInt(RingMember::weight).sum();
     int[] spots = new int[total];
     int[] numbers = new int[total];
     int n = 0;
-    for (int turn = 0; turn < tokens; turn++) {
+    for (int turn = 0; turn < virtualNodes; turn++) {
       for (var point : pointsOf(turn)) {
-        spots[n] = partitions.of(point.token);
+        spots[n] = partitions.of(point.position);
         numbers[n++] = point.number;
       }
     }
     return distinct(spots, numbers);
   }
 
-  /// Groups the tokens by place, in the given order, with each node once per place. The time is
-  /// linear in the number of tokens: a large cluster has millions.
+  /// Groups the virtual nodes by place, in the given order, with each node once per place. The time
+  /// is linear in the number of virtual nodes: a large cluster has millions.
   private int[] distinct(int[] spots, int[] numbers) {
     int[] ends = new int[first.length];
     for (int spot : spots) {
@@ -174,8 +175,8 @@ public final class Ring {
     for (int number = 0; number < members.size(); number++) {
       var member = members.get(number);
       for (int i = 0; i < member.weight(); i++) {
-        long token = Token.of(member.id(), turn * member.weight() + i);
-        points.add(new Point(token, member, number));
+        long position = RingPosition.of(member.id(), turn * member.weight() + i);
+        points.add(new Point(position, member, number));
       }
     }
     points.sort(Ring::clockwise);
@@ -183,10 +184,10 @@ public final class Ring {
   }
 
   private static int clockwise(Point one, Point other) {
-    int order = Long.compareUnsigned(one.token, other.token);
+    int order = Long.compareUnsigned(one.position, other.position);
     return order != 0 ? order : one.member.id().compareTo(other.member.id());
   }
 
-  /// One token of a node.
-  private record Point(long token, RingMember member, int number) {}
+  /// One virtual node.
+  private record Point(long position, RingMember member, int number) {}
 }

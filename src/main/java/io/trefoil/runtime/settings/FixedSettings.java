@@ -7,16 +7,16 @@ import java.util.OptionalInt;
 /// The settings that count only when a cluster is founded. The cluster map keeps them.
 ///
 /// @param partitions `trefoil.cluster.partitions`; empty if it was not set
-/// @param tokens `trefoil.ring.tokens`; empty if it was not set
-public record FixedSettings(OptionalInt partitions, OptionalInt tokens) {
+/// @param virtualNodes `trefoil.ring.virtual-nodes`; empty if it was not set
+public record FixedSettings(OptionalInt partitions, OptionalInt virtualNodes) {
 
   static final String PARTITIONS = "trefoil.cluster.partitions";
-  static final String TOKENS = "trefoil.ring.tokens";
+  static final String VIRTUAL_NODES = "trefoil.ring.virtual-nodes";
 
   /// Why these settings contradict a cluster map, as a sentence; empty if they do not.
   public Optional<String> conflict(ClusterMap map) {
     return conflict(PARTITIONS, partitions, map.partitions().count())
-        .or(() -> conflict(TOKENS, tokens, map.tokens()));
+        .or(() -> conflict(VIRTUAL_NODES, virtualNodes, map.virtualNodes()));
   }
 
   private static Optional<String> conflict(String key, OptionalInt given, int founded) {

@@ -67,7 +67,7 @@ public record NodeConfiguration(
         seeds,
         node.partitions(),
         node.replication(),
-        node.tokens(),
+        node.virtualNodes(),
         node.maxOpenOperations(),
         node.idempotency(),
         node.memory(),

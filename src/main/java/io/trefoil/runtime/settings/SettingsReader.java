@@ -57,7 +57,7 @@ public final class SettingsReader {
     MemoryPlan memory = MemoryPlan.ofThisProcess(config);
     return new NodeConfiguration(
         node(http, memory),
-        new FixedSettings(settings.cluster().partitions(), settings.ring().tokens()),
+        new FixedSettings(settings.cluster().partitions(), settings.ring().virtualNodes()),
         listen(),
         keys,
         settings.peer().cipher(),
@@ -83,7 +83,7 @@ public final class SettingsReader {
         seeds(),
         partitions(),
         replication(),
-        settings.ring().tokens().orElse(ClusterMap.DEFAULT_TOKENS),
+        settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
         settings.limits().openOperations(),
         remembered(settings.idempotencyTime()),
         memory.registers(),

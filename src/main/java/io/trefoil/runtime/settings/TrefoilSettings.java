@@ -246,10 +246,10 @@ public interface TrefoilSettings {
   /// The node's place on the ring.
   interface Ring {
 
-    /// Number of ring tokens of a node with weight 1. If not set: 1024. Then no node of 50 holds
-    /// more than 1.1 times the mean; with 1, the classic ring, 2.3 times.
+    /// Number of virtual nodes (places on the ring) of a node with weight 1. If not set: 1024. Then
+    /// no node of 50 holds more than 1.1 times the mean; with 1, the classic ring, 2.3 times.
     @Bounds(min = "1", max = "65536")
-    OptionalInt tokens();
+    OptionalInt virtualNodes();
 
     /// Share of the data that the node gets relative to others.
     @Bounds(min = "1", max = "100")

@@ -12,7 +12,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.ReplicaState;
 import io.trefoil.core.ring.ReplicaSet;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,12 +20,13 @@ import java.util.function.Function;
 /// One key's partition and what each of its replicas holds, for `GET /v1/cluster/keys/{key}`.
 ///
 /// @param key the key
-/// @param token its place on the ring, an unsigned number
+/// @param ringPosition its place on the ring, an unsigned number
 /// @param partition its partition; -1 while no map is known
 /// @param epoch the map epoch in which the partition's voters last changed; 0 while no map is known
 /// @param replicas its voters in ring order: primary, secondary, tertiary; none while no map is
 ///   known
-public record KeyView(Key key, long token, int partition, long epoch, List<Replica> replicas) {
+public record KeyView(
+    Key key, long ringPosition, int partition, long epoch, List<Replica> replicas) {
 
   /// A view of one key.
   ///
@@ -39,11 +40,11 @@ public record KeyView(Key key, long token, int partition, long epoch, List<Repli
       Function<NodeId, Optional<Claim>> claimOf,
       Outcome inspected,
       Optional<List<NodeId>> complete) {
-    long token = Token.of(key);
+    long ringPosition = RingPosition.of(key);
     if (map.isEmpty()) {
-      return new KeyView(key, token, -1, 0, List.of());
+      return new KeyView(key, ringPosition, -1, 0, List.of());
     }
-    int partition = map.get().partitions().of(token);
+    int partition = map.get().partitions().of(ringPosition);
     ReplicaSet set = map.get().replicaSet(partition);
     List<Replica> replicas =
         set.all().stream()
@@ -56,7 +57,7 @@ public record KeyView(Key key, long token, int partition, long epoch, List<Repli
                         inspected,
                         complete.map(all -> all.contains(voter))))
             .toList();
-    return new KeyView(key, token, partition, set.epoch(), replicas);
+    return new KeyView(key, ringPosition, partition, set.epoch(), replicas);
   }
 
   /// One voter of the key.

@@ -7,7 +7,7 @@ import io.trefoil.core.map.protocol.Preview;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -69,8 +69,9 @@ public record PreviewView(
     return switch (change) {
       case Change.Join(String name, _, _) when active(map, name).isPresent() -> Optional.empty();
       case Change.Join(String name, String zone, int weight) -> {
-        // Tokens follow from a node's id. This node has none yet, so one is derived from its name.
-        NodeId id = new NodeId(Token.hash(name.getBytes(StandardCharsets.UTF_8)));
+        // Ring positions follow from a node's id. This node has none yet, so one is derived from
+        // its name.
+        NodeId id = new NodeId(RingPosition.hash(name.getBytes(StandardCharsets.UTF_8)));
         MapMember joiner = MapMember.active(id, name, zone, weight, NO_ADDRESS);
         yield Optional.of(of(map, Preview.join(map, joiner), nodeUsages, Optional.empty()));
       }

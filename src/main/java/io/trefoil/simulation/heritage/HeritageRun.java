@@ -57,8 +57,8 @@ public final class HeritageRun {
     return new HeritageRun(scenario, seed, log).run();
   }
 
-  /// A ring with the original's number of positions and one token per node, and a single seed for
-  /// all other nodes.
+  /// A ring with the original's number of positions and one virtual node per node, and a single
+  /// seed for all other nodes.
   private static WorldSettings settings(long seed) {
     return new WorldSettings(
         seed,

@@ -69,14 +69,16 @@ public final class Linearizability {
     }
     try {
       var search = new Search(calls, new KeyModel(clockErrorMillis), new Identities(calls));
-      return search.succeeds() ? fallingToken(calls) : Optional.of(report(calls, search.longest()));
+      return search.succeeds()
+          ? fallingFencingToken(calls)
+          : Optional.of(report(calls, search.longest()));
     } catch (Contradiction contradiction) {
       return Optional.of(contradiction.getMessage() + lines(calls));
     }
   }
 
   /// The search has shown that the order of the versions is that of their writes.
-  private static Optional<String> fallingToken(List<ClientCall> calls) {
+  private static Optional<String> fallingFencingToken(List<ClientCall> calls) {
     List<Version> versions =
         calls.stream()
             .filter(ClientCall::isCertain)

@@ -40,7 +40,7 @@ record AtRest(List<Host> hosts, ClusterMap map) {
             .filter(member -> member.status() == MemberStatus.ACTIVE)
             .map(AtRest::ringMember)
             .toList();
-    return new Ring(ringMembers, map.partitions(), map.tokens()).replicas(map.replication());
+    return new Ring(ringMembers, map.partitions(), map.virtualNodes()).replicas(map.replication());
   }
 
   private static RingMember ringMember(MapMember member) {

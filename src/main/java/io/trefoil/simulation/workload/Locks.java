@@ -39,7 +39,7 @@ public final class Locks implements Workload {
   private int busy;
 
   /// A client that believes that it holds the lock.
-  private record Holder(int client, long token, long untilNanos) {}
+  private record Holder(int client, long fencingToken, long untilNanos) {}
 
   /// @param clients how many clients want the lock
   /// @param rounds how often each takes it
@@ -103,7 +103,7 @@ public final class Locks implements Workload {
   }
 
   private void hold(Clients users, int client, Holder next, long highest) {
-    boolean isRising = next.token > highest && granted.add(next.token);
+    boolean isRising = next.fencingToken > highest && granted.add(next.fencingToken);
     boolean isAlone = holder.filter(one -> one.untilNanos > users.world().nanos()).isEmpty();
     if (!isRising || !isAlone && !forced.contains(LOCK)) {
       violation = Optional.of("client %d is %s beside %s".formatted(client, next, holder));

@@ -22,7 +22,7 @@ import java.util.List;
 /// @param sync the longest time that a disk takes to make a write durable
 /// @param partitions the partitions of the ring
 /// @param replication replicas of each key
-/// @param tokens ring tokens per unit of weight
+/// @param virtualNodes number of virtual nodes per unit of weight
 /// @param policy the rules for changes of the map
 /// @param copyPolicy the rules for copying
 /// @param production whether nodes remember as much, and for as long, as real ones
@@ -34,7 +34,7 @@ public record WorldSettings(
     Duration sync,
     Partitions partitions,
     int replication,
-    int tokens,
+    int virtualNodes,
     MapPolicy policy,
     CopyPolicy copyPolicy,
     boolean production) {
@@ -50,7 +50,7 @@ public record WorldSettings(
 
   private static final int PARTITIONS = 64;
 
-  private static final int TOKENS = 64;
+  private static final int VIRTUAL_NODES = 64;
 
   /// Refuses a world without hosts, or with more seeds than hosts.
   public WorldSettings {
@@ -73,7 +73,7 @@ public record WorldSettings(
         Duration.ofMillis(2),
         new Partitions(PARTITIONS),
         ClusterMap.DEFAULT_REPLICATION,
-        TOKENS,
+        VIRTUAL_NODES,
         MapPolicy.DEFAULT,
         CopyPolicy.DEFAULT,
         false);
@@ -89,7 +89,7 @@ public record WorldSettings(
         sync,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         policy,
         copyPolicy,
         production);
@@ -105,7 +105,7 @@ public record WorldSettings(
         syncAtMost,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         policy,
         copyPolicy,
         production);
@@ -121,7 +121,7 @@ public record WorldSettings(
         sync,
         other,
         replication,
-        tokens,
+        virtualNodes,
         policy,
         copyPolicy,
         production);
@@ -137,7 +137,7 @@ public record WorldSettings(
         sync,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         other,
         copyPolicy,
         production);
@@ -153,7 +153,7 @@ public record WorldSettings(
         sync,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         policy,
         other,
         production);
@@ -162,7 +162,17 @@ public record WorldSettings(
   /// The same with another number of replicas in the first map.
   public WorldSettings withReplication(int count) {
     return new WorldSettings(
-        seed, hosts, seeds, links, sync, partitions, count, tokens, policy, copyPolicy, production);
+        seed,
+        hosts,
+        seeds,
+        links,
+        sync,
+        partitions,
+        count,
+        virtualNodes,
+        policy,
+        copyPolicy,
+        production);
   }
 
   /// The same with another number of seeds.
@@ -175,7 +185,7 @@ public record WorldSettings(
         sync,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         policy,
         copyPolicy,
         production);
@@ -192,7 +202,7 @@ public record WorldSettings(
         sync,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         MapPolicy.DEFAULT,
         copyPolicy,
         true);
@@ -222,7 +232,7 @@ public record WorldSettings(
         seeds,
         partitions,
         replication,
-        tokens,
+        virtualNodes,
         RegisterSettings.DEFAULT_MAX_OPEN,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),

@@ -146,7 +146,7 @@ class ClusterResourceTest extends ApiTest {
         .then()
         .statusCode(200)
         .body("key", equalTo("a/b"))
-        .body("token", equalTo("fffffffffffffffe"))
+        .body("ringPosition", equalTo("fffffffffffffffe"))
         .body("partition", equalTo(15))
         .body("epoch", equalTo(1))
         .body("replicas.role", contains("primary", "secondary", "tertiary"))

@@ -30,7 +30,7 @@ final class RingSteps {
 
     page.reload();
     assertThat(field).hasValue(key);
-    assertThat(page.getByText(place.getString("token"))).isVisible();
+    assertThat(page.getByText(place.getString("ringPosition"))).isVisible();
   }
 
   static void previewsShowWhatWouldMove(ConsoleFixture console) {

@@ -60,7 +60,7 @@ class ClientLocksIT {
   }
 
   @Test
-  void eachOf200WaitersGetsItsTurnAloneWithARisingToken() {
+  void eachOf200WaitersGetsItsTurnAloneWithARisingFencingToken() {
     List<Long> log = new CopyOnWriteArrayList<>();
     HeldLock first = lock("crowd").acquire();
     var turns =
@@ -159,7 +159,7 @@ class ClientLocksIT {
   }
 
   @Test
-  void aRestoreBringsNoLockBackAndTokensGoOnRising(@TempDir Path backup) throws IOException {
+  void aRestoreBringsNoLockBackAndFencingTokensGoOnRising(@TempDir Path backup) throws IOException {
     ForeignBackup.write(backup, "old", "locks/saved", System.currentTimeMillis() + HOUR.toMillis());
     HeldLock before = lock("saved").acquire();
     before.close();
@@ -174,7 +174,7 @@ class ClientLocksIT {
   }
 
   @Test
-  void aLockWithoutATokenIsFreed() throws IOException {
+  void aLockWithoutAFencingTokenIsFreed() throws IOException {
     try (var proxy = new FakeStore();
         var client = withLongTimeout(proxy.endpoint())) {
       proxy.next(Reply.problem(404, "not-found", "refused", "The key has no value."));

@@ -104,9 +104,9 @@ class LockCommandIT {
   }
 
   @Test
-  void aFrozenHolderLosesItsProcessesAndAnotherOneGetsAHigherToken() throws Exception {
+  void aFrozenHolderLosesItsProcessesAndAnotherOneGetsAHigherFencingToken() throws Exception {
     Process holder =
-        lock("echo $TREFOIL_LOCK_TOKEN > token; " + DEAF + DAEMON + "sleep 900", SHORT);
+        lock("echo $TREFOIL_FENCING_TOKEN > token; " + DEAF + DAEMON + "sleep 900", SHORT);
     long daemon = number("daemon");
     signal("STOP", holder.pid());
     await().until(() -> !runs(daemon));

@@ -517,7 +517,7 @@ final class MapMachineTest {
         epoch,
         map.partitions(),
         map.replication(),
-        map.tokens(),
+        map.virtualNodes(),
         map.members(),
         map.council(),
         map.replicaSets());

@@ -66,7 +66,7 @@ final class SteadyStateCost implements NodeView {
     steward =
         new MapMachine(
             map.member(map.council().getFirst()).orElseThrow(),
-            new GenesisSettings(3, map.partitions(), map.replication(), map.tokens()),
+            new GenesisSettings(3, map.partitions(), map.replication(), map.virtualNodes()),
             MapPolicy.DEFAULT,
             PersistedVotes.NONE,
             Optional.of(map),
@@ -97,7 +97,8 @@ final class SteadyStateCost implements NodeView {
 
   private static void measure(int members, int partitions) {
     var nodes = IntStream.rangeClosed(1, members + 1).mapToObj(SteadyStateCost::member).toList();
-    var settings = new GenesisSettings(3, new Partitions(partitions), 3, ClusterMap.DEFAULT_TOKENS);
+    var settings =
+        new GenesisSettings(3, new Partitions(partitions), 3, ClusterMap.DEFAULT_VIRTUAL_NODES);
     var map = settings.found(1, nodes.subList(0, members));
     var dead = new Liveness(map.members().getLast(), Presence.DEAD, 1_000_000_000, false);
     var joiner = new Liveness(nodes.getLast(), Presence.ALIVE, 0, false);

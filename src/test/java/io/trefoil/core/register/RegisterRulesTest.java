@@ -215,7 +215,7 @@ class RegisterRulesTest extends RegisterScript {
   }
 
   @RuleTest(Rule.RAISE_FENCING_TOKENS)
-  void tokensRiseAfterAProposerWhoseClockWasAhead() {
+  void fencingTokensRiseAfterAProposerWhoseClockWasAhead() {
     Ballot ahead = write(put("a"), 0, 1, 2).ballot().next(network.now().wallMillis() + 3_600_000);
     var first = new Version(ahead);
     var held = Register.accepting(ahead, Record.of(first, Value.of(new byte[1])));
@@ -227,7 +227,7 @@ class RegisterRulesTest extends RegisterScript {
 
   /// The refusal writes a tombstone without a version.
   @RuleTest(Rule.RAISE_FENCING_TOKENS)
-  void tokensRiseAfterATombstoneIsRemovedAndClocksAreSetBack() {
+  void fencingTokensRiseAfterATombstoneIsRemovedAndClocksAreSetBack() {
     long first = write(put("a"), 0, 1, 2).fencingToken();
     write(DELETE, 0, 1, 2);
     network.run(COLLECTION_MILLIS);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BalanceTest {
 
   private static final int KEYS = 500_000;
-  private static final int TOKENS = 1_024;
+  private static final int VIRTUAL_NODES = 1_024;
   private static final Partitions FINEST = new Partitions(16_384);
 
   /// Keys by partition of the finest cut; a coarser one adds neighbours up.
@@ -95,7 +95,7 @@ final class BalanceTest {
   }
 
   private static List<List<NodeId>> sets(List<RingMember> members, Partitions partitions) {
-    return new Ring(members, partitions, TOKENS).replicas(3);
+    return new Ring(members, partitions, VIRTUAL_NODES).replicas(3);
   }
 
   private static List<RingMember> members(long seed, int nodes) {

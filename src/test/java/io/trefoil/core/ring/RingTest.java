@@ -23,7 +23,7 @@ final class RingTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 2", "3, 3", "4, 5", "5, 8", "6, 13", "7, 60"})
-  void oneTokenEachIsTheClassicRing(long seed, int nodes) {
+  void oneVirtualNodeEachIsTheClassicRing(long seed, int nodes) {
     var members = members(seed, nodes);
     var ring = new Ring(members, PARTITIONS, 1);
     for (int partition = 0; partition < PARTITIONS.count(); partition++) {
@@ -32,7 +32,8 @@ final class RingTest {
       var successors =
           members.stream()
               .map(RingMember::id)
-              .sorted(Comparator.comparing(id -> Token.of(id, 0) - start, Long::compareUnsigned))
+              .sorted(
+                  Comparator.comparing(id -> RingPosition.of(id, 0) - start, Long::compareUnsigned))
               .limit(3)
               .toList();
       assertEquals(successors, ring.replicas(partition, 3), "partition " + partition);

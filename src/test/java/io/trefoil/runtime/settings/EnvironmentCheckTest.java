@@ -39,7 +39,7 @@ class EnvironmentCheckTest {
         "TREFOIL_COPY_BYTES_PER_SECOND",
         "TREFOIL_PEER_KEYS_0_",
         "TREFOIL_ENDPOINT",
-        "TREFOIL_LOCK_TOKEN",
+        "TREFOIL_FENCING_TOKEN",
         "LEESE"
       })
   void settingsAreTaken(String name) {

@@ -177,7 +177,7 @@ class SettingsReaderTest {
                 Map.entry("trefoil.cluster.partitions", "1024"),
                 Map.entry("trefoil.peer.host", "localhost"),
                 Map.entry("trefoil.peer.port", "7410"),
-                Map.entry("trefoil.ring.tokens", "1"),
+                Map.entry("trefoil.ring.virtual-nodes", "1"),
                 Map.entry("trefoil.ring.weight", "3"),
                 Map.entry("trefoil.storage.engine", "memory"),
                 Map.entry("trefoil.storage.sync", "interval"),
@@ -203,7 +203,7 @@ class SettingsReaderTest {
     assertEquals(1024, plan.node().partitions().count());
     assertEquals(new Address("localhost", 7410), plan.listen());
     assertEquals(new Address("127.0.0.1", 7410), plan.node().address());
-    assertEquals(1, plan.node().tokens());
+    assertEquals(1, plan.node().virtualNodes());
     assertEquals(3, plan.node().weight());
     assertEquals(77, plan.node().maxOpenOperations());
     assertEquals(Engine.MEMORY, plan.engine());
@@ -268,7 +268,7 @@ class SettingsReaderTest {
           trefoil.peer.host | elm.example | names the host 'elm.example', which is unknown.
           trefoil.peer.advertise | elm.example | names the host 'elm.example', which is unknown.
           trefoil.peer.advertise | a: | is wrong: 'a:' is not of the form host:port.
-          trefoil.ring.tokens | 0 | is 0; it must be between 1 and 65536.
+          trefoil.ring.virtual-nodes | 0 | is 0; it must be between 1 and 65536.
           trefoil.ring.weight | 101 | is 101; it must be between 1 and 100.
           trefoil.limits.value-bytes | 2000000 | is 2000000; it must be between 1 and 1048576.
           trefoil.limits.open-operations | 0 | is 0; it must be between 1 and 1048576.
@@ -331,9 +331,9 @@ class SettingsReaderTest {
         read(Map.of("trefoil.cluster.partitions", "4")).fixed().conflict(map));
     assertEquals(
         Optional.of(
-            "trefoil.ring.tokens is 1, but the cluster was founded with 1024, which cannot be"
+            "trefoil.ring.virtual-nodes is 1, but the cluster was founded with 1024, which cannot be"
                 + " changed"),
-        read(Map.of("trefoil.ring.tokens", "1")).fixed().conflict(map));
+        read(Map.of("trefoil.ring.virtual-nodes", "1")).fixed().conflict(map));
   }
 
   /// Reads the settings of an open node.

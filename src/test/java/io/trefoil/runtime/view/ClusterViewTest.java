@@ -23,7 +23,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.ReplicaState;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.time.Duration;
@@ -203,7 +203,7 @@ class ClusterViewTest {
             inspected,
             Optional.of(List.of(A, B)));
 
-    assertEquals(Token.of(key), view.token());
+    assertEquals(RingPosition.of(key), view.ringPosition());
     assertEquals(map.partitions().of(key), view.partition());
     KeyView.Replica a =
         new KeyView.Replica(

@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// Measures the whole store: nodes start, keys are written, one node crashes, and its replicas are
-/// replaced. Tokens and times are the product's defaults.
+/// replaced. Virtual nodes and times are the product's defaults.
 final class StoreTrial {
 
   private static final int SEEDS = 3;
@@ -58,7 +58,7 @@ final class StoreTrial {
                 Duration.ofMillis(2),
                 new Partitions(partitions),
                 ClusterMap.DEFAULT_REPLICATION,
-                ClusterMap.DEFAULT_TOKENS,
+                ClusterMap.DEFAULT_VIRTUAL_NODES,
                 MapPolicy.DEFAULT,
                 CopyPolicy.DEFAULT,
                 false),

@@ -18,8 +18,8 @@ class StoreTrialTest {
   private static final int KEYS = Integer.getInteger("trefoil.keys", 1_200);
   private static final int PARTITIONS = Integer.getInteger("trefoil.partitions", 1_024);
 
-  /// Tokens alone cause a tenth. Keys are placed at random, and one of a hundred nodes has three
-  /// standard deviations more than its share.
+  /// The places of the virtual nodes alone cause a tenth. Keys are placed at random, and one of a
+  /// hundred nodes has three standard deviations more than its share.
   private static final double PEAK_TO_MEAN = 1.10 + 3 / Math.sqrt(3.0 * KEYS / NODES);
 
   @Test

@@ -45,16 +45,16 @@ class TwoOfFiveTest {
   /// A counter in a second key once gave 1, 2, 3, 4, 2, 3.
   @Test
   void fencingTokensRiseThroughALongSplit() {
-    List<Long> tokens = new ArrayList<>(List.of(takeAndFree(survivor)));
+    List<Long> fencingTokens = new ArrayList<>(List.of(takeAndFree(survivor)));
     cluster.run(Duration.ofSeconds(5));
     cluster.world.apply(new Fault.Split(List.of(two)));
-    IntStream.range(0, 3).forEach(_ -> tokens.add(takeAndFree(two.getFirst())));
+    IntStream.range(0, 3).forEach(_ -> fencingTokens.add(takeAndFree(two.getFirst())));
     cluster.run(SURVIVOR_AFTER.multipliedBy(3));
-    tokens.add(takeAndFree(survivor));
+    fencingTokens.add(takeAndFree(survivor));
     cluster.world.apply(new Fault.Heal());
     cluster.run(Duration.ofSeconds(60));
-    tokens.add(takeAndFree(two.getFirst()));
-    assertEquals(tokens.stream().distinct().sorted().toList(), tokens);
+    fencingTokens.add(takeAndFree(two.getFirst()));
+    assertEquals(fencingTokens.stream().distinct().sorted().toList(), fencingTokens);
   }
 
   @Test

@@ -47,7 +47,7 @@ final class TranscriptRunner {
                 Duration.ZERO,
                 new Partitions(4),
                 quiet.replication(),
-                quiet.tokens(),
+                quiet.virtualNodes(),
                 quiet.policy(),
                 quiet.copyPolicy(),
                 false),

@@ -23,12 +23,12 @@ public final class TargetSets {
   private record Placement(
       List<RingMember> ringMembers,
       Partitions partitions,
-      int tokens,
+      int virtualNodes,
       int replicas,
       List<List<NodeId>> sets) {
 
     boolean isOf(List<RingMember> active, ClusterMap shape) {
-      return shape.tokens() == tokens
+      return shape.virtualNodes() == virtualNodes
           && shape.replication() == replicas
           && shape.partitions().equals(partitions)
           && active.equals(ringMembers);
@@ -37,8 +37,8 @@ public final class TargetSets {
 
   /// The target of every partition, by its number; empty lists without an active member.
   ///
-  /// @param shape a map with the partitions, tokens and replication to use; its members are not
-  ///   used
+  /// @param shape a map with the partitions, virtual nodes and replication to use; its members are
+  ///   not used
   public List<List<NodeId>> of(ClusterMap shape, List<MapMember> members) {
     var active =
         members.stream()
@@ -56,9 +56,10 @@ public final class TargetSets {
 
   private static Placement place(List<RingMember> ringMembers, ClusterMap shape) {
     var sets =
-        new Ring(ringMembers, shape.partitions(), shape.tokens()).replicas(shape.replication());
+        new Ring(ringMembers, shape.partitions(), shape.virtualNodes())
+            .replicas(shape.replication());
     return new Placement(
-        ringMembers, shape.partitions(), shape.tokens(), shape.replication(), sets);
+        ringMembers, shape.partitions(), shape.virtualNodes(), shape.replication(), sets);
   }
 
   /// Whether two lists contain the same nodes. Another order needs no move.

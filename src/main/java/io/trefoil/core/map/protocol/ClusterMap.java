@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param epoch 1 for the first map; each later map has a higher one
 /// @param partitions how the ring is divided
 /// @param replication number of replicas that each key should have
-/// @param tokens ring tokens per unit of weight
+/// @param virtualNodes number of virtual nodes per unit of weight
 /// @param members in order of node id; the constructor sorts them
 /// @param council the members that decide the next map, at most five
 /// @param replicaSets one for each partition, by its number
@@ -24,7 +24,7 @@ public record ClusterMap(
     long epoch,
     Partitions partitions,
     int replication,
-    int tokens,
+    int virtualNodes,
     List<MapMember> members,
     List<NodeId> council,
     List<ReplicaSet> replicaSets,
@@ -36,8 +36,8 @@ public record ClusterMap(
   /// The other number of replicas. Every key is then served after any two failures.
   public static final int HIGH_REPLICATION = 5;
 
-  /// Ring tokens of a node of weight 1.
-  public static final int DEFAULT_TOKENS = 1_024;
+  /// Virtual nodes of a node of weight 1.
+  public static final int DEFAULT_VIRTUAL_NODES = 1_024;
 
   /// Sorts the members, so that a binary search finds them.
   public ClusterMap {
@@ -52,11 +52,11 @@ public record ClusterMap(
       long epoch,
       Partitions partitions,
       int replication,
-      int tokens,
+      int virtualNodes,
       List<MapMember> members,
       List<NodeId> council,
       List<ReplicaSet> replicaSets) {
-    this(clusterId, epoch, partitions, replication, tokens, members, council, replicaSets, 0);
+    this(clusterId, epoch, partitions, replication, virtualNodes, members, council, replicaSets, 0);
   }
 
   /// Why an operator cannot choose this number of replicas; empty if that is possible.
@@ -120,13 +120,21 @@ public record ClusterMap(
   /// The next map of the same cluster.
   public ClusterMap next(List<MapMember> nodes, List<NodeId> deciders, List<ReplicaSet> sets) {
     return new ClusterMap(
-        clusterId, epoch + 1, partitions, replication, tokens, nodes, deciders, sets, forced);
+        clusterId, epoch + 1, partitions, replication, virtualNodes, nodes, deciders, sets, forced);
   }
 
   /// The same map with another number of replicas. The replica sets move there in later maps.
   public ClusterMap withReplication(int replicas) {
     return new ClusterMap(
-        clusterId, epoch, partitions, replicas, tokens, members, council, replicaSets, forced);
+        clusterId,
+        epoch,
+        partitions,
+        replicas,
+        virtualNodes,
+        members,
+        council,
+        replicaSets,
+        forced);
   }
 
   /// This map after the changes of a delta.
@@ -138,7 +146,7 @@ public record ClusterMap(
         delta.epoch(),
         partitions,
         delta.replication(),
-        tokens,
+        virtualNodes,
         delta.members(),
         delta.council(),
         sets,
@@ -157,7 +165,7 @@ public record ClusterMap(
             .toList();
     var sets = replicaSets.stream().map(set -> set.awaiting(later, set.absent())).toList();
     return new ClusterMap(
-        clusterId, later, partitions, replication, tokens, marked, deciders, sets, later);
+        clusterId, later, partitions, replication, virtualNodes, marked, deciders, sets, later);
   }
 
   /// A short form for logs, without the replica sets.

@@ -16,8 +16,8 @@ import java.util.List;
 /// @param seeds number of configured seeds, resolved or not; 1 or more
 /// @param partitions how the ring is divided
 /// @param replication replicas of each key, 1 or more
-/// @param tokens ring tokens per unit of weight, 1 or more
-public record GenesisSettings(int seeds, Partitions partitions, int replication, int tokens) {
+/// @param virtualNodes number of virtual nodes per unit of weight, 1 or more
+public record GenesisSettings(int seeds, Partitions partitions, int replication, int virtualNodes) {
 
   /// The largest council. Five members survive two failures; more would only decide more slowly.
   public static final int MAX_COUNCIL = 5;
@@ -26,7 +26,7 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
   public GenesisSettings {
     Check.that(seeds >= 1, "there is at least one seed");
     Check.that(replication >= 1, "there is at least one replica of each key");
-    Check.that(tokens >= 1, "a ringMember has at least one token");
+    Check.that(virtualNodes >= 1, "a member has at least one virtual node");
   }
 
   /// The number of seeds that must accept the first map.
@@ -43,7 +43,7 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
         members.stream().map(m -> new RingMember(m.id(), m.zone(), m.weight())).toList();
     var shared = new LinkedHashMap<List<NodeId>, ReplicaSet>();
     var replicaSets =
-        new Ring(ringMembers, partitions, tokens)
+        new Ring(ringMembers, partitions, virtualNodes)
             .replicas(replication).stream()
                 .map(nodes -> shared.computeIfAbsent(nodes, n -> ReplicaSet.of(1, n)))
                 .toList();
@@ -58,7 +58,7 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
             .sorted()
             .toList();
     return new ClusterMap(
-        clusterId, 1, partitions, replication, tokens, members, council, replicaSets);
+        clusterId, 1, partitions, replication, virtualNodes, members, council, replicaSets);
   }
 
   /// The zones take turns to fill the seats.

@@ -100,6 +100,6 @@ public record Preview(List<Handover> moves, int total, double peakToMean, List<S
   private static List<List<NodeId>> sets(ClusterMap map, List<MapMember> members) {
     var ringMembers =
         members.stream().map(m -> new RingMember(m.id(), m.zone(), m.weight())).toList();
-    return new Ring(ringMembers, map.partitions(), map.tokens()).replicas(map.replication());
+    return new Ring(ringMembers, map.partitions(), map.virtualNodes()).replicas(map.replication());
   }
 }

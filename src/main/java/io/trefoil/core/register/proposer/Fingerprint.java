@@ -4,7 +4,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 
 /// A hash of what a change asks for: its kind, condition, arguments and time to live. It tells a
@@ -26,14 +26,14 @@ final class Fingerprint {
     String function =
         switch (change) {
           case Operation.Put(_, Value value, _) ->
-              "put " + Token.hash(value.bytes()) + " " + value.contentType();
+              "put " + RingPosition.hash(value.bytes()) + " " + value.contentType();
           case Operation.Add add -> "add " + add.amount();
-          case Operation.Call call -> "call " + Token.hash(call.program());
+          case Operation.Call call -> "call " + RingPosition.hash(call.program());
           case Operation.Delete _ -> "delete";
           case Operation.Expire _ -> "expire";
         };
     String wording = request.namesCondition() ? " if " : " ";
-    return Token.hash(
+    return RingPosition.hash(
         (request.ttlMillis() + wording + condition + " " + function)
             .getBytes(StandardCharsets.UTF_8));
   }

@@ -8,7 +8,7 @@ import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.StoredOutcome;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -85,7 +85,7 @@ public final class Retention {
   }
 
   private static long hashOf(Key key) {
-    return Token.hash(IdempotencyRow.placementOf(key));
+    return RingPosition.hash(IdempotencyRow.placementOf(key));
   }
 
   /// The same outcome, kept for a whole period from now at least.

@@ -4,7 +4,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.ByPartition;
 import io.trefoil.core.register.protocol.LocalReplicas;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,11 +110,11 @@ public final class KeptSums implements LocalReplicas.WriteListener {
       digest.writeBegan(key, before, after);
     }
     if (replica.sums != UNKNOWN) {
-      long token = Token.of(key);
+      long position = RingPosition.of(key);
       replica.loose += ReplicaDigest.loose(key, after) - ReplicaDigest.loose(key, before);
-      replica.sums[BucketSums.bucket(key, token)] +=
-          BucketSums.hash(token, after.copiedIn(replica.epoch))
-              - BucketSums.hash(token, before.copiedIn(replica.epoch));
+      replica.sums[BucketSums.bucket(key, position)] +=
+          BucketSums.hash(position, after.copiedIn(replica.epoch))
+              - BucketSums.hash(position, before.copiedIn(replica.epoch));
     }
   }
 

@@ -5,7 +5,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,9 +97,9 @@ public final class ReplicaDigest {
 
   /// @return the hash of the register
   private long addToLatest(Key key, Register register, int times) {
-    long token = Token.of(key);
-    long hash = BucketSums.hash(token, register.copiedIn(epoch));
-    latest[BucketSums.bucket(key, token)] += times * hash;
+    long position = RingPosition.of(key);
+    long hash = BucketSums.hash(position, register.copiedIn(epoch));
+    latest[BucketSums.bucket(key, position)] += times * hash;
     loose += times * loose(key, register);
     if (register.record().filter(record -> record.value().isPresent()).isPresent()) {
       keys += times;

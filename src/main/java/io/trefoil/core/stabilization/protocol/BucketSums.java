@@ -6,7 +6,7 @@ import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.ring.Token;
+import io.trefoil.core.ring.RingPosition;
 import java.util.Arrays;
 import java.util.List;
 
@@ -46,7 +46,7 @@ public final class BucketSums {
 
   /// The bucket of a key, 0 to 63.
   public static int bucket(Key key) {
-    return bucket(key, Token.of(key));
+    return bucket(key, RingPosition.of(key));
   }
 
   /// Whether a key is in one of some buckets, of which each has one bit.
@@ -58,8 +58,8 @@ public final class BucketSums {
   public BucketSums plus(List<StoredRegister> registers) {
     long[] more = sums.clone();
     for (StoredRegister each : registers) {
-      long token = Token.of(each.key());
-      more[bucket(each.key(), token)] += hash(token, each.register());
+      long position = RingPosition.of(each.key());
+      more[bucket(each.key(), position)] += hash(position, each.register());
     }
     return new BucketSums(more);
   }
@@ -80,27 +80,27 @@ public final class BucketSums {
     return sums.clone();
   }
 
-  /// The bucket of the key with this token.
-  public static int bucket(Key key, long token) {
-    return IdempotencyRow.isRow(key) ? 0 : 1 + Math.floorMod(token, BUCKETS - 1);
+  /// The bucket of the key at this ring position.
+  public static int bucket(Key key, long position) {
+    return IdempotencyRow.isRow(key) ? 0 : 1 + Math.floorMod(position, BUCKETS - 1);
   }
 
   /// What a register adds to the sum of its bucket; 0 if it is empty.
   ///
-  /// @param token that of its key
-  public static long hash(long token, Register register) {
+  /// @param position the ring position of its key
+  public static long hash(long position, Register register) {
     long hash = 0;
     if (register.record().isPresent()) {
-      hash += hash(token, register.accepted());
+      hash += hash(position, register.accepted());
     }
     if (register.promised().above(register.accepted())) {
-      hash += hash(mix(token), register.promised());
+      hash += hash(mix(position), register.promised());
     }
     return hash;
   }
 
-  private static long hash(long token, Ballot ballot) {
-    long hash = mix(token ^ ballot.epoch());
+  private static long hash(long position, Ballot ballot) {
+    long hash = mix(position ^ ballot.epoch());
     hash = mix(hash ^ ballot.at().bits());
     hash = mix(hash ^ ballot.node().bits());
     return mix(mix(hash ^ ballot.draw()) ^ ballot.step());

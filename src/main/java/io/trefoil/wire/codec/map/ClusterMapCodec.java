@@ -30,7 +30,7 @@ public final class ClusterMapCodec {
             .setEpoch(map.epoch())
             .setPartitions(map.partitions().count())
             .setReplication(map.replication())
-            .setTokens(map.tokens())
+            .setVirtualNodes(map.virtualNodes())
             .setForced(map.forced());
     map.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = placesOf(map.members());
@@ -60,7 +60,7 @@ public final class ClusterMapCodec {
   public static ClusterMap decode(MapProto.ClusterMap wire) throws UndecodableException {
     unless(wire.getEpoch() > 0, "epoch");
 
-    unless(wire.getTokens() > 0, "tokens");
+    unless(wire.getVirtualNodes() > 0, "virtual-nodes");
     Partitions partitions = partitions(wire.getPartitions());
     List<MapMember> members = members(wire.getMembersList());
     var ids = new ArrayList<NodeId>(members.size());
@@ -72,7 +72,7 @@ public final class ClusterMapCodec {
         wire.getEpoch(),
         partitions,
         replication(wire.getReplication()),
-        wire.getTokens(),
+        wire.getVirtualNodes(),
         members,
         council(wire.getCouncilList(), ids),
         new ReplicaSetsReader(wire, ids).read(),

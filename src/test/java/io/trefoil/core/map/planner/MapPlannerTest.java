@@ -882,7 +882,7 @@ final class MapPlannerTest {
     var sets = new ArrayList<>(map.replicaSets());
     sets.set(0, set);
     return new ClusterMap(
-        5, 2, map.partitions(), 3, map.tokens(), map.members(), map.council(), sets);
+        5, 2, map.partitions(), 3, map.virtualNodes(), map.members(), map.council(), sets);
   }
 
   private Optional<ClusterMap> next() {

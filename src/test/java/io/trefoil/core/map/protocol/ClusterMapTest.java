@@ -115,7 +115,7 @@ final class ClusterMapTest {
         1,
         map.partitions(),
         map.replication(),
-        map.tokens(),
+        map.virtualNodes(),
         members,
         council,
         sets);

@@ -90,7 +90,7 @@ class ClusterMapCodecTest {
     refused("partitions", wire -> wire.setPartitions(3));
     refused("partitions", wire -> wire.setPartitions(1 << 21));
     refused("replication", wire -> wire.setReplication(0));
-    refused("tokens", wire -> wire.setTokens(0));
+    refused("virtual-nodes", wire -> wire.setVirtualNodes(0));
     refused("members", wire -> wire.clearMembers());
     refused("members", wire -> wire.addMembers(wire.getMembers(0)));
     refused("council", wire -> wire.clearCouncil());

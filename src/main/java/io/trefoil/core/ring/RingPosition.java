@@ -5,18 +5,18 @@ import io.trefoil.core.model.NodeId;
 import java.nio.ByteBuffer;
 import org.apache.commons.codec.digest.MurmurHash3;
 
-/// A point on the ring: the upper half of the 128-bit murmur3 hash (x64, seed 0), as an unsigned
+/// A position on the ring: the upper half of the 128-bit murmur3 hash (x64, seed 0), as an unsigned
 /// 64-bit number.
-public final class Token {
+public final class RingPosition {
 
-  private Token() {}
+  private RingPosition() {}
 
-  /// The token of a key: the hash of its UTF-8 bytes.
+  /// The position of a key: the hash of its UTF-8 bytes.
   public static long of(Key key) {
     return hash(key.utf8());
   }
 
-  /// One token of a node: the hash of the node id and the token's index.
+  /// The position of a virtual node: the hash of its node's id and its index.
   public static long of(NodeId node, int index) {
     return hash(ByteBuffer.allocate(12).putLong(node.bits()).putInt(index).array());
   }
