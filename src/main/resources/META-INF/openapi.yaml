@@ -472,7 +472,7 @@ paths:
                 epoch: 1
                 summary:
                   level: warning
-                  sentence: Each key has only 1 of 3 replicas; all keys are available.
+                  message: Each key has only 1 of 3 replicas; all keys are available.
                   reason: There are too few members.
                   advice: Start more nodes, until there are 3.
                 stable: true
@@ -669,7 +669,7 @@ paths:
                     time: '2026-11-23T02:00:00.250Z'
                     kind: order
                     level: info
-                    sentence: The order to decommission node-4 was accepted.
+                    message: The order to decommission node-4 was accepted.
                     node: node-2
                     member: node-4
                     order: decommission
@@ -1573,13 +1573,13 @@ components:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
           type: object
-          required: [level, sentence, reason, advice]
+          required: [level, message, reason, advice]
           properties:
             level:
               description: With `warning` all keys are served; with `critical` some are not.
               type: string
               enum: [ok, warning, critical]
-            sentence: {type: string, description: 'The state, and what it means for the keys.'}
+            message: {type: string, description: 'The state, and what it means for the keys.'}
             reason: {type: [string, 'null'], description: Why it is so; null if all is well.}
             advice: {type: [string, 'null'], description: What to do; null if all is well.}
         name: {type: string, description: The cluster's name.}
@@ -1595,14 +1595,14 @@ components:
         outage:
           description: The keys that wait for members that are away; null if none waits.
           type: [object, 'null']
-          required: [share, secondsLeft, commands, sentence]
+          required: [share, secondsLeft, commands, message]
           properties:
             share: {type: number, description: 'Their part of all keys, up to 1.'}
             secondsLeft:
               description: About how long until they go on without these members; null if they never do.
               type: [integer, 'null']
             commands: {type: array, items: {type: string}, description: What ends the wait now.}
-            sentence: {type: string, description: 'All of this, with the risk of the commands.'}
+            message: {type: string, description: 'All of this, with the risk of the commands.'}
         waitingFor:
           description: Names of the members that unavailable partitions wait for.
           type: array
@@ -1651,10 +1651,10 @@ components:
     Activity:
       description: Something that is under way, as the answering node has followed it.
       type: object
-      required: [kind, sentence, member, done, total, unit, secondsLeft]
+      required: [kind, message, member, done, total, unit, secondsLeft]
       properties:
         kind: {type: string, description: 'copying, decommission, eviction or recovery.'}
-        sentence: {type: string, description: The same for people.}
+        message: {type: string, description: The same for people.}
         member: {type: [string, 'null'], description: The name of the member that it is about.}
         done: {type: integer, format: int64, description: How much is done.}
         total: {type: integer, format: int64, description: How much there is in all. It may grow.}
@@ -1702,13 +1702,13 @@ components:
     TimelineEvent:
       description: One event, or one order.
       type: object
-      required: [id, time, kind, level, sentence, node, member, order, by, outcome]
+      required: [id, time, kind, level, message, node, member, order, by, outcome]
       properties:
         id: {type: integer, format: int64, description: Rises in the order in which this node learned of them.}
         time: {type: string, format: date-time, description: When it happened.}
         kind: {type: string, description: 'What happened, such as member, stability, copied or order.'}
         level: {type: string, enum: [info, warning, error], description: How much it matters.}
-        sentence: {type: string, description: The same for people. The texts may change.}
+        message: {type: string, description: The same for people. The texts may change.}
         node: {type: string, description: The name of the node that noted it.}
         member: {type: [string, 'null'], description: The name of the member that it is about.}
         order: {type: [string, 'null'], description: 'The name of an order, such as decommission.'}

@@ -18,7 +18,7 @@ const FILTERS = {
 /** Adds what is new to the known timeline. Events may come late, or again after a restart. */
 async function loadEvents(signal, known = { events: [] }) {
   const news = await requestJson("v1/cluster/timeline", { query: { after: known.last }, signal });
-  const identify = (event) => [`${event.time} ${event.node} ${event.sentence}`, event];
+  const identify = (event) => [`${event.time} ${event.node} ${event.message}`, event];
   const events = [...new Map([...known.events, ...news.events].map(identify)).values()];
   events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
   return { ...news, events: events.slice(-MAX_EVENTS) };
@@ -75,8 +75,8 @@ class EventsPage extends View {
     const wanted = this.search.trim().toLowerCase();
     const matches = events
       .filter(FILTERS[this.filter])
-      .filter(({ sentence, kind, by }) =>
-        [sentence, kind, by].join(" ").toLowerCase().includes(wanted),
+      .filter(({ message, kind, by }) =>
+        [message, kind, by].join(" ").toLowerCase().includes(wanted),
       )
       .reverse();
     if (!matches.length)

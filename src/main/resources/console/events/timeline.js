@@ -19,7 +19,7 @@ export function timeline(events) {
 }
 
 function entry(event) {
-  const { id, sentence, ...fields } = event;
+  const { id, message, ...fields } = event;
   const level = levelOf(event);
   const age = Math.max(0, Date.now() - Date.parse(event.time)) / 1000;
   return html`<li class=${level}>
@@ -30,7 +30,7 @@ function entry(event) {
           >${icon(event.kind === "order" ? "order" : level)}</span
         >
         <span
-          >${prose(sentence)}
+          >${prose(message)}
           <span class="muted">${event.by && `Ordered by ${event.by}.`}</span>
           ${event.outcome && badge(level, event.outcome)}</span
         >

@@ -51,7 +51,7 @@ const letters = (row) => String.fromCharCode(...row).replace(/[^ -~]/g, ".");
 /** Pairs of hex digits, 16 on a line. */
 export const toHex = (bytes) => rows(bytes, 16).map(pairs).join("\n");
 
-/** The inverse of {@link toHex}. Throws a sentence if the text is not pairs of hex digits. */
+/** The inverse of {@link toHex}. Throws an error if the text is not pairs of hex digits. */
 export function fromHex(text) {
   const wrong = text.split(/\s+/).find((word) => word.length % 2 || /[^0-9a-f]/i.test(word));
   if (wrong) throw new Error(`“${wrong.slice(0, 20)}” is not hex. Write each byte like 0a or ff.`);

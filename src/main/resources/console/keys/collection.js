@@ -20,7 +20,7 @@ export const kindOf = (type) =>
   KINDS[type?.trim().match(/^application\/vnd\.trefoil\.(hash|list|set|zset)\+json$/)?.[1]];
 
 /**
- * The entries of a collection. Throws a sentence if they are malformed.
+ * The entries of a collection. Throws an error if they are malformed.
  * @returns {(string|Uint8Array)[][]} for each entry, a cell for each of the kind's columns
  */
 export function rowsOf(kind, bytes) {

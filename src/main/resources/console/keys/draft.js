@@ -52,7 +52,7 @@ export class Draft {
     return Object.assign(new Draft(this.key, null), this, { base, chosenType });
   }
 
-  /** What would be saved. Throws a sentence if the hex is malformed. */
+  /** What would be saved. Throws an error if the hex is malformed. */
   bytes() {
     if (this.form === "file") return this.loaded;
     return this.form === "hex" ? fromHex(this.text) : fromEditable(this);
@@ -64,7 +64,7 @@ export class Draft {
     Object.assign(this, inForm("text", bytes) ?? inForm("hex", bytes) ?? { form: "file" });
   }
 
-  /** Shows the same bytes as "text" or "hex". Throws a sentence if that cannot be done. */
+  /** Shows the same bytes as "text" or "hex". Throws an error if that cannot be done. */
   switchTo(form) {
     const content = inForm(form, this.bytes());
     if (content) Object.assign(this, content);

@@ -13,14 +13,14 @@ export function activities(all) {
   </section>`;
 }
 
-function activity({ sentence, done, total, unit, secondsLeft }) {
+function activity({ message, done, total, unit, secondsLeft }) {
   return html`<li>
-    <p>${prose(sentence)}</p>
+    <p>${prose(message)}</p>
     <p class="number">
       <span class="muted">${total ? amount(done, total, unit) : null}</span>
       ${secondsLeft == null ? "time left not known" : `about ${duration(secondsLeft)} left`}
     </p>
-    ${total ? html`<progress aria-label=${sentence} max=${total} value=${done}></progress>` : null}
+    ${total ? html`<progress aria-label=${message} max=${total} value=${done}></progress>` : null}
   </li>`;
 }
 

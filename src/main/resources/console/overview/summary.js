@@ -4,10 +4,10 @@ import { bytes, compact, count } from "../shared/format.js";
 import { notice, prose } from "../shared/parts.js";
 import { href } from "../shared/route.js";
 
-/** The sentence on the cluster's state, with its reason, what to do, figures and the ring. */
+/** The summary of the cluster's state, with its reason, what to do, figures and the ring. */
 export function summary(status, isStale) {
-  const { level, sentence, reason, advice } = status.summary;
-  const [state, ...consequence] = sentence.split(/(?<=; )/);
+  const { level, message, reason, advice } = status.summary;
+  const [state, ...consequence] = message.split(/(?<=; )/);
   return html`<section class="cluster-summary">
     <div class="stack">
       <p class="muted">Cluster <strong>${status.name}</strong> · epoch ${status.epoch}</p>

@@ -75,7 +75,7 @@ class RingPage extends View {
     const { value, error } = this.#ring;
     if (value && error) return notice("warning", `This picture may be old. ${error.message}`);
     const summary = cluster.value?.summary;
-    return summary && summary.level !== "ok" ? notice(summary.level, summary.sentence) : null;
+    return summary && summary.level !== "ok" ? notice(summary.level, summary.message) : null;
   }
 
   #picture(ring) {

@@ -16,7 +16,7 @@ export const notice = (level, content) =>
 export const memberName = (name) =>
   html`<span class="member-name"><span class="swatch ${memberColour(name)}"></span>${name}</span>`;
 
-/** A sentence of the node, with the commands that it quotes set as code. */
+/** A message of the node, with the commands that it quotes set as code. */
 export const prose = (text) =>
   text
     ?.split(/'(trefoil [^']+)'/)

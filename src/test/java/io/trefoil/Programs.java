@@ -35,9 +35,9 @@ public final class Programs {
     if (isBuildServer) {
       Assertions.fail(program + " is not installed. With CI=true, its tests must run.");
     }
-    String sentence = program + " is not installed, so a test that needs it is skipped.";
+    String message = program + " is not installed, so a test that needs it is skipped.";
     // Maven prints only how many tests were skipped.
-    System.err.println(sentence);
-    Assumptions.abort(sentence);
+    System.err.println(message);
+    Assumptions.abort(message);
   }
 }

@@ -157,7 +157,7 @@ public final class CommandRunner {
     return line;
   }
 
-  /// Shows the sentence of a parser that refuses an argument, without the name of its exception.
+  /// Shows the message of a parser that refuses an argument, without the name of its exception.
   private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
     return text -> {
       try {
@@ -191,16 +191,16 @@ public final class CommandRunner {
 
   private static int usageError(Console console, ParameterException e, List<String> arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
-    String sentence = e.getMessage().replace("option option", "option");
+    String message = e.getMessage().replace("option option", "option");
     if (e instanceof UnmatchedArgumentException word
         && e.getCommandLine().getParent() == null
         && !word.isUnknownOption()) {
-      sentence = "there is no command '" + word.getUnmatched().getFirst() + "'";
+      message = "there is no command '" + word.getUnmatched().getFirst() + "'";
     }
     if (arguments.contains("--json")) {
-      print(console, new CommandFailedException(ExitCode.USAGE, sentence));
+      print(console, new CommandFailedException(ExitCode.USAGE, message));
     }
-    console.message(sentence);
+    console.message(message);
     if (e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()) {
       console.err().println("Before keys and values that begin with a dash, write '--'.");
     }

@@ -14,13 +14,13 @@ public final class FileErrors {
 
   private FileErrors() {}
 
-  /// A sentence that names the file in any case.
-  public static String sentence(Path file, IOException e) {
-    return e instanceof FileSystemException ? sentence(e) : file + ": " + sentence(e);
+  /// A message that names the file in any case.
+  public static String message(Path file, IOException e) {
+    return e instanceof FileSystemException ? message(e) : file + ": " + message(e);
   }
 
-  /// A sentence that says what is wrong, and names the file if Java does.
-  public static String sentence(IOException e) {
+  /// A message that says what is wrong, and names the file if Java does.
+  public static String message(IOException e) {
     return switch (e) {
       case NoSuchFileException missing -> missing.getFile() + " does not exist";
       case AccessDeniedException denied -> denied.getFile() + " cannot be opened: access denied";
@@ -31,7 +31,7 @@ public final class FileErrors {
     };
   }
 
-  /// What is wrong, for the end of a sentence that names the file.
+  /// What is wrong, for the end of a message that names the file.
   public static String reason(IOException e) {
     return switch (e) {
       case NoSuchFileException _ -> "it does not exist";

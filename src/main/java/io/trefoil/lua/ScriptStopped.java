@@ -5,7 +5,7 @@ public final class ScriptStopped extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /// @param reason a sentence for the client, after the code of an error such as `ERR`
+  /// @param reason a message for the client, after the code of an error such as `ERR`
   public ScriptStopped(String reason) {
     super(reason, null, false, false);
   }

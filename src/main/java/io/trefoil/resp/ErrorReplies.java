@@ -47,7 +47,7 @@ public final class ErrorReplies {
 
   /// The failure of a command whose earlier steps may have written.
   ///
-  /// @param state a sentence that says what they may have left
+  /// @param state a message that says what they may have left
   public static ProblemException partlyDone(String state, Throwable cause) {
     String why = of(cause).text().split(" ", 2)[1];
     return new ProblemException(

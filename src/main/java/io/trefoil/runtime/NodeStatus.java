@@ -72,7 +72,7 @@ public class NodeStatus {
     return failure.isEmpty() && nanos.getAsLong() - heartbeatNanos < limit;
   }
 
-  /// Why the node stopped for good, as a sentence; empty while it has not.
+  /// Why the node stopped for good, as a message; empty while it has not.
   public Optional<String> failure() {
     return failure;
   }

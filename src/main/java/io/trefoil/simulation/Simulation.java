@@ -311,7 +311,7 @@ public final class Simulation {
         .map(key -> Linearizability.violation(key.getKey(), key.getValue(), clockErrors.millis()))
         .flatMap(Optional::stream)
         .findFirst()
-        .ifPresent(sentence -> world.violated("every history is linearizable", sentence));
+        .ifPresent(message -> world.violated("every history is linearizable", message));
   }
 
   private Duration scaled(Duration limit) {

@@ -116,11 +116,11 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
 
   private static SocketException explained(Throwable failure, Address listen) {
     String cause = String.valueOf(failure.getMessage());
-    String sentence =
+    String message =
         cause.contains("in use")
             ? "trefoil.peer.port: port " + listen.port() + " is in use on " + listen.host()
             : "trefoil.peer.host, trefoil.peer.port: cannot listen on " + listen;
-    var explained = new BindException(sentence + " (" + cause + ")");
+    var explained = new BindException(message + " (" + cause + ")");
     explained.initCause(failure);
     return explained;
   }

@@ -94,7 +94,7 @@ public final class Transport {
   ///
   /// @param context the event loop that serves them
   /// @return fails with a [java.net.BindException] if the sockets cannot be bound; its message is a
-  ///   sentence that names `trefoil.peer.port` and the problem
+  ///   message that names `trefoil.peer.port` and the problem
   public static Future<Transport> open(Context context, TransportSettings settings) {
     if (!context.isEventLoopContext()) {
       throw new IllegalArgumentException("a transport needs an event loop");

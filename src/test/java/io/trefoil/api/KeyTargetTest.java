@@ -125,11 +125,11 @@ class KeyTargetTest extends ApiTest {
     "/v1/kv/a?consistency=, it must be",
     "/v1/kv/a?consistency=one&consistency=one, twice",
   })
-  void aQueryThatMeansNothingIsABadRequest(String target, String sentence) throws IOException {
+  void aQueryThatMeansNothingIsABadRequest(String target, String message) throws IOException {
     RawHttp.Answer answer = RawHttp.exchange("GET", target);
     assertEquals(400, answer.status(), answer::text);
     assertEquals("bad-request", answer.problem());
-    assertTrue(answer.text().contains(sentence), answer::text);
+    assertTrue(answer.text().contains(message), answer::text);
     assertEquals(List.of(), node.requests());
   }
 

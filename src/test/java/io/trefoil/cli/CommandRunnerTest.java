@@ -141,7 +141,7 @@ class CommandRunnerTest {
         "load /dev/null",
         "batch /dev/null"
       })
-  void whatCannotBeUsedExitsWith2AndSaysWhyInOneSentence(String line) {
+  void whatCannotBeUsedExitsWith2AndSaysWhyInOneMessage(String line) {
     assertEquals(2, captured.run(line.split(" ")));
     assertEquals("", captured.out());
     assertTrue(captured.err().startsWith("trefoil: "), captured.err());

@@ -227,7 +227,7 @@ class KeyCommandsTest {
     "503, quorum-unavailable,  none,    3",
     "503, outcome-unknown,     unknown, 4"
   })
-  void aProblemIsShownAsItsSentenceAndDecidesTheExitCode(
+  void aProblemIsShownAsItsMessageAndDecidesTheExitCode(
       int status, String name, String outcome, int exitCode) throws IOException {
     store.next(Reply.problem(status, name, outcome, "It is so."));
     assertEquals(exitCode, run("put", "a", "1", "--json"));

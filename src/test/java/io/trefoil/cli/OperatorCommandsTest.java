@@ -162,7 +162,7 @@ class OperatorCommandsTest {
     "409,member-needed,refused,1",
     "503,steward-silent,unknown,4"
   })
-  void aProblemIsASentenceAndItsExitCode(int status, String name, String outcome, int exit)
+  void aProblemIsAMessageAndItsExitCode(int status, String name, String outcome, int exit)
       throws IOException {
     store.next(Reply.problem(status, name, outcome, "It cannot be."));
     assertEquals(exit, captured.run("decommission", "n", "--json", "-e", store.endpoint()));

@@ -15,7 +15,7 @@ class ViewCommandsTest {
   private static final String CLUSTER =
       """
       {"name":"local","id":"00c0ffee00c0ffee","epoch":1,"stable":true,"council":["a1","b2"],
-       "summary":{"sentence":"node-2 is dead.","reason":"It is silent.","advice":"Start it."},
+       "summary":{"message":"node-2 is dead.","reason":"It is silent.","advice":"Start it."},
        "waitingFor":[],"steward":"a1",
        "partitions":{"total":4096,"fullyReplicated":4096,"moving":0},
        "members":[

@@ -115,10 +115,10 @@ class ChartValuesTest {
         "replica: 5                                     | 'replica' not allowed",
         "image: {digest: latest}                        | /image/digest"
       })
-  void valuesThatCannotWorkAreRefusedByName(String values, String sentence) {
+  void valuesThatCannotWorkAreRefusedByName(String values, String message) {
     String given = values.replace("HASH", "0".repeat(64));
     String said = assertThrows(RuntimeException.class, () -> Chart.of(given)).getMessage();
-    assertTrue(said.contains(sentence), said);
+    assertTrue(said.contains(message), said);
   }
 
   @Test
@@ -174,11 +174,11 @@ class ChartValuesTest {
   }
 
   @Test
-  void theSentenceAboutTooFewPodsIsWhole() {
+  void theMessageAboutTooFewPodsIsWhole() {
     String said = assertThrows(RuntimeException.class, () -> Chart.of("replicas: 2")).getMessage();
-    String sentence =
+    String message =
         "replicas is 2, but the replication factor is 3: use 3 or more, or set"
             + " allowFewerThanThree=true and cluster.seeds=2 for a cluster that may fail.";
-    assertEquals(sentence, said.substring(said.indexOf("replicas is"), said.lastIndexOf('.') + 1));
+    assertEquals(message, said.substring(said.indexOf("replicas is"), said.lastIndexOf('.') + 1));
   }
 }

@@ -42,13 +42,13 @@ class EndToEndScriptTest {
         "--image a:1 --timeout soon      | --timeout is 'soon'",
         "--image a:1 --values nowhere    | cannot be read"
       })
-  void argumentsThatCannotBeAreRefusedBeforeAnythingIsCalled(String line, String sentence)
+  void argumentsThatCannotBeAreRefusedBeforeAnythingIsCalled(String line, String message)
       throws Exception {
     standIn("kubectl", "exit 0");
     standIn("helm", "exit 0");
     Said said = run(line);
     assertEquals(2, said.exit(), said.text());
-    assertTrue(said.text().contains(sentence), said.text());
+    assertTrue(said.text().contains(message), said.text());
     assertEquals("", calls());
   }
 

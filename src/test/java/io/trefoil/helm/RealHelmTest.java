@@ -54,7 +54,7 @@ class RealHelmTest {
   }
 
   @Test
-  void theProgramRefusesWithTheSameSentence() throws Exception {
+  void theProgramRefusesWithTheSameMessage() throws Exception {
     Said refused = helm.template("replicas: 2");
     assertEquals(1, refused.exit());
     assertTrue(refused.text().contains("the replication factor is 3"), refused.text());

@@ -53,7 +53,7 @@ class BuildScriptsTest {
   }
 
   @Test
-  void withoutANewEnoughJdkASentenceSaysWhatToInstall() throws Exception {
+  void withoutANewEnoughJdkAMessageSaysWhatToInstall() throws Exception {
     jdk("a-17", "17.0.15");
     packageManager("exit 1");
 

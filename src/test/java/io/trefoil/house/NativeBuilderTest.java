@@ -44,7 +44,7 @@ class NativeBuilderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-Dnative", "-Dnative=true", "-Pnative"})
-  void withoutABuilderOneSentenceSaysWhatToDo(String argument) throws Exception {
+  void withoutABuilderOneMessageSaysWhatToDo(String argument) throws Exception {
     Said said = start(Map.of(), "verify", argument);
     assertEquals(1, said.exit());
     assertEquals(1, said.text().lines().count(), said.text());

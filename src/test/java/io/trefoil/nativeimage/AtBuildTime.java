@@ -69,7 +69,7 @@ final class AtBuildTime {
     this.initializedLater = initializedLater;
   }
 
-  /// What the static initializers of some classes must not do, one sentence each.
+  /// What the static initializers of some classes must not do, one message each.
   Set<String> sins(Iterable<JavaClass> classes) {
     Set<String> sins = new TreeSet<>();
     for (JavaClass type : classes) {

@@ -90,7 +90,7 @@ class BackupIT {
     return "--header-file=" + Files.writeString(file, "Idempotency-Key: " + UUID.randomUUID());
   }
 
-  /// A full disk is reported in one sentence, and no incomplete file is left.
+  /// A full disk is reported in one message, and no incomplete file is left.
   private void fillDisk(String endpoint) throws Exception {
     Path full = folder.resolve("full");
     Path err = folder.resolve("full.err");

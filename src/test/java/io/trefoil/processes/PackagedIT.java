@@ -45,7 +45,7 @@ class PackagedIT {
   }
 
   @Test
-  void aWrongSettingStopsTheStartWithOneSentenceThatNamesIt() throws Exception {
+  void aWrongSettingStopsTheStartWithOneMessageThatNamesIt() throws Exception {
     assertEquals(1, run(serve("-Dtrefoil.peer.port=70000")));
     assertEquals("trefoil: trefoil.peer.port is 70000; it must be between 0 and 65535.\n", err());
   }
@@ -81,7 +81,7 @@ class PackagedIT {
   }
 
   @Test
-  void aTakenHttpPortStopsTheStartWithOneSentence() throws Exception {
+  void aTakenHttpPortStopsTheStartWithOneMessage() throws Exception {
     try (ServerSocket taken = new ServerSocket(0)) {
       int port = taken.getLocalPort();
       assertEquals(1, run(serve("-Dquarkus.http.port=" + port)));

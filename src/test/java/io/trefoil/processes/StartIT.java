@@ -65,7 +65,7 @@ class StartIT {
   }
 
   @Test
-  void anUnusableDirectoryEndsItWithOneSentence() throws IOException {
+  void anUnusableDirectoryEndsItWithOneMessage() throws IOException {
     try (SingleNode node = new SingleNode(folder, NO_DELAY)) {
       try (Writer pipe = awaitOpening()) {
         pipe.write("other");

@@ -55,7 +55,7 @@ class OperatorCallsTest {
         .until(
             () ->
                 cluster.get(a.timeline(0)).lines().stream()
-                    .map(line -> line.node() + ": " + line.entry().sentence())
+                    .map(line -> line.node() + ": " + line.entry().message())
                     .toList(),
             lines -> lines.contains("b: The order to decommission d was accepted."));
     assertEquals(Optional.of(Release.VERSION), member(cluster, "a", "b").release());

@@ -255,7 +255,7 @@ public final class Cluster {
 
   /// Requires that no rule was broken.
   public void assertClean() {
-    Linearizability.violation(history).ifPresent(sentence -> world.violated("history", sentence));
+    Linearizability.violation(history).ifPresent(message -> world.violated("history", message));
     assertEquals(List.of(), world.violations(), this::toString);
   }
 

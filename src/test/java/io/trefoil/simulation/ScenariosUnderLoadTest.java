@@ -137,7 +137,7 @@ class ScenariosUnderLoadTest {
     cluster.history.byKey().entrySet().stream()
         .filter(key -> !forcedPartitions.contains(key.getKey()))
         .flatMap(key -> Linearizability.violation(key.getKey(), key.getValue(), 0).stream())
-        .forEach(sentence -> cluster.world.violated("history", sentence));
+        .forEach(message -> cluster.world.violated("history", message));
     assertEquals(List.of(), cluster.world.violations(), cluster::toString);
   }
 

@@ -557,8 +557,8 @@ class TransportTest {
             CompletionException.class,
             () -> join(Transport.open(vertx.getOrCreateContext(), settings)));
 
-    var sentence = assertInstanceOf(BindException.class, failure.getCause()).getMessage();
-    assertTrue(sentence.startsWith("trefoil.peer.host"), sentence);
+    var message = assertInstanceOf(BindException.class, failure.getCause()).getMessage();
+    assertTrue(message.startsWith("trefoil.peer.host"), message);
   }
 
   private static byte[] streamed(Envelope envelope) {

@@ -60,7 +60,7 @@ public final class HeldLock implements AutoCloseable {
   }
 
   /**
-   * Completes with a sentence when the lock is lost: its key was changed, the client was closed, or
+   * Completes with a message when the lock is lost: its key was changed, the client was closed, or
    * renewals have failed until a quarter of the time to live before others can take it. It does not
    * complete for {@link #close}.
    */

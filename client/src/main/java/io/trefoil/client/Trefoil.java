@@ -317,9 +317,8 @@ public final class Trefoil implements AutoCloseable {
     return time.compareTo(transport.timeout()) < 0 ? new Trefoil(this, time) : this;
   }
 
-  NotDoneException notDone(String name, String sentence) {
-    return new NotDoneException(
-        RequestProblem.notDone(name, sentence, transport.endpoints().get(0)));
+  NotDoneException notDone(String name, String detail) {
+    return new NotDoneException(RequestProblem.notDone(name, detail, transport.endpoints().get(0)));
   }
 
   /** Sets the interrupt again. */

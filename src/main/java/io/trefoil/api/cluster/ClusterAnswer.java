@@ -52,7 +52,7 @@ public record ClusterAnswer(
   /// An [Activity] as JSON.
   public record UnderWay(
       String kind,
-      String sentence,
+      String message,
       String member,
       long done,
       long total,
@@ -62,7 +62,7 @@ public record ClusterAnswer(
     static UnderWay of(Activity activity) {
       return new UnderWay(
           activity.kind(),
-          activity.sentence(),
+          activity.message(),
           activity.member().orElse(null),
           activity.done(),
           activity.total(),
@@ -72,11 +72,11 @@ public record ClusterAnswer(
   }
 
   /// An [Outage] as JSON.
-  public record Wait(double share, Long secondsLeft, List<String> commands, String sentence) {
+  public record Wait(double share, Long secondsLeft, List<String> commands, String message) {
 
     static Wait of(Outage outage) {
       return new Wait(
-          outage.share(), outage.secondsLeft().orElse(null), outage.commands(), outage.sentence());
+          outage.share(), outage.secondsLeft().orElse(null), outage.commands(), outage.message());
     }
   }
 

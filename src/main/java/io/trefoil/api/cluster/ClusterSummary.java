@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 /// The state of the cluster in words: the worst thing that the answering node knows.
 ///
 /// @param level `ok`; `warning` if all keys are served, but something is amiss; else `critical`
-/// @param sentence the state, and what it means for the keys
+/// @param message the state, and what it means for the keys
 /// @param reason why it is so; null if all is well
 /// @param advice what to do; null if all is well
-public record ClusterSummary(String level, String sentence, String reason, String advice) {
+public record ClusterSummary(String level, String message, String reason, String advice) {
 
   private static final int MAX_NAMES = 3;
   private static final int FULL_PERCENT = 100;
@@ -65,7 +65,7 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
             + " keys are unavailable"
             + (view.waitingFor().isEmpty() ? "." : "; " + are(view.waitingFor()) + " away."),
         view.outage()
-            .map(Outage::sentence)
+            .map(Outage::message)
             .orElse("By the council's last report, their partitions have no majority of replicas."),
         "Start the members that are away, or mend the network between the members.");
   }
@@ -157,8 +157,8 @@ public record ClusterSummary(String level, String sentence, String reason, Strin
         new ClusterSummary("warning", state + "; all keys are available.", reason, advice));
   }
 
-  private static Optional<ClusterSummary> critical(String sentence, String reason, String advice) {
-    return Optional.of(new ClusterSummary("critical", sentence, reason, advice));
+  private static Optional<ClusterSummary> critical(String message, String reason, String advice) {
+    return Optional.of(new ClusterSummary("critical", message, reason, advice));
   }
 
   /// The members as the subject of a sentence, with its verb.

@@ -104,7 +104,7 @@ public final class InitCommand extends ResultCommand {
                 .formatted(ClusterFolder.CERTIFICATE));
       }
     } catch (IOException error) {
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(directory, error));
+      throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(directory, error));
     }
   }
 
@@ -170,7 +170,7 @@ public final class InitCommand extends ResultCommand {
     } catch (IOException error) {
       console.message(
           "the context was not written: %s. Add these lines to %s:%s"
-              .formatted(FileErrors.sentence(error), file, lines));
+              .formatted(FileErrors.message(error), file, lines));
     }
   }
 

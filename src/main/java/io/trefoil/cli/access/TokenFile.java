@@ -89,7 +89,7 @@ record TokenFile(Path path) {
     try {
       return Files.readString(path);
     } catch (IOException error) {
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(path, error));
+      throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(path, error));
     }
   }
 
@@ -104,6 +104,6 @@ record TokenFile(Path path) {
 
   private CommandFailedException unwritable(IOException error) {
     return new CommandFailedException(
-        ExitCode.USAGE, path + " cannot be written: " + FileErrors.sentence(error));
+        ExitCode.USAGE, path + " cannot be written: " + FileErrors.message(error));
   }
 }

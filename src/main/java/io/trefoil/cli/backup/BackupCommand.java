@@ -70,7 +70,7 @@ public final class BackupCommand extends ResultCommand {
     } catch (DamagedBackupException | NewerFormatException e) {
       throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(directory, e));
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(directory, e));
     }
   }
 

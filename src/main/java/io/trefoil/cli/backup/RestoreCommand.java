@@ -80,7 +80,7 @@ public final class RestoreCommand extends ResultCommand {
       Backup backup = check();
       setExitCode((checkOnly ? report(backup) : restore(backup, clients)).code());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(directory, e));
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(directory, e));
     }
   }
 

@@ -109,7 +109,7 @@ public final class ClientProfile {
     } catch (IOException | IllegalArgumentException error) {
       throw wrong(
           "cannot be read: "
-              + (error instanceof IOException io ? FileErrors.sentence(io) : error.getMessage()));
+              + (error instanceof IOException io ? FileErrors.message(io) : error.getMessage()));
     }
     lines.replaceAll((_, value) -> COMMENT.matcher((String) value).replaceFirst(""));
     for (String key : lines.stringPropertyNames()) {

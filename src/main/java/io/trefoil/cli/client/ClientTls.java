@@ -106,7 +106,7 @@ public record ClientTls(TrustManagerFactory trust, Optional<KeyManagerFactory> i
     try {
       return Files.readAllBytes(file);
     } catch (IOException error) {
-      throw new IllegalArgumentException(FileErrors.sentence(file, error), error);
+      throw new IllegalArgumentException(FileErrors.message(file, error), error);
     }
   }
 

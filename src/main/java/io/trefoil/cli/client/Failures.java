@@ -26,7 +26,7 @@ public final class Failures {
             .put("outcome", problem.outcome().word())
             .put("problem", problem.name())
             .put("status", problem.status())
-            .put("detail", problem.sentence())
+            .put("detail", problem.detail())
             .put("endpoint", problem.endpoint().toString());
     Stream.of("version", "missing")
         .filter(problem.document()::has)
@@ -38,7 +38,7 @@ public final class Failures {
     if (problem.name().equals("unauthenticated")) {
       return " A command takes its token from --token-file or TREFOIL_TOKEN_FILE.";
     }
-    return problem.sentence().contains("no TLS connection")
+    return problem.detail().contains("no TLS connection")
         ? "; check --ca and --cert. For a node without TLS, begin its address with http://"
         : "";
   }

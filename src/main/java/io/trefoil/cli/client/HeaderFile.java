@@ -50,7 +50,7 @@ final class HeaderFile {
     try {
       return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      throw new IllegalArgumentException(FileErrors.sentence(file, e), e);
+      throw new IllegalArgumentException(FileErrors.message(file, e), e);
     }
   }
 }

@@ -75,7 +75,7 @@ public final class AwaitStableCommand extends ResultCommand {
     String partitions = String.join("", JsonTable.lines(view, List.of("partitions")));
     JsonNode summary = view.path("summary");
     String why =
-        Stream.of("sentence", "reason", "advice")
+        Stream.of("message", "reason", "advice")
             .filter(summary::hasNonNull)
             .map(field -> " " + JsonTable.text(summary.get(field)))
             .collect(Collectors.joining("", ".", ""));

@@ -38,7 +38,7 @@ final class ClusterText {
   static List<String> lines(JsonNode view) {
     JsonNode summary = view.path("summary");
     List<String> lines =
-        new ArrayList<>(TextWidth.wrap("", JsonTable.text(summary.path("sentence"))));
+        new ArrayList<>(TextWidth.wrap("", JsonTable.text(summary.path("message"))));
     lines.addAll(TextWidth.wrap("Why:   ", JsonTable.text(summary.path("reason"))));
     lines.addAll(TextWidth.wrap("To do: ", JsonTable.text(summary.path("advice"))));
     if (!lines.isEmpty()) {

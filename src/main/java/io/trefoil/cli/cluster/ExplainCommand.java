@@ -42,7 +42,7 @@ public final class ExplainCommand extends ResultCommand {
     } else {
       JsonNode replicas = view.path("replicas");
       replicas.forEach(replica -> ((ObjectNode) replica).put("stores", stored(replica)));
-      console.print(sentence(replicas));
+      console.print(message(replicas));
       console.print("");
       JsonTable.of(replicas, COLUMNS).fittedLines().forEach(console::print);
       console.print("");
@@ -60,7 +60,7 @@ public final class ExplainCommand extends ResultCommand {
     return replica.hasNonNull("version") ? replica.get("version").asText() : "no value";
   }
 
-  private static String sentence(JsonNode replicas) {
+  private static String message(JsonNode replicas) {
     List<JsonNode> answers =
         replicas.valueStream().filter(replica -> replica.path("answered").asBoolean()).toList();
     if (answers.isEmpty()) {

@@ -38,7 +38,7 @@ public final class ArgumentCheck {
       var _ = (isUtf8(encoding) ? UTF_8 : US_ASCII).newDecoder().decode(bytes);
       return Optional.empty();
     } catch (CharacterCodingException _) {
-      return Optional.of(sentence(encoding, "the arguments"));
+      return Optional.of(message(encoding, "the arguments"));
     } catch (IOException _) {
       return Optional.empty();
     }
@@ -50,10 +50,10 @@ public final class ArgumentCheck {
         .filter(Objects::nonNull)
         .filter(folder -> folder.contains(REPLACEMENT))
         .findFirst()
-        .map(folder -> sentence(encoding, "the folder " + folder));
+        .map(folder -> message(encoding, "the folder " + folder));
   }
 
-  private static String sentence(String encoding, String what) {
+  private static String message(String encoding, String what) {
     return isUtf8(encoding)
         ? "there are characters in " + what + " that are not UTF-8"
         : "the locale cannot represent the characters of "

@@ -15,16 +15,16 @@ public final class CommandFailedException extends RuntimeException {
   /// A failure with only an explanation.
   ///
   /// @param exitCode the exit code of the process
-  /// @param sentence what is wrong
-  public CommandFailedException(ExitCode exitCode, String sentence) {
-    this(exitCode, sentence, JsonNodeFactory.instance.objectNode().put("detail", sentence));
+  /// @param message what is wrong
+  public CommandFailedException(ExitCode exitCode, String message) {
+    this(exitCode, message, JsonNodeFactory.instance.objectNode().put("detail", message));
   }
 
   /// A failure with more details in JSON.
   ///
   /// @param json what `--json` prints
-  public CommandFailedException(ExitCode exitCode, String sentence, ObjectNode json) {
-    super(sentence, null, false, false);
+  public CommandFailedException(ExitCode exitCode, String message, ObjectNode json) {
+    super(message, null, false, false);
     this.exitCode = exitCode;
     this.json = json;
   }

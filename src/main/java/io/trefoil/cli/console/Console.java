@@ -65,8 +65,8 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
   }
 
   /// Prints one message or error to `err`, after the program's name.
-  public void message(String sentence) {
-    err.println("trefoil: " + sentence);
+  public void message(String message) {
+    err.println("trefoil: " + message);
     err.flush();
   }
 

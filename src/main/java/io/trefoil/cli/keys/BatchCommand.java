@@ -83,7 +83,7 @@ public final class BatchCommand extends Subcommand {
             new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
       setExitCode(run(lines, client.transport()).code());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(file, e));
+      throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(file, e));
     }
   }
 
@@ -161,7 +161,7 @@ public final class BatchCommand extends Subcommand {
           worst = worse(worst, exitCode(problem));
           print(
               Failures.of(problem).json(),
-              problem.outcome().word() + " " + key + ": " + problem.sentence());
+              problem.outcome().word() + " " + key + ": " + problem.detail());
         }
       }
     }

@@ -57,8 +57,8 @@ public final class DeleteCommand extends ResultCommand {
   protected void run() {
     misuse()
         .ifPresent(
-            sentence -> {
-              throw new CommandFailedException(ExitCode.USAGE, sentence);
+            message -> {
+              throw new CommandFailedException(ExitCode.USAGE, message);
             });
     if (key == null) {
       deleteMany();

@@ -124,7 +124,7 @@ public final class PutCommand extends ResultCommand {
       }
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.USAGE, file == null ? FileErrors.sentence(e) : FileErrors.sentence(file, e));
+          ExitCode.USAGE, file == null ? FileErrors.message(e) : FileErrors.message(file, e));
     }
   }
 

@@ -39,7 +39,7 @@ public final class KeyLog implements AutoCloseable {
       throw new CommandFailedException(
           ExitCode.UNKNOWN,
           "the acknowledged keys cannot be written: "
-              + FileErrors.sentence(e)
+              + FileErrors.message(e)
               + ". The load has stopped: some records may not be written.");
     }
   }

@@ -151,7 +151,7 @@ public final class LoadCommand extends ResultCommand {
       boolean isPipe = file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
       setExitCode((isPipe ? runOnCopy(client) : run(file, client)).code());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(e));
     }
   }
 
@@ -185,7 +185,7 @@ public final class LoadCommand extends ResultCommand {
           && Files.exists(read)
           && Files.isSameFile(written, read);
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.USAGE, FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(e));
     }
   }
 
@@ -231,7 +231,7 @@ public final class LoadCommand extends ResultCommand {
     try {
       return Files.readAllLines(list).stream().map(OneLine::parse).collect(Collectors.toSet());
     } catch (IOException e) {
-      throw new IOException(FileErrors.sentence(list, e), e);
+      throw new IOException(FileErrors.message(list, e), e);
     }
   }
 

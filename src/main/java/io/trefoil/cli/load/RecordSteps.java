@@ -33,7 +33,7 @@ public final class RecordSteps {
             case UNKNOWN -> LineOutcome.UNKNOWN;
             case NONE -> problem.isWorthRepeating() ? LineOutcome.NONE : LineOutcome.REFUSED;
           };
-      return new Verdict(outcome, problem.sentence());
+      return new Verdict(outcome, problem.detail());
     }
   }
 

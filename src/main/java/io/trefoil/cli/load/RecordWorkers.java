@@ -81,7 +81,7 @@ public final class RecordWorkers {
     try {
       return file.next();
     } catch (IOException e) {
-      String what = "the file cannot be read further: " + FileErrors.sentence(e);
+      String what = "the file cannot be read further: " + FileErrors.message(e);
       done.accept(new LineResult(lines + 1, "", LineOutcome.MALFORMED, what, 0, 0));
       return Optional.empty();
     }

@@ -56,7 +56,7 @@ public record ClusterFile(String endpoints, int port, String secret) {
               json.path("secret").asText()));
     } catch (IOException e) {
       throw new CommandFailedException(
-          ExitCode.USAGE, file + " cannot be read: " + FileErrors.sentence(e));
+          ExitCode.USAGE, file + " cannot be read: " + FileErrors.message(e));
     }
   }
 

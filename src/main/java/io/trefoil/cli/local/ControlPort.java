@@ -17,7 +17,7 @@ import java.security.MessageDigest;
 /// process kills and starts nodes. So they stay its children, and no process id is taken on trust.
 ///
 /// A request is the secret, the order and the node's name. The answer is an exit code and a
-/// sentence.
+/// message.
 final class ControlPort implements AutoCloseable {
 
   /// What can be done to a node.
@@ -29,7 +29,7 @@ final class ControlPort implements AutoCloseable {
   /// Carries out orders, maybe several at once.
   interface Handler {
 
-    /// @return a sentence that says what was done
+    /// @return a message that says what was done
     /// @throws CommandFailedException if the order is refused
     String handle(Order order, String node) throws IOException, InterruptedException;
   }
@@ -53,7 +53,7 @@ final class ControlPort implements AutoCloseable {
 
   /// Sends an order, and waits until it is carried out.
   ///
-  /// @return a sentence that says what was done
+  /// @return a message that says what was done
   /// @throws CommandFailedException if it is refused, or not answered
   static String send(ClusterFile cluster, Order order, String node) {
     try (var socket = new Socket(LocalPlan.HOST, cluster.port())) {
@@ -63,11 +63,11 @@ final class ControlPort implements AutoCloseable {
       out.writeUTF(node);
       var in = new DataInputStream(socket.getInputStream());
       ExitCode code = ExitCode.valueOf(in.readUTF());
-      String sentence = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      String message = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       if (code != ExitCode.OK) {
-        throw new CommandFailedException(code, sentence);
+        throw new CommandFailedException(code, message);
       }
-      return sentence;
+      return message;
     } catch (IOException _) {
       throw new CommandFailedException(
           ExitCode.UNKNOWN, "'trefoil local' did not answer; it may have been stopped");
@@ -104,14 +104,14 @@ final class ControlPort implements AutoCloseable {
     } catch (CommandFailedException e) {
       answer(socket, e.exitCode(), e.getMessage());
     } catch (IOException e) {
-      answer(socket, ExitCode.REFUSED, FileErrors.sentence(e));
+      answer(socket, ExitCode.REFUSED, FileErrors.message(e));
     }
   }
 
-  private static void answer(Socket socket, ExitCode code, String sentence) throws IOException {
+  private static void answer(Socket socket, ExitCode code, String message) throws IOException {
     var out = new DataOutputStream(socket.getOutputStream());
     out.writeUTF(code.name());
-    out.write(bytes(sentence));
+    out.write(bytes(message));
   }
 
   private static byte[] bytes(String text) {

@@ -90,7 +90,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /// Kills a node, and waits until its process has ended.
   ///
-  /// @return a sentence that says so
+  /// @return a message that says so
   /// @throws CommandFailedException if there is no such node, or it does not run
   synchronized String kill(String name) throws InterruptedException {
     ChildProcess child = named(name);
@@ -104,7 +104,7 @@ public final class LocalCluster implements AutoCloseable {
   /// Starts a node again, and waits until it is ready. While others are down it may not get ready;
   /// then it is enough that it has started.
   ///
-  /// @return a sentence that says how far it got
+  /// @return a message that says how far it got
   /// @throws CommandFailedException if there is no such node, if it runs already, or as
   ///   [#awaitReady]
   String startAgain(String name, Duration timeout) throws IOException, InterruptedException {

@@ -116,7 +116,7 @@ public final class LocalCommand extends ResultCommand {
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(e));
     }
   }
 

@@ -34,8 +34,8 @@ abstract class LocalNodeCommand extends ResultCommand {
     }
     Path folder = data == null ? ClusterFile.defaultLink(System.getenv()) : data;
     ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
-    String sentence = ControlPort.send(cluster, order, name);
-    printResult(document().put("name", name).put("detail", sentence), sentence);
+    String message = ControlPort.send(cluster, order, name);
+    printResult(document().put("name", name).put("detail", message), message);
   }
 
   private CommandFailedException noCluster() {

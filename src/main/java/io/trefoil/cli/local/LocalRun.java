@@ -101,7 +101,7 @@ final class LocalRun {
       Files.deleteIfExists(defaultLink);
       Files.createSymbolicLink(defaultLink, plan.folder());
     } catch (IOException e) {
-      console.message("other commands need --data or --endpoint: " + FileErrors.sentence(e));
+      console.message("other commands need --data or --endpoint: " + FileErrors.message(e));
     }
   }
 

@@ -15,8 +15,8 @@ final class LockFailure extends Exception {
 
   private final int exitCode;
 
-  LockFailure(int exitCode, String sentence) {
-    super(sentence, null, false, false);
+  LockFailure(int exitCode, String message) {
+    super(message, null, false, false);
     this.exitCode = exitCode;
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Explains why a node did not start. Errors in the settings and problems of the machine are
-/// explained in one sentence each. Only a defect is printed with its stack trace.
+/// explained in one message each. Only a defect is printed with its stack trace.
 final class StartFailure {
 
   private static final String DEFECT = "the node did not start because of a defect";
@@ -34,20 +34,20 @@ final class StartFailure {
   ///
   /// @param json whether to print it to standard output as JSON, too
   static void print(Console console, Throwable thrown, boolean json) {
-    List<String> sentences = sentences(thrown);
+    List<String> messages = messages(thrown);
     if (json) {
-      String detail = sentences.isEmpty() ? DEFECT : String.join("\n", sentences);
+      String detail = messages.isEmpty() ? DEFECT : String.join("\n", messages);
       console.json(new CommandFailedException(ExitCode.REFUSED, detail).json());
     }
-    sentences.forEach(console::message);
-    if (sentences.isEmpty()) {
+    messages.forEach(console::message);
+    if (messages.isEmpty()) {
       console.message(DEFECT + "; please report the lines below");
       thrown.printStackTrace(console.err());
     }
   }
 
-  /// One sentence for each error; empty if it is a defect of the program.
-  static List<String> sentences(Throwable thrown) {
+  /// One message for each error; empty if it is a defect of the program.
+  static List<String> messages(Throwable thrown) {
     for (Throwable cause : causes(thrown)) {
       List<String> explanation =
           switch (cause) {

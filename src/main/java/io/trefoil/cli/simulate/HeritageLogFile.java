@@ -49,7 +49,7 @@ final class HeritageLogFile {
       writer.append(text);
       return violations;
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.USAGE, "--log: " + FileErrors.sentence(e));
+      throw new CommandFailedException(ExitCode.USAGE, "--log: " + FileErrors.message(e));
     }
   }
 

@@ -12,7 +12,7 @@ public final class Check {
   /// Stops the machine if the rule does not hold.
   ///
   /// @param holds the rule
-  /// @param rule what was expected, as a sentence; built only when it is broken
+  /// @param rule what was expected, as a message; built only when it is broken
   public static void that(boolean holds, Supplier<String> rule) {
     if (!holds) {
       throw new Broken(rule.get());

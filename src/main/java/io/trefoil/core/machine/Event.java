@@ -58,7 +58,7 @@ public sealed interface Event {
   /// An operator's command was carried out or refused.
   ///
   /// @param number the command's number
-  /// @param refusal the reason for a refusal, as a sentence; empty if it was carried out
+  /// @param refusal the message of a refusal; empty if it was carried out
   record OrderAnswered(long number, Optional<String> refusal) implements Event {}
 
   /// The answer to a survey.

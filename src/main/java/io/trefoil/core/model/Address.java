@@ -29,7 +29,7 @@ public record Address(String host, int port) implements Comparable<Address> {
         return port;
       }
     } catch (NumberFormatException _) {
-      // Falls through to the same sentence as a number out of range.
+      // Falls through to the same message as a number out of range.
     }
     throw new IllegalArgumentException("'" + text + "' does not end in a port from 1 to 65535");
   }

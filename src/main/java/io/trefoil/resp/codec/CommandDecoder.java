@@ -277,7 +277,7 @@ public final class CommandDecoder {
     }
   }
 
-  private static ProblemException tooLarge(String sentence, int bytes) {
-    return new ProblemException(Problem.of(ProblemKind.VALUE_TOO_LARGE, sentence.formatted(bytes)));
+  private static ProblemException tooLarge(String message, int bytes) {
+    return new ProblemException(Problem.of(ProblemKind.VALUE_TOO_LARGE, message.formatted(bytes)));
   }
 }

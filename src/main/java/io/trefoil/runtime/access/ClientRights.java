@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /// What the client with one token may do.
 ///
 /// @param name the name of the token, for logs and explanations; empty without a token
-/// @param mistakes a sentence for each role that seems meant for the store, but is malformed
+/// @param mistakes a message for each role that seems meant for the store, but is malformed
 public record ClientRights(String name, List<Grant> grants, List<String> mistakes) {
 
   /// Also with capitals, or with the slash that Keycloak puts before the name of a group.

@@ -40,7 +40,7 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   /// Reads certificates and a key in the PEM format. It does not judge them.
   ///
-  /// @throws IllegalArgumentException with a sentence, if one of them is missing or malformed
+  /// @throws IllegalArgumentException if one of them is missing or malformed
   public static NodeCertificate read(String pem) {
     List<X509Certificate> chain = certificatesIn(pem);
     Buffer text = Buffer.buffer(pem);
@@ -62,7 +62,7 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   /// The certificates in a text with the PEM format, each once.
   ///
-  /// @throws IllegalArgumentException with a sentence, if there is none or one is malformed
+  /// @throws IllegalArgumentException if there is none or one is malformed
   public static List<X509Certificate> certificatesIn(String pem) {
     List<X509Certificate> all = new ArrayList<>();
     List<String> blocks = CERTIFICATE.matcher(pem).results().map(MatchResult::group).toList();
@@ -85,7 +85,7 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   /// This certificate, if clients can connect with it at a time.
   ///
-  /// @throws IllegalArgumentException with a sentence that says why they cannot
+  /// @throws IllegalArgumentException with a message that says why they cannot
   public NodeCertificate usableAt(Instant now) {
     X509Certificate own = chain.getFirst();
     for (X509Certificate each : chain) {
@@ -126,7 +126,7 @@ public record NodeCertificate(List<X509Certificate> chain, PrivateKey key) {
 
   /// Whether the key belongs to the certificate.
   ///
-  /// @throws IllegalArgumentException with a sentence, if Java cannot sign with such a key
+  /// @throws IllegalArgumentException if Java cannot sign with such a key
   public boolean hasOwnKey() {
     Signature signature;
     byte[] signed;

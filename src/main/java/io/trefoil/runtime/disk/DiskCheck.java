@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
 /// @param bytes the size of their keys and values as stored
 /// @param damaged the partitions with a finding
 /// @param findings the number of problems found
-/// @param messages a sentence for each of the first hundred findings
+/// @param messages one for each of the first hundred findings
 public record DiskCheck(
     Optional<String> node,
     long run,

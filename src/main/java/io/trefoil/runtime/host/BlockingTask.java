@@ -25,7 +25,7 @@ final class BlockingTask<T> {
   /// A task that has not begun yet.
   ///
   /// @param onResult takes each result, on the event loop
-  /// @param onFailure the sentence for the log
+  /// @param onFailure the message for the log
   BlockingTask(Vertx vertx, Callable<T> work, Consumer<T> onResult, String onFailure) {
     this.vertx = vertx;
     this.work = work;

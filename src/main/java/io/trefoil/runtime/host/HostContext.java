@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// @param sync when writes are synced to disk
 /// @param network sends a message to a peer
 /// @param listener observes what the node does
-/// @param onFailure takes the reason, a sentence, when the node has failed and must not continue
+/// @param onFailure takes a message with the reason when the node has failed and must not continue
 record HostContext(
     Context context,
     Store store,

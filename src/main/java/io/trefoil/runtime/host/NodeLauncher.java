@@ -119,7 +119,7 @@ public class NodeLauncher {
   /// Starts the node, and returns when its sockets are bound. A shutdown waits for this. If one has
   /// begun already, nothing is started.
   ///
-  /// @throws ConfigurationException with a sentence for the operator, if the data directory or the
+  /// @throws ConfigurationException with a message for the operator, if the data directory or the
   ///   port for peers cannot be used
   public synchronized void start() {
     if (isStopping) {
@@ -250,7 +250,7 @@ public class NodeLauncher {
     future.toCompletionStage().toCompletableFuture().get(LAST_SECONDS, TimeUnit.SECONDS);
   }
 
-  /// A problem that an operator can solve is explained in one sentence. It has no cause attached,
+  /// A problem that an operator can solve is explained in one message. It has no cause attached,
   /// because Quarkus might print the cause instead. Everything else is a defect.
   private static RuntimeException startError(Throwable cause) {
     return cause instanceof IOException

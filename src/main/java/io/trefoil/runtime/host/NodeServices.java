@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 /// @param meters takes the node's metrics
 /// @param tracer takes the spans of operations; empty if tracing is off
 /// @param operations takes the lines of the operation log
-/// @param onFailure takes the reason, a sentence, when the node has failed and the process must end
+/// @param onFailure takes a message with the reason when the node has failed and the process must
+///   end
 public record NodeServices(
     String address,
     NodeStatus status,

@@ -70,8 +70,8 @@ public final class LogQueue extends Handler {
         target.publish(next);
         long lost = missing.getAndSet(0);
         if (lost > 0) {
-          String sentence = lost + " lines are missing here: the log was not read fast enough";
-          LogRecord gap = new LogRecord(Level.WARNING, sentence);
+          String message = lost + " lines are missing here: the log was not read fast enough";
+          LogRecord gap = new LogRecord(Level.WARNING, message);
           gap.setLoggerName(LogQueue.class.getName());
           target.publish(gap);
         }

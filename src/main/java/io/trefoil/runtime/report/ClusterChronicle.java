@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Puts into sentences what every node sees for itself: members, the map, the state of the
-/// replicas. These entries are not reported to peers, or each would be there once for every node.
+/// Describes in timeline messages what every node sees for itself: members, the map, the state of
+/// the replicas. These entries are not reported to peers, or each would be there once for every
+/// node.
 final class ClusterChronicle {
 
   private final LongSupplier millis;
@@ -33,11 +34,11 @@ final class ClusterChronicle {
     UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their replicas are away.");
 
     final Severity severity;
-    final String sentence;
+    final String message;
 
-    Phase(Severity severity, String sentence) {
+    Phase(Severity severity, String message) {
       this.severity = severity;
-      this.sentence = sentence;
+      this.message = message;
     }
   }
 
@@ -106,7 +107,7 @@ final class ClusterChronicle {
               told = Optional.of(phase);
               timeline.accept(
                   new TimelineEntry(
-                      millis.getAsLong(), "stability", phase.severity, phase.sentence, Map.of()));
+                      millis.getAsLong(), "stability", phase.severity, phase.message, Map.of()));
             });
   }
 

@@ -26,13 +26,13 @@ final class MoveProgress {
           .orElse(new Job(nanos, left, left));
     }
 
-    Activity show(String kind, String sentence, Optional<String> member, long nanos) {
+    Activity show(String kind, String message, Optional<String> member, long nanos) {
       long done = total - left;
       Optional<Long> seconds =
           done == 0
               ? Optional.empty()
               : Optional.of((long) Math.ceil((nanos - sinceNanos) / 1e9 * left / done));
-      return new Activity(kind, sentence, member, done, total, "partitions", seconds);
+      return new Activity(kind, message, member, done, total, "partitions", seconds);
     }
   }
 

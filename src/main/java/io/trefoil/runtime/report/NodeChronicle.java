@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Puts into sentences what only this node knows. These entries are reported to peers.
+/// Describes in timeline messages what only this node knows. These entries are reported to peers.
 final class NodeChronicle {
 
   /// Events that come by the thousand are one entry, and a trouble that comes and goes is two. Both
@@ -168,11 +168,11 @@ final class NodeChronicle {
   }
 
   private void end(Frequent what, Burst burst) {
-    String sentence =
+    String message =
         String.format(Locale.ROOT, what.format, name, burst.count, burst.count == 1 ? "" : "s");
     timeline.accept(
         new TimelineEntry(
-            burst.lastMillis, what.kind, what.severity, sentence, Map.of("member", name)));
+            burst.lastMillis, what.kind, what.severity, message, Map.of("member", name)));
   }
 
   private void note(String kind, Severity severity, String news) {

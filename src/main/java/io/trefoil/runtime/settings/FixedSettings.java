@@ -13,7 +13,7 @@ public record FixedSettings(OptionalInt partitions, OptionalInt virtualNodes) {
   static final String PARTITIONS = "trefoil.cluster.partitions";
   static final String VIRTUAL_NODES = "trefoil.ring.virtual-nodes";
 
-  /// Why these settings contradict a cluster map, as a sentence; empty if they do not.
+  /// Why these settings contradict a cluster map, as a message; empty if they do not.
   public Optional<String> conflict(ClusterMap map) {
     return conflict(PARTITIONS, partitions, map.partitions().count())
         .or(() -> conflict(VIRTUAL_NODES, virtualNodes, map.virtualNodes()));

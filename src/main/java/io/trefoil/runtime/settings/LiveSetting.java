@@ -29,7 +29,7 @@ public final class LiveSetting<T> implements Supplier<T> {
   ///
   /// @param key the setting that names them
   /// @param parser makes the value of all their lines, or throws an IllegalArgumentException with a
-  ///   sentence
+  ///   message
   private record Source<T>(String key, List<Path> paths, Function<List<String>, T> parser) {
 
     String path() {
@@ -90,7 +90,7 @@ public final class LiveSetting<T> implements Supplier<T> {
   ///
   /// @param key the setting that names the file
   /// @param parser makes the value of the lines, or throws an IllegalArgumentException with a
-  ///   sentence
+  ///   message
   /// @throws InvalidSettingException if the file cannot be read or is wrong
   public static <T> LiveSetting<T> ofFile(String key, Path path, Function<List<String>, T> parser) {
     return ofFiles(key, List.of(path), parser);
@@ -146,10 +146,10 @@ public final class LiveSetting<T> implements Supplier<T> {
     return null;
   }
 
-  private void complain(String sentence, Throwable defect) {
-    if (!sentence.equals(complaint)) {
-      complaint = sentence;
-      LOG.errorf(defect, "%s The node goes on with the last good one.", sentence);
+  private void complain(String message, Throwable defect) {
+    if (!message.equals(complaint)) {
+      complaint = message;
+      LOG.errorf(defect, "%s The node goes on with the last good one.", message);
     }
   }
 }

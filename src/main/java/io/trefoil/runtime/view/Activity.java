@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param secondsLeft an estimate; empty while there is none
 public record Activity(
     String kind,
-    String sentence,
+    String message,
     Optional<String> member,
     long done,
     long total,

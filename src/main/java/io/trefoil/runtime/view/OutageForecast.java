@@ -76,19 +76,19 @@ final class OutageForecast {
 
   private Activity recovery(long left) {
     long done = missing.stream().mapToLong(m -> deadFor.apply(m.id()).toSeconds()).min().orElse(0);
-    String sentence =
+    String message =
         "Keys wait for " + String.join(" and ", waitingFor()) + ", and then go on without them.";
     return new Activity(
-        "recovery", sentence, Optional.empty(), done, done + left, "seconds", Optional.of(left));
+        "recovery", message, Optional.empty(), done, done + left, "seconds", Optional.of(left));
   }
 
   private Activity eviction(MapMember member) {
     long total = policy.evictionDelay().toSeconds();
     long done = Math.min(total, deadFor.apply(member.id()).toSeconds());
-    String sentence = "The cluster waits for " + member.name() + ", and then goes on without it.";
+    String message = "The cluster waits for " + member.name() + ", and then goes on without it.";
     return new Activity(
         "eviction",
-        sentence,
+        message,
         Optional.of(member.name()),
         done,
         total,
@@ -153,10 +153,10 @@ final class OutageForecast {
             ? ""
             : "; '%s' ends the wait now, %s".formatted(String.join(" && ", commands), risk);
     double share = share(waiting.size());
-    String sentence =
+    String message =
         "%s, or for about %s more, when %s%s."
             .formatted(beginning(share, missing), time, then, choice);
-    return new Outage(share, Optional.of(seconds), commands, sentence);
+    return new Outage(share, Optional.of(seconds), commands, message);
   }
 
   private static String beginning(double share, List<MapMember> members) {

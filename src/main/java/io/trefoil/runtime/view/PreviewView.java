@@ -26,7 +26,7 @@ import java.util.function.ToLongFunction;
 /// @param peakToMeanBefore the largest number of partitions on a member now, divided by the mean
 /// @param peakToMeanAfter the same afterwards
 /// @param shares how many partitions each member would have, in order of name
-/// @param refusal why the order would be refused, as part of a sentence; empty if it would not
+/// @param refusal why the order would be refused, as part of a message; empty if it would not
 /// @param keys about how many keys would be copied; empty like `bytes`
 /// @param moves the partitions that would get a new voter, in their order
 public record PreviewView(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// @param ready whether the node is in the cluster map, holds the council's lease and has complete
 ///   replicas. A ready node becomes unready only by its own isolation, by the loss of its lease or
 ///   by its shutdown.
-/// @param reason one sentence, also if it is ready
+/// @param reason a message, also if it is ready
 /// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`,
 ///   `diskUsePercent` (100 if the node takes no new values), `bytesLeft` once it is known, `lease`,
 ///   `draining` during a shutdown, and while the node is not ready `waitingFor`, the silent seeds
@@ -142,10 +142,10 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
   }
 
   private static String waitingForMap(List<Address> silent) {
-    String sentence = "The node waits for the first cluster map";
+    String message = "The node waits for the first cluster map";
     return silent.isEmpty()
-        ? sentence + "."
-        : sentence + "; no answer yet from: " + join(silent) + ".";
+        ? message + "."
+        : message + "; no answer yet from: " + join(silent) + ".";
   }
 
   private static String join(List<Address> addresses) {

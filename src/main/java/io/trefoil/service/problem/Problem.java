@@ -12,7 +12,7 @@ import java.util.Optional;
 ///
 /// @param kind its name, status and title
 /// @param effect whether the operation was done
-/// @param detail one sentence about this case
+/// @param detail the message about this case
 /// @param missing the replicas that cannot be reached, or have no space
 /// @param current the version of the key's value, if a condition on it did not hold
 public record Problem(
@@ -32,7 +32,7 @@ public record Problem(
 
   /// A problem that the node explained.
   ///
-  /// @param reason a sentence without its capital letter and its full stop
+  /// @param reason a message without its capital letter and its full stop
   public static Problem because(ProblemKind kind, String reason) {
     return of(kind, Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + ".");
   }

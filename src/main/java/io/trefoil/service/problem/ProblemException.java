@@ -16,14 +16,14 @@ public final class ProblemException extends RuntimeException {
 
   /// The request is malformed.
   ///
-  /// @param detail one sentence that says what is wrong
+  /// @param detail a message that says what is wrong
   public static ProblemException badRequest(String detail) {
     return new ProblemException(Problem.of(ProblemKind.BAD_REQUEST, detail));
   }
 
   /// The key is invalid.
   ///
-  /// @param detail one sentence that says what is wrong
+  /// @param detail a message that says what is wrong
   public static ProblemException badKey(String detail) {
     return new ProblemException(Problem.of(ProblemKind.BAD_KEY, detail));
   }

@@ -57,7 +57,7 @@ public enum ProblemKind {
     return effect;
   }
 
-  /// A short sentence, the same for each problem of the kind.
+  /// A short message, the same for each problem of the kind.
   public String title() {
     return title;
   }

@@ -16,7 +16,7 @@ import org.jose4j.lang.InvalidAlgorithmException;
 import org.jose4j.lang.InvalidKeyException;
 import org.jose4j.lang.UnresolvableKeyException;
 
-/// Says why a token is refused. No sentence has the token or its claims, because it is also logged.
+/// Says why a token is refused. No message has the token or its claims, because it is also logged.
 public final class TokenProblems {
 
   private TokenProblems() {}

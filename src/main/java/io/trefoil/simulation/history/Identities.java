@@ -52,8 +52,8 @@ final class Identities {
 
     private static final long serialVersionUID = 1;
 
-    Contradiction(String sentence) {
-      super(sentence);
+    Contradiction(String message) {
+      super(message);
     }
   }
 

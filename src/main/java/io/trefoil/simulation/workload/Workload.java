@@ -15,7 +15,7 @@ public interface Workload {
   /// for the check. Every operation must succeed now.
   void finish(Clients clients);
 
-  /// Called after that: the error as one sentence; empty if there is none. The check of
+  /// Called after that: the error as one message; empty if there is none. The check of
   /// linearizability is separate.
   Optional<String> check();
 }

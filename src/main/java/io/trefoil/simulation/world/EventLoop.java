@@ -84,9 +84,9 @@ final class EventLoop {
     queue.add(Math.max(now, nanos), new ScheduledEvent.Errand(work));
   }
 
-  void violated(String rule, String sentence) {
+  void violated(String rule, String message) {
     if (violations.size() < MAX_VIOLATIONS) {
-      violations.add(new Violation(rule, now, sentence));
+      violations.add(new Violation(rule, now, message));
     }
   }
 

@@ -131,8 +131,8 @@ public final class World {
   }
 
   /// Reports a broken rule.
-  public void violated(String rule, String sentence) {
-    eventLoop.violated(rule, sentence);
+  public void violated(String rule, String message) {
+    eventLoop.violated(rule, message);
   }
 
   /// Runs work at a given time, or now if that has passed.

@@ -19,7 +19,7 @@ public interface StoreListener {
   /// that.
   ///
   /// @param partition the partition
-  /// @param reason a sentence
+  /// @param reason a message for the log
   void unreadable(long requestId, int partition, String reason);
 
   /// A group of writes was committed.
@@ -30,6 +30,6 @@ public interface StoreListener {
 
   /// The store failed, and nothing will be completed any more. Called once.
   ///
-  /// @param reason a sentence
+  /// @param reason a message for the log
   void failed(String reason);
 }

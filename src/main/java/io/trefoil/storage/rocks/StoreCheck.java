@@ -66,7 +66,7 @@ public final class StoreCheck {
   /// @param bytes the size of their keys and values as stored
   /// @param damaged the partitions with a finding, and those that the node knew to be damaged
   /// @param findings the number of problems found
-  /// @param messages a sentence for each of the first hundred findings
+  /// @param messages one for each of the first hundred findings
   public record Result(
       Optional<RecoveredState> node,
       long registers,
@@ -243,10 +243,10 @@ public final class StoreCheck {
     report("partition " + partition + " " + predicate);
   }
 
-  private void report(String sentence) {
+  private void report(String message) {
     findings++;
     if (messages.size() < MAX_MESSAGES) {
-      messages.add(sentence);
+      messages.add(message);
     }
   }
 

@@ -42,7 +42,7 @@ public final class PeerMismatchLog {
       hosts.add(host);
     }
     if (!hasLogged || nowNanos - quietUntil >= 0) {
-      log.accept(sentence());
+      log.accept(message());
       hasLogged = true;
       quietUntil = nowNanos + QUIET_NANOS;
       counts.clear();
@@ -50,7 +50,7 @@ public final class PeerMismatchLog {
     }
   }
 
-  private String sentence() {
+  private String message() {
     String senders = hosts + (hosts.size() < HOSTS ? "" : " and perhaps others");
     if (counts.containsKey(PacketCodec.OTHER_VERSION)) {
       return "Packets of peers were rejected because their release has another protocol version,"

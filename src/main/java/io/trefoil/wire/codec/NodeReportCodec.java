@@ -71,7 +71,7 @@ public final class NodeReportCodec {
         .setMillis(entry.millis())
         .setKind(entry.kind())
         .setSeverityValue(entry.severity().ordinal())
-        .setSentence(entry.sentence())
+        .setMessage(entry.message())
         .putAllFields(entry.fields())
         .build();
   }
@@ -122,6 +122,6 @@ public final class NodeReportCodec {
           case ERROR -> Severity.ERROR;
         };
     return new TimelineEntry(
-        wire.getMillis(), wire.getKind(), severity, wire.getSentence(), wire.getFieldsMap());
+        wire.getMillis(), wire.getKind(), severity, wire.getMessage(), wire.getFieldsMap());
   }
 }

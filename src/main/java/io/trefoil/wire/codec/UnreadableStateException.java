@@ -6,7 +6,7 @@ public final class UnreadableStateException extends Exception {
   private static final long serialVersionUID = 1;
 
   /// An exception with a message that says what cannot be read and why.
-  public UnreadableStateException(String sentence) {
-    super(sentence);
+  public UnreadableStateException(String message) {
+    super(message);
   }
 }

@@ -30,7 +30,7 @@ public final class ClusterKeys {
   /// Parses the entries of the setting: 64 hexadecimal digits, 32 bytes in base64, or the word
   /// `none`.
   ///
-  /// @throws IllegalArgumentException with the rest of a sentence that begins with the setting's
+  /// @throws IllegalArgumentException with the rest of a message that begins with the setting's
   ///   key. It names the position of the invalid entry, and never its text.
   public static ClusterKeys parse(List<String> texts) {
     if (texts.isEmpty()) {

@@ -38,7 +38,7 @@ enum ClientProtocol {
     return Arc.container().instance(RespPort.class).get().port().orElseThrow();
   }
 
-  /// Gives `served`, or HTTP's status for the refusal and its sentence.
+  /// Gives `served`, or HTTP's status for the refusal and its message.
   ///
   /// @param token null for none
   String ask(String token, Action action, String key) throws IOException {

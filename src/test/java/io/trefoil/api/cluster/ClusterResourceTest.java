@@ -55,7 +55,7 @@ class ClusterResourceTest extends ApiTest {
         .body("partitions.forced", equalTo(0))
         .body("replication", equalTo(3))
         .body("outage.secondsLeft", equalTo(540))
-        .body("outage.sentence", equalTo("Keys wait."))
+        .body("outage.message", equalTo("Keys wait."))
         .body("waitingFor", contains("node-b"));
   }
 

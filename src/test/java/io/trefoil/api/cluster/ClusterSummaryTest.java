@@ -73,7 +73,7 @@ class ClusterSummaryTest {
                 members,
                 List.of()));
     assertEquals(level, summary.level());
-    assertTrue(summary.sentence().startsWith(beginning), summary.sentence());
+    assertTrue(summary.message().startsWith(beginning), summary.message());
     assertEquals(level.equals("ok"), summary.advice() == null);
   }
 }

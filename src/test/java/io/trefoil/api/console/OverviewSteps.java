@@ -14,10 +14,10 @@ final class OverviewSteps {
 
   static void aKillAndAReturnAreSeen(ConsoleFixture console) throws IOException {
     Page page = console.open("#/", ConsoleFixture.OPERATOR);
-    Locator sentence = page.locator("h1");
+    Locator message = page.locator("h1");
     Locator member = page.locator("member-table tr:has-text('node-4')");
     Locator ring = page.locator("ring-chart [role=img]");
-    assertThat(sentence).containsText("All 4 members are alive");
+    assertThat(message).containsText("All 4 members are alive");
     assertThat(member.locator("[data-title=Release]")).containsText(Pattern.compile("\\d"));
     console.put("charted", "text/plain", "1");
     assertThat(page.locator("time-chart:has-text('Latency') .plot"))
@@ -26,13 +26,13 @@ final class OverviewSteps {
     console.cluster().kill(4);
     try {
       assertThat(member).containsText("dead");
-      assertThat(sentence).not().containsText("All 4");
+      assertThat(message).not().containsText("All 4");
       assertThat(ring).hasAccessibleName(Pattern.compile("node-4: dead"));
       console.check(page, "overview-dead");
     } finally {
       console.cluster().restart(4);
     }
-    assertThat(sentence).containsText("All 4 members are alive");
+    assertThat(message).containsText("All 4 members are alive");
     assertThat(ring).hasAccessibleName(Pattern.compile("64 fully replicated"));
     console.checkDarkPhone(page, "overview");
 

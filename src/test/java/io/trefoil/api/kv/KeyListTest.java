@@ -148,9 +148,9 @@ class KeyListTest extends ApiTest {
     "prefix=a&prefix=b, twice",
     "order=desc, order",
   })
-  void aWrongParameterIsNamed(String query, String sentence) {
+  void aWrongParameterIsNamed(String query, String message) {
     assertProblem(request().get("/v1/kv?" + query).then(), 400, "bad-request", "none")
-        .body("detail", containsString(sentence));
+        .body("detail", containsString(message));
   }
 
   @ParameterizedTest

@@ -10,7 +10,7 @@ import io.trefoil.api.FakeNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Mistakes that resemble each other get different sentences.
+/// Mistakes that resemble each other get different messages.
 @QuarkusTest
 @TestProfile(FakeNode.class)
 class TrueCausesTest extends ApiTest {

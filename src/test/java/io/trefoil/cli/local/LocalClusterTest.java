@@ -61,11 +61,11 @@ class LocalClusterTest {
     cluster.start(FakeClusters.plan(1, folder, "dies"), FakeClusters.program());
     var refused =
         assertThrows(CommandFailedException.class, () -> cluster.awaitReady(LONG, _ -> {}));
-    String sentence = refused.getMessage();
+    String message = refused.getMessage();
     assertTrue(
-        sentence.startsWith("node-1 ended before it was ready (exit code 7); the last lines of "),
-        sentence);
-    assertTrue(sentence.endsWith("\n  stand-in node-1\n  the disk is full"), sentence);
+        message.startsWith("node-1 ended before it was ready (exit code 7); the last lines of "),
+        message);
+    assertTrue(message.endsWith("\n  stand-in node-1\n  the disk is full"), message);
   }
 
   @Test

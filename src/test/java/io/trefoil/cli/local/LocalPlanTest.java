@@ -71,12 +71,12 @@ class LocalPlanTest {
     "3,  8080,  65516, --peer-port is 65516; with 3 nodes it must be 1 to 65515",
     "3,  7420,  7400,  port 7420 would be for HTTP and for peers; change --http-port or --peer-port"
   })
-  void whatCannotBeIsRefusedByTheNameOfTheOption(int size, int http, int peer, String sentence) {
+  void whatCannotBeIsRefusedByTheNameOfTheOption(int size, int http, int peer, String message) {
     var refused =
         assertThrows(
             IllegalArgumentException.class,
             () -> new LocalPlan(size, FOLDER, http, peer, 6379, Map.of()));
-    assertEquals(sentence, refused.getMessage());
+    assertEquals(message, refused.getMessage());
   }
 
   @Test

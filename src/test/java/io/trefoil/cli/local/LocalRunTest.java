@@ -187,10 +187,10 @@ class LocalRunTest {
     assertOrder("kill", "node-1", 0, "node-1 was killed");
   }
 
-  private void assertOrder(String verb, String node, int code, String sentence) {
+  private void assertOrder(String verb, String node, int code, String message) {
     assertEquals(code, other.run("local", verb, node, "--data=" + folder), other.err());
     String said = code == 0 ? other.out() : other.err();
-    assertTrue(said.contains(sentence), said);
+    assertTrue(said.contains(message), said);
   }
 
   private long processes() {

@@ -23,11 +23,11 @@ class StartFailureTest {
         List.of(
             "port 8080 is used by another program; choose another port with --http-port"
                 + " (quarkus.http.port)"),
-        StartFailure.sentences(new RuntimeException(taken)));
+        StartFailure.messages(new RuntimeException(taken)));
   }
 
   @Test
-  void aWrongSettingIsToldInItsOwnSentenceAlone() {
+  void aWrongSettingIsToldInItsOwnMessageAlone() {
     Throwable wrong =
         new RuntimeException(
             "Failed to start",
@@ -60,7 +60,7 @@ class StartFailureTest {
                 + " rocksdb,memory",
             "trefoil.peer.hots is not a setting; check its spelling",
             "trefoil.x is required"),
-        StartFailure.sentences(problems));
+        StartFailure.messages(problems));
   }
 
   private static ConfigValidationException problems(String... messages) {

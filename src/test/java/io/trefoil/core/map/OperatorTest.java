@@ -248,11 +248,11 @@ final class OperatorTest {
     network.site(2).crash();
     network.site(3).crash();
     network.run(2_000);
-    var sentence = "the lost members of the council are exactly these: node-2, node-3";
+    var message = "the lost members of the council are exactly these: node-2, node-3";
     assertRefused(
-        network.site(1), ids(network, 2), sentence.replace("node-2, node-3", names(network)));
+        network.site(1), ids(network, 2), message.replace("node-2, node-3", names(network)));
     assertRefused(
-        network.site(1), ids(network, 1, 2, 3), sentence.replace("node-2, node-3", names(network)));
+        network.site(1), ids(network, 1, 2, 3), message.replace("node-2, node-3", names(network)));
   }
 
   @Test
@@ -262,11 +262,11 @@ final class OperatorTest {
     assertRefused(network.site(1), List.of(), "there is no map to go on from");
   }
 
-  private static void assertRefused(Site site, List<NodeId> givenUp, String sentence) {
+  private static void assertRefused(Site site, List<NodeId> givenUp, String message) {
     long epoch = site.machine.orElseThrow().epoch();
     site.events.clear();
     site.command(new Command.ForceCouncil(9, givenUp));
-    assertEquals(List.of(new Event.OrderAnswered(9, Optional.of(sentence))), site.events);
+    assertEquals(List.of(new Event.OrderAnswered(9, Optional.of(message))), site.events);
     assertEquals(epoch, site.machine.orElseThrow().epoch());
   }
 

@@ -274,7 +274,7 @@ public final class CheckingClients implements AutoCloseable {
     String end =
         switch (answer) {
           case Answer.Done done -> done.status() + " " + done.header("ETag");
-          case Answer.Failed(RequestProblem problem) -> problem.name() + " " + problem.sentence();
+          case Answer.Failed(RequestProblem problem) -> problem.name() + " " + problem.detail();
         };
     String body = new String(call.body(), StandardCharsets.UTF_8);
     Deque<String> notes = attempts.computeIfAbsent(call.path(), _ -> new ArrayDeque<>());

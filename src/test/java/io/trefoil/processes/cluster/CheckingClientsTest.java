@@ -52,7 +52,7 @@ class CheckingClientsTest {
     store.values().put(PATH, "older".getBytes(StandardCharsets.UTF_8));
     assertEquals(
         List.of(KEY + ": read 'older', acknowledged was 'first 3'"),
-        sentences(clients.readAllThrough(store.endpoint())));
+        messages(clients.readAllThrough(store.endpoint())));
   }
 
   @Test
@@ -61,7 +61,7 @@ class CheckingClientsTest {
     store.values().remove(PATH);
     assertEquals(
         List.of(KEY + ": read '', acknowledged was 'first 3'"),
-        sentences(clients.readAllThrough(store.endpoint())));
+        messages(clients.readAllThrough(store.endpoint())));
   }
 
   @Test
@@ -80,7 +80,7 @@ class CheckingClientsTest {
     clients.fill();
     try (CheckingClients unaware = new CheckingClients("client", KEYS, store.endpoint())) {
       work(unaware);
-      List<String> errors = sentences(unaware.stop());
+      List<String> errors = messages(unaware.stop());
       assertTrue(
           errors.stream().anyMatch(it -> it.endsWith("', acknowledged was ''")), errors.toString());
     }
@@ -114,7 +114,7 @@ class CheckingClientsTest {
     assertEquals(CheckingClients.CLIENTS * KEYS, clients.done());
   }
 
-  private static List<String> sentences(List<String> errors) {
+  private static List<String> messages(List<String> errors) {
     return errors.stream().map(it -> it.lines().findFirst().orElseThrow()).toList();
   }
 

@@ -164,8 +164,8 @@ class NodeVerticleTest {
       cluster.fix(new FixedSettings(OptionalInt.of(128), OptionalInt.empty()));
 
       var failure = assertThrows(CompletionException.class, () -> cluster.start("a"));
-      String sentence = failure.getCause().getMessage();
-      assertTrue(sentence.contains("trefoil.cluster.partitions is 128"), sentence);
+      String message = failure.getCause().getMessage();
+      assertTrue(message.contains("trefoil.cluster.partitions is 128"), message);
     }
   }
 
@@ -250,14 +250,14 @@ class NodeVerticleTest {
   }
 
   @Test
-  void takenPeerPortIsASentenceAndLeavesTheDirectoryFree() throws Exception {
+  void takenPeerPortIsAMessageAndLeavesTheDirectoryFree() throws Exception {
     try (TestCluster cluster = new TestCluster(Engine.ROCKSDB, folder, "a")) {
       try (var socket = new java.net.ServerSocket(cluster.peer("a").port())) {
         CompletionException failure =
             assertThrows(CompletionException.class, () -> cluster.start("a"));
-        String sentence = failure.getCause().getMessage();
-        assertTrue(sentence.contains("trefoil.peer.port"), sentence);
-        assertTrue(sentence.contains(Integer.toString(socket.getLocalPort())), sentence);
+        String message = failure.getCause().getMessage();
+        assertTrue(message.contains("trefoil.peer.port"), message);
+        assertTrue(message.contains(Integer.toString(socket.getLocalPort())), message);
       }
       cluster.startAll();
     }

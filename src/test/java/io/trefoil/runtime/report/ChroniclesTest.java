@@ -20,11 +20,11 @@ class ChroniclesTest {
   private final List<String> told = new ArrayList<>();
   private long millis;
   private final ClusterChronicle cluster =
-      new ClusterChronicle(() -> millis, entry -> told.add(entry.sentence()));
+      new ClusterChronicle(() -> millis, entry -> told.add(entry.message()));
 
   @Test
   void thousandsOfReplicasAreOneLine() {
-    var node = new NodeChronicle("a", () -> millis, entry -> told.add(entry.sentence()));
+    var node = new NodeChronicle("a", () -> millis, entry -> told.add(entry.message()));
     told.clear();
     for (int i = 0; i < 3_000; i++) {
       node.announced(new Event.CopyFinished(i, 1, 1));

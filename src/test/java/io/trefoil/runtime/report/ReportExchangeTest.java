@@ -131,7 +131,7 @@ class ReportExchangeTest {
     round();
     assertEquals(
         List.of("second"),
-        a.timeline().after(last).stream().map(line -> line.entry().sentence()).toList());
+        a.timeline().after(last).stream().map(line -> line.entry().message()).toList());
   }
 
   @Test
@@ -204,9 +204,9 @@ class ReportExchangeTest {
     }
   }
 
-  private void note(String sentence) {
+  private void note(String message) {
     b.ownEntries()
-        .add("n2", new TimelineEntry(1, "order", TimelineEntry.Severity.INFO, sentence, Map.of()));
+        .add("n2", new TimelineEntry(1, "order", TimelineEntry.Severity.INFO, message, Map.of()));
   }
 
   /// A round whose report is not delivered.

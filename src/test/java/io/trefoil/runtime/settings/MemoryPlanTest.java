@@ -48,9 +48,9 @@ class MemoryPlanTest {
     "1G,   512, trefoil.memory is 1024 MiB; the container has only 512.",
     "512,  ,    trefoil.memory is '512'; it must be a size such as 512M or 4G."
   })
-  void aSizeThatCannotWorkIsRefused(String given, Long limit, String sentence) {
+  void aSizeThatCannotWorkIsRefused(String given, Long limit, String message) {
     var refused = assertThrows(InvalidSettingException.class, () -> size(given, limit));
-    assertEquals(sentence, refused.getMessage());
+    assertEquals(message, refused.getMessage());
   }
 
   @Test

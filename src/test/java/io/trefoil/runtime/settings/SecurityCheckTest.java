@@ -49,9 +49,9 @@ class SecurityCheckTest {
         "quarkus.oidc.auth-server-url=https://a | would be ignored",
         "quarkus.oidc.second.auth-server-url=https://a | a node has one identity provider"
       })
-  void whatOnlySeemsToProtectStopsTheStart(String settings, String sentence) {
+  void whatOnlySeemsToProtectStopsTheStart(String settings, String message) {
     String said = assertThrows(InvalidSettingException.class, () -> checked(settings)).getMessage();
-    assertTrue(said.contains(sentence), said);
+    assertTrue(said.contains(message), said);
   }
 
   @Test

@@ -85,7 +85,7 @@ class SettingsReaderTest {
   }
 
   @Test
-  void aWrongKeyIsASentenceWithoutTheKey() {
+  void aWrongKeyIsAMessageWithoutTheKey() {
     String key = "0f".repeat(32);
     InvalidSettingException wrong =
         assertThrows(
@@ -288,7 +288,7 @@ class SettingsReaderTest {
           trefoil.copy.scrub-every | 9s | is 9s; it must be between 10s and 90d.
           trefoil.storage.sync-interval | 0ms | is 0ms; it must be between 1ms and 60s.
           """)
-  void wrongValueIsASentenceThatBeginsWithItsKey(String key, String value, String rest) {
+  void wrongValueIsAMessageThatBeginsWithItsKey(String key, String value, String rest) {
     InvalidSettingException refusal =
         assertThrows(InvalidSettingException.class, () -> read(Map.of(key, value)));
 

@@ -29,7 +29,7 @@ class OutageForecastTest {
   }
 
   @Test
-  void theSentenceHasShareNamesTimeCommandAndRisk() {
+  void theMessageHasShareNamesTimeCommandAndRisk() {
     Outage outage = outage(1, 2).orElseThrow();
     assertEquals(Optional.of(599L), outage.secondsLeft());
     assertEquals(
@@ -37,7 +37,7 @@ class OutageForecastTest {
             + " 10 min more, when the remaining replicas go on alone; 'trefoil decommission"
             + " n1 --lost && trefoil decommission n2 --lost' ends the wait now,"
             + " but writes that only they have are then lost for good.",
-        outage.sentence());
+        outage.message());
   }
 
   @Test
@@ -52,14 +52,14 @@ class OutageForecastTest {
   void aMoveWaitsForItsTargetOnlyUntilTheEviction() {
     Outage outage = outage(5, 8).orElseThrow();
     assertEquals(Optional.of(25L), outage.secondsLeft());
-    assertTrue(outage.sentence().endsWith("loses no write."), outage.sentence());
+    assertTrue(outage.message().endsWith("loses no write."), outage.message());
   }
 
   @Test
   void noCommandHelpsKeysWithoutAReplica() {
     assertEquals(List.of(), outage(6, 7, 8).orElseThrow().commands());
     assertTrue(
-        outage(1, 2, 6, 7, 8).orElseThrow().sentence().contains("25 % of the keys have none"));
+        outage(1, 2, 6, 7, 8).orElseThrow().message().contains("25 % of the keys have none"));
   }
 
   @Test

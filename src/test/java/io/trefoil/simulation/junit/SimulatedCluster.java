@@ -247,7 +247,7 @@ public final class SimulatedCluster {
   /// Requires that no invariant was broken and that all operations were linearizable.
   public void check() {
     Linearizability.violation(history)
-        .ifPresent(sentence -> world.violated("every history is linearizable", sentence));
+        .ifPresent(message -> world.violated("every history is linearizable", message));
     List<Violation> violations = world.violations();
     if (!violations.isEmpty()) {
       throw failure(violations.getFirst().toString());
@@ -290,8 +290,8 @@ public final class SimulatedCluster {
     return world.hosts().stream().filter(h -> h.id().equals(id)).findFirst().orElseThrow().number();
   }
 
-  private AssertionError failure(String sentence) {
-    return new AssertionError("seed " + seed() + ": " + sentence);
+  private AssertionError failure(String message) {
+    return new AssertionError("seed " + seed() + ": " + message);
   }
 
   private static Value value(String text) {

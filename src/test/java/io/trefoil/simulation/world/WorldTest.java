@@ -310,7 +310,7 @@ class WorldTest {
     World world = started(2);
     toy(world, 0).send(1, 1);
     world.run(SECOND);
-    assertTrue(world.violations().getFirst().sentence().contains("it hears nothing"));
+    assertTrue(world.violations().getFirst().message().contains("it hears nothing"));
     assertEquals(Host.Status.DOWN, world.host(1).status());
   }
 

@@ -26,12 +26,12 @@ class NodeReportCodecTest {
   }
 
   @Test
-  void aLongSentenceIsCutBetweenCharacters() {
-    assertEquals("🌿".repeat(199) + "…", entry(1, "🌿".repeat(1_000)).sentence());
+  void aLongMessageIsCutBetweenCharacters() {
+    assertEquals("🌿".repeat(199) + "…", entry(1, "🌿".repeat(1_000)).message());
   }
 
-  private static TimelineEntry entry(long millis, String sentence) {
-    return new TimelineEntry(millis, "order", TimelineEntry.Severity.INFO, sentence, Map.of());
+  private static TimelineEntry entry(long millis, String message) {
+    return new TimelineEntry(millis, "order", TimelineEntry.Severity.INFO, message, Map.of());
   }
 
   private static void assertRejected(

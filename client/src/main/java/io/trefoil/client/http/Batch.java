@@ -131,7 +131,7 @@ final class Batch {
     if (problem.outcome() == OutcomeKind.NONE && has(i, OutcomeKind.UNKNOWN)) {
       known = problem(i);
     } else if (problem.outcome() == OutcomeKind.UNKNOWN && isRead(operations.get(i))) {
-      known = problem.with(OutcomeKind.NONE, problem.sentence());
+      known = problem.with(OutcomeKind.NONE, problem.detail());
     }
     results[i] = new KeyResult.Failed(known, Math.max(0, failover.attempts() - 1));
   }

@@ -341,10 +341,10 @@ final class Failover {
   }
 
   /** An end that no node has caused. */
-  private Answer own(String name, String sentence) {
-    RequestProblem problem = RequestProblem.notDone(name, sentence, nodes.all.get(0).endpoint);
+  private Answer own(String name, String detail) {
+    RequestProblem problem = RequestProblem.notDone(name, detail, nodes.all.get(0).endpoint);
     boolean isInDoubt = !call.isRead() && (doubt.isPresent() || !open.isEmpty());
-    return new Answer.Failed(isInDoubt ? problem.with(OutcomeKind.UNKNOWN, sentence) : problem);
+    return new Answer.Failed(isInDoubt ? problem.with(OutcomeKind.UNKNOWN, detail) : problem);
   }
 
   private long left() {

@@ -52,9 +52,9 @@ final class ProblemReader {
   static RequestProblem of(URI endpoint, boolean isRead, JsonNode json, Duration retryAfter) {
     String name = json.path("type").asText().replace(PREFIX, "");
     OutcomeKind outcome = outcome(isRead, OutcomeKind.of(json.path("outcome").asText()));
-    String sentence = json.path("detail").asText(json.path("title").asText(name));
+    String detail = json.path("detail").asText(json.path("title").asText(name));
     return new RequestProblem(
-        name, json.path("status").asInt(), outcome, sentence, retryAfter, endpoint, json);
+        name, json.path("status").asInt(), outcome, detail, retryAfter, endpoint, json);
   }
 
   /** The problem of a request that got no answer. */
@@ -83,7 +83,7 @@ final class ProblemReader {
   }
 
   static boolean isConnectTimeout(RequestProblem problem) {
-    return problem.status() == 0 && problem.sentence().endsWith(CONNECT_TIMEOUT);
+    return problem.status() == 0 && problem.detail().endsWith(CONNECT_TIMEOUT);
   }
 
   private static RequestProblem unreachable(URI endpoint, String reason) {
@@ -96,9 +96,9 @@ final class ProblemReader {
   }
 
   static RequestProblem noAnswer(URI endpoint, HttpCall call, String reason) {
-    String sentence = endpoint + " " + reason;
-    return RequestProblem.notDone("no-answer", sentence, endpoint)
-        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), sentence);
+    String detail = endpoint + " " + reason;
+    return RequestProblem.notDone("no-answer", detail, endpoint)
+        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), detail);
   }
 
   static RequestProblem foreign(URI endpoint, HttpCall call, int status) {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *     contended}, {@code interrupted} or {@code closed}
  * @param status the HTTP status; 0 if there was no answer
  * @param outcome whether the operation was done
- * @param sentence what is wrong
+ * @param detail what is wrong
  * @param retryAfter how long to wait before the request is repeated; zero if the node did not say
  * @param endpoint the node that was asked
  * @param document the problem document as received; a missing node if there was none
@@ -28,15 +28,15 @@ public record RequestProblem(
     String name,
     int status,
     OutcomeKind outcome,
-    String sentence,
+    String detail,
     Duration retryAfter,
     URI endpoint,
     JsonNode document) {
 
   /** A problem that the client noticed, after which nothing was done. */
-  public static RequestProblem notDone(String name, String sentence, URI endpoint) {
+  public static RequestProblem notDone(String name, String detail, URI endpoint) {
     return new RequestProblem(
-        name, 0, OutcomeKind.NONE, sentence, Duration.ZERO, endpoint, MissingNode.getInstance());
+        name, 0, OutcomeKind.NONE, detail, Duration.ZERO, endpoint, MissingNode.getInstance());
   }
 
   /**
@@ -54,27 +54,26 @@ public record RequestProblem(
         : status == 408 || status == 429 || status >= 500;
   }
 
-  /** The sentence, the replicas that did not answer, and the version of the key. */
+  /** The detail, the replicas that did not answer, and the version of the key. */
   public String message() {
     List<String> missing = new ArrayList<>();
     document.path("missing").forEach(node -> missing.add(node.asText()));
-    return sentence
+    return detail
         + (missing.isEmpty() ? "" : " Missing: " + String.join(" ", missing) + ".")
         + (document.has("version")
             ? " The key's ETag is " + document.get("version").asText() + "."
             : "");
   }
 
-  RequestProblem with(OutcomeKind newOutcome, String newSentence) {
-    return new RequestProblem(
-        name, status, newOutcome, newSentence, retryAfter, endpoint, document);
+  RequestProblem with(OutcomeKind newOutcome, String newDetail) {
+    return new RequestProblem(name, status, newOutcome, newDetail, retryAfter, endpoint, document);
   }
 
   /** This problem after an attempt that may have done the write: "not done" is not true then. */
   RequestProblem after(RequestProblem doubt) {
     return outcome != OutcomeKind.NONE
         ? this
-        : doubt.with(OutcomeKind.UNKNOWN, doubt.sentence + " (another attempt: " + message() + ")");
+        : doubt.with(OutcomeKind.UNKNOWN, doubt.detail + " (another attempt: " + message() + ")");
   }
 
   /**
@@ -88,7 +87,7 @@ public record RequestProblem(
         ? best
         : best.with(
             best.outcome,
-            problems.stream().map(RequestProblem::sentence).collect(Collectors.joining("; ")));
+            problems.stream().map(RequestProblem::detail).collect(Collectors.joining("; ")));
   }
 
   int weight() {

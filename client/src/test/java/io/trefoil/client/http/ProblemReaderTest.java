@@ -16,6 +16,6 @@ class ProblemReaderTest {
     error.initCause(cause);
     assertEquals(
         "https://a cannot be reached: no TLS connection (No name matching a found)",
-        ProblemReader.of(URI.create("https://a"), HttpCall.get("/"), error).sentence());
+        ProblemReader.of(URI.create("https://a"), HttpCall.get("/"), error).detail());
   }
 }

@@ -17,7 +17,7 @@ public final class DamagedBackupException extends IOException {
   }
 
   /// Damage of a whole file or of the backup.
-  DamagedBackupException(String sentence) {
-    super(sentence);
+  DamagedBackupException(String message) {
+    super(message);
   }
 }

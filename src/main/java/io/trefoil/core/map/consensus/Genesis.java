@@ -148,8 +148,7 @@ public final class Genesis {
     }
   }
 
-  /// The reason, as a sentence, why no cluster can be founded even if all seeds answer. Empty if
-  /// one can.
+  /// A message that says why no cluster can be founded even if all seeds answer. Empty if one can.
   public Optional<String> failureReason() {
     return keeper
         .map(

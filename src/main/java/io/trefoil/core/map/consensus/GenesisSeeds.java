@@ -83,8 +83,8 @@ public final class GenesisSeeds {
         .toList();
   }
 
-  /// The reason, as a sentence, why these seeds can never found a cluster, even if all of them
-  /// answer. Empty if they can.
+  /// A message that says why these seeds can never found a cluster, even if all of them answer.
+  /// Empty if they can.
   public Optional<String> failureReason() {
     if (addresses.size() != configured) {
       return Optional.of(

@@ -52,7 +52,7 @@ public final class CouncilRecovery {
     };
   }
 
-  /// The reason, as a sentence, why the council must not be forced; empty if it may be.
+  /// A message that says why the council must not be forced; empty if it may be.
   ///
   /// @param givenUp the members that the operator declares lost
   public Optional<String> refusal(List<NodeId> givenUp) {

@@ -34,10 +34,10 @@ final class StopCheck {
     this.staying = staying;
   }
 
-  /// What would be missing, as a sentence with the names of the members concerned; empty if nothing
+  /// What would be missing, as a message with the names of the members concerned; empty if nothing
   /// would.
   ///
-  /// @param leaver the member to be stopped; the sentence does not name it
+  /// @param leaver the member to be stopped; the message does not name it
   Optional<String> missing(NodeId leaver) {
     int partitions = 0;
     for (int partition = 0; partition < map.replicaSets().size(); partition++) {
@@ -58,9 +58,9 @@ final class StopCheck {
     return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + causes());
   }
 
-  /// The partitions that take new values only as long as a member runs, as a sentence with the
-  /// names of the full disks; empty if there are none. A partition that refuses values already does
-  /// not count. So a member with a full disk can be stopped, to give it a larger one.
+  /// The partitions that take new values only as long as a member runs, as a message with the names
+  /// of the full disks; empty if there are none. A partition that refuses values already does not
+  /// count. So a member with a full disk can be stopped, to give it a larger one.
   Optional<String> missingSpace(NodeId leaver, LivenessSnapshot snapshot) {
     if (!snapshot.isAlive(leaver) || snapshot.isFull(leaver)) {
       return Optional.empty();

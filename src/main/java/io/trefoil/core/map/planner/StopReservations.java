@@ -28,7 +28,7 @@ public final class StopReservations {
 
   /// Asks whether a member may be stopped now. The steward remembers a yes, except in a dry run.
   ///
-  /// @return the reason why not, as a sentence; empty if the member may be stopped
+  /// @return a message that says why not; empty if the member may be stopped
   public Optional<String> ask(
       MayStop question,
       ClusterMap map,

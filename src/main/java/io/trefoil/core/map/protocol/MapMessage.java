@@ -204,7 +204,6 @@ public sealed interface MapMessage {
 
   /// Answers [Order], [Replicate] and [MayStop].
   ///
-  /// @param refusal the reason for a refusal, as a sentence; empty when a map has fulfilled the
-  ///   order
+  /// @param refusal the message of a refusal; empty when a map has fulfilled the order
   record Answered(long number, Optional<String> refusal) implements MapMessage {}
 }

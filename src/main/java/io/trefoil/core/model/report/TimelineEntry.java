@@ -8,10 +8,10 @@ import java.util.TreeMap;
 ///
 /// @param millis the cluster's time, since 1970
 /// @param kind what happened, in one word
-/// @param sentence the same for people. It names no key and no client
+/// @param message the same for people. It names no key and no client
 /// @param fields details for programs, by name
 public record TimelineEntry(
-    long millis, String kind, Severity severity, String sentence, Map<String, String> fields) {
+    long millis, String kind, Severity severity, String message, Map<String, String> fields) {
 
   /// The most characters of a text.
   public static final int MAX_TEXT_LENGTH = 400;
@@ -26,7 +26,7 @@ public record TimelineEntry(
   /// Cuts texts that are too long.
   public TimelineEntry {
     kind = cut(kind);
-    sentence = cut(sentence);
+    message = cut(message);
     var kept = new TreeMap<String, String>();
     fields.forEach((name, value) -> kept.put(cut(name), cut(value)));
     fields = Collections.unmodifiableMap(kept);
