@@ -78,7 +78,7 @@
     <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
     <trefoil.processes-at-once>3</trefoil.processes-at-once>
-    <!-- What the tests of the packaged application start: the jar, unless this names an executable. -->
+    <!-- What the tests of the packaged application start: the jar, unless this names a native executable. -->
     <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>
     <!-- What a release has as its program. -->
@@ -188,7 +188,7 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
       <exclusions>
-        <!-- It would put every method of every protobuf message into the executable (decision 0041). -->
+        <!-- It would put every method of every protobuf message into the native executable (decision 0041). -->
         <exclusion>
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-grpc-common</artifactId>
@@ -1003,7 +1003,7 @@
         </property>
       </activation>
       <properties>
-        <!-- The part that does TLS. Quarkus 3.34 cannot build a newer one into an executable. -->
+        <!-- The part that does TLS. Quarkus 3.34 cannot build a newer one into a native executable. -->
         <netty-handler.version>4.1.135.Final</netty-handler.version>
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>

@@ -112,7 +112,7 @@ class Cluster:
 
 
 class Trefoil(Cluster):
-    """'build' is a list: the path of a jar, an executable or a checkout, and then options of its nodes."""
+    """'build' is a list: the path of a jar, a native executable or a checkout, and then options of its nodes."""
 
     protocol = "http"
 

@@ -43,7 +43,7 @@ def parse():
     add = parser.add_argument
     add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
-        help="a quarkus-run.jar, an executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
+        help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
     add("--keys", type=positive, default=100_000, help="the number of keys")
     add("--rounds", type=positive, default=3, help="turns of each store for each row")
     add("--seconds", type=positive, default=2, help="the length of a turn")

@@ -46,7 +46,7 @@ def levels(cluster):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
-    parser.add_argument("build", type=Path, help="a built checkout, a quarkus-run.jar or an executable")
+    parser.add_argument("build", type=Path, help="a built checkout, a quarkus-run.jar or a native executable")
     parser.add_argument("--minutes", type=float, default=60, help="how long")
     parser.add_argument("--kill-every", type=float, default=3, help="minutes between two kills")
     parser.add_argument("--pause", type=float, default=0.02, help="seconds that each client waits between its steps")

@@ -9,9 +9,9 @@ import org.graalvm.nativeimage.RuntimeOptions;
 import org.graalvm.nativeimage.VMRuntime;
 
 /// Starts the runtime of the native executable. Java takes its own options before `-jar`, and the
-/// executable takes them before the command: `trefoil -Xmx256m serve`. All other arguments belong
-/// to the command. By default, an executable would take every `-D...` and `-X...` away from it,
-/// wherever they are.
+/// native executable takes them before the command: `trefoil -Xmx256m serve`. All other arguments
+/// belong to the command. By default, a native executable would take every `-D...` and `-X...` away
+/// from it, wherever they are.
 final class NativeRuntime {
 
   /// Java's options for the heap, and the names that the runtime has for them.

@@ -22,7 +22,7 @@ import org.graalvm.word.WordFactory;
 @SuppressWarnings("restricted")
 final class CFunctions {
 
-  /// Set by [LuaLibraryFeature] while an executable is built.
+  /// Set by [LuaLibraryFeature] while a native executable is built.
   static boolean isExecutable;
 
   private CFunctions() {}

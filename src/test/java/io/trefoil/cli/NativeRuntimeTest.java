@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The runtime of the executable takes only what stands before the command.
+/// The runtime of the native executable takes only what stands before the command.
 class NativeRuntimeTest {
 
   @Test

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// What static initializers do. Those of an executable run when it is built, and what they find out
-/// about the moment and the machine is the same in every process that is started from it.
+/// What static initializers do. Those of a native executable run when it is built, and what they
+/// find out about the moment and the machine is the same in every process that is started from it.
 final class AtBuildTime {
 
   /// What differs from process to process or from machine to machine, by the start of a member's
-  /// full name. An executable also cannot contain the buffers of Netty and Vert.x.
+  /// full name. A native executable also cannot contain the buffers of Netty and Vert.x.
   private static final List<String> PASSING =
       List.of(
           "java.lang.Boolean.getBoolean(",
@@ -64,7 +64,8 @@ final class AtBuildTime {
 
   private final List<String> initializedLater;
 
-  /// @param initializedLater packages whose own static initializers run when the executable starts
+  /// @param initializedLater packages whose own static initializers run when the native executable
+  ///   starts
   AtBuildTime(List<String> initializedLater) {
     this.initializedLater = initializedLater;
   }

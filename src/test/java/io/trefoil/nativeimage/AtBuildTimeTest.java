@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Nothing is found out when an executable is built that is another when it runs.
+/// Nothing is found out when a native executable is built that is another when it runs.
 class AtBuildTimeTest {
 
   private final List<String> later;
@@ -43,7 +43,7 @@ class AtBuildTimeTest {
         .forEach(type -> assertTrue(isLater(type.getName()), type.getName()));
   }
 
-  /// The program sets it before it loads Vert.x. In an executable, Vert.x was loaded by the
+  /// The program sets it before it loads Vert.x. In a native executable, Vert.x was loaded by the
   /// builder.
   @Test
   void theBuilderIsToldWhatTheProgramTellsVertx() throws IOException {

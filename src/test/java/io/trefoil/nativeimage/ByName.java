@@ -8,7 +8,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// Where code asks for a class, a member, a resource or a charset by its name, or hands an object
-/// to what will look at it by reflection. An executable holds only what its builder was told of.
+/// to what will look at it by reflection. A native executable holds only what its builder was told
+/// of.
 final class ByName {
 
   /// Calls by the full name of their target.

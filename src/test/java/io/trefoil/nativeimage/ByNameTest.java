@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Every place that reaches something by name or by reflection is known, and why it works in an
-/// executable. A new one belongs here only after what it reaches has been registered.
+/// Every place that reaches something by name or by reflection is known, and why it works in a
+/// native executable. A new one belongs here only after what it reaches has been registered.
 class ByNameTest {
 
   private static final Set<String> KNOWN =

@@ -10,8 +10,8 @@ import javax.crypto.KDF;
 import javax.crypto.KDFParameters;
 import org.junit.jupiter.api.Test;
 
-/// A cluster's key is derived in an executable too. Builders register the ciphers that a program
-/// asks for by themselves, but not all of them what derives keys.
+/// A cluster's key is derived in a native executable too. Builders register the ciphers that a
+/// program asks for by themselves, but not all of them what derives keys.
 class EncryptionMetadataTest {
 
   @Test

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Protobuf writes a message as text by looking through it by reflection, which fails in an
+/// Protobuf writes a message as text by looking through it by reflection, which fails in a native
 /// executable: so no message is ever turned into text, neither by a call nor by `"" + message`.
 class MessageTextTest {
 

@@ -55,7 +55,7 @@ final class Metadata {
         .toList();
   }
 
-  /// The packages whose classes are initialized when the executable starts.
+  /// The packages whose classes are initialized when the native executable starts.
   static List<String> initializedAtStart() throws IOException {
     String flag = "--initialize-at-run-time=";
     return arguments()

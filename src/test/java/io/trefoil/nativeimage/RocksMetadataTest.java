@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
-/// RocksDB is C++ that calls back into Java by names it carries as text. Of these an executable has
-/// only what reachability-metadata.json lists: so the list is held to the libraries themselves.
+/// RocksDB is C++ that calls back into Java by names it carries as text. Of these a native
+/// executable has only what reachability-metadata.json lists: so the list is held to the libraries
+/// themselves.
 class RocksMetadataTest {
 
   private static final Pattern CLASS_NAME =

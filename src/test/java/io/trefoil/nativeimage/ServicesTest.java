@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Libraries find our extensions by files in `META-INF/services`. An executable contains only those
-/// that it is told about.
+/// Libraries find our extensions by files in `META-INF/services`. A native executable contains only
+/// those that it is told about.
 class ServicesTest {
 
   private static final Path FOLDER = Path.of("src/main/resources/META-INF/services");

@@ -67,7 +67,7 @@ public record ClusterSummary(String level, String message, String reason, String
         view.outage()
             .map(Outage::message)
             .orElse("By the council's last report, their partitions have no majority of replicas."),
-        "Start the members that are away, or mend the network between the members.");
+        "Start the members that are away, or fix the network between the members.");
   }
 
   private static Optional<ClusterSummary> full(List<ClusterAnswer.Member> members) {
@@ -102,7 +102,7 @@ public record ClusterSummary(String level, String message, String reason, String
         "Each key still has a majority of its replicas, but fewer failures are survived now.",
         state.equals("restarting")
             ? WAIT
-            : "Start what has stopped, or mend the network. Until then, stop no other node.");
+            : "Start what has stopped, or fix the network. Until then, stop no other node.");
   }
 
   private static Optional<ClusterSummary> badDisks(ClusterView view) {

@@ -56,7 +56,7 @@ final class LimitedDecoder extends VertxHttpRequestDecoder {
   @Override
   protected HttpMessage createMessage(String[] requestLine) {
     headers = 0;
-    // Otherwise the executable answers 501, and the jar 400.
+    // Otherwise the native executable answers 501, and the jar 400.
     if (!requestLine[2].equals("HTTP/1.1") && !requestLine[2].equals("HTTP/1.0")) {
       throw new IllegalArgumentException("The version of HTTP is unknown.");
     }

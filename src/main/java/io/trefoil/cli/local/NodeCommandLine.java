@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The command that starts another process of this program: the same executable, or the same jar
-/// with the same Java.
+/// The command that starts another process of this program: the same native executable, or the same
+/// jar with the same Java.
 ///
 /// @param command the command line before the program's arguments
 /// @param hasFastAes whether that process uses the processor's instructions for AES
@@ -29,7 +29,8 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
 
   /// The command for the program that is running now.
   ///
-  /// @throws IllegalStateException if this program runs neither as an executable nor from its jar
+  /// @throws IllegalStateException if this program runs neither as a native executable nor from its
+  ///   jar
   public static NodeCommandLine ofThisProcess() {
     List<String> command = new ArrayList<>();
     boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
@@ -73,7 +74,7 @@ public record NodeCommandLine(List<String> command, boolean hasFastAes) {
     Path jar = Path.of(classPath);
     if (!classPath.endsWith(".jar") || !Files.isRegularFile(jar)) {
       throw new IllegalStateException(
-          "only the packaged jar or the executable can start nodes; build it with './mvnw package'"
+          "only the packaged jar or the native executable can start nodes; build it with './mvnw package'"
               + " and run that");
     }
     try {

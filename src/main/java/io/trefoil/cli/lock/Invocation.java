@@ -98,7 +98,8 @@ record Invocation(List<String> words, List<String> environment, List<Integer> de
     }
   }
 
-  /// Java does not mark the files with its classes as its own, nor the executable its own file.
+  /// Java does not mark the files with its classes as its own, nor the native executable its own
+  /// file.
   private static boolean belongsToJava(int descriptor) {
     try {
       Path file = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor));

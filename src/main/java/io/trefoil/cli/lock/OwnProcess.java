@@ -14,7 +14,8 @@ public final class OwnProcess {
 
   private OwnProcess() {}
 
-  /// The arguments behind the name of Java or the executable. Each character stands for one byte.
+  /// The arguments behind the name of Java or the native executable. Each character stands for one
+  /// byte.
   public static List<String> arguments() {
     try {
       String[] words = Files.readString(Path.of("/proc/self/cmdline"), ISO_8859_1).split("\0", -1);

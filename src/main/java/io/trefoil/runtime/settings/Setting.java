@@ -19,7 +19,7 @@ import org.eclipse.microprofile.config.Config;
 record Setting(String key, boolean isDuration, String min, String max) {
 
   /// All settings, in order of key. The builder of a native executable makes this list, so the
-  /// executable needs no reflection.
+  /// native executable needs no reflection.
   static final List<Setting> ALL = declaredIn(TrefoilSettings.class, "trefoil");
 
   /// Its name as an environment variable.

@@ -8,7 +8,7 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
 import org.rocksdb.util.Environment;
 
 /// Puts RocksDB's native library into the native executable: only the one for the platform that the
-/// executable is built for.
+/// native executable is built for.
 public final class RocksLibraryFeature implements Feature {
 
   @Override

@@ -72,7 +72,7 @@ public final class Packaged {
         : List.of();
   }
 
-  /// The executable, or Java with the flags of the launcher `trefoil`.
+  /// The native executable, or Java with the flags of the launcher `trefoil`.
   private static List<String> command() {
     Path executable = Path.of(System.getProperty("native.image.path", ""));
     if (Files.isRegularFile(executable) && Files.isExecutable(executable)) {

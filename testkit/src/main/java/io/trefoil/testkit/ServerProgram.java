@@ -18,7 +18,8 @@ final class ServerProgram {
   /**
    * The command line before the program's arguments.
    *
-   * @param given a folder {@code quarkus-app} or an executable; empty for the kit's own server
+   * @param given a folder {@code quarkus-app} or a native executable; empty for the kit's own
+   *     server
    * @param folder where to unpack the kit's own
    */
   static List<String> command(String given, Path folder) throws IOException {
@@ -33,7 +34,7 @@ final class ServerProgram {
       return List.of(server.toAbsolutePath().toString());
     }
     throw new IllegalStateException(
-        "%s names %s, which is neither an executable nor a folder with %s"
+        "%s names %s, which is neither a native executable nor a folder with %s"
             .formatted(PROPERTY, given, JAR));
   }
 

@@ -141,7 +141,7 @@ class LifecycleTest {
         () -> TrefoilCluster.of(1).withSetting("quarkus.http.port", "1"));
     assertRefused("'node' is no setting", () -> TrefoilCluster.of(1).withSetting("node", "5"));
     assertRefused(
-        "neither an executable nor", () -> ServerProgram.command(folder.toString(), folder));
+        "neither a native executable nor", () -> ServerProgram.command(folder.toString(), folder));
   }
 
   @Test
