@@ -65,8 +65,26 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
-/// The register protocol of one node: a coordinator for the operations of its clients, a proposer
-/// that changes keys, and a replica of the registers it votes for.
+/// The register protocol of one node (docs/internals/protocols/registers.md). This class connects
+/// the parts of the protocol and passes each input to the part that handles it.
+///
+/// Every node has three roles:
+/// - The [Coordinator] takes the operations of this node's clients. It reads from a quorum, and
+///   sends changes to the key's proposer through the [Batcher].
+/// - The [Proposer] applies batches of changes to a key, and runs Paxos to get the result accepted.
+/// - The [Replica] is the Paxos acceptor for the partitions that this node votes for.
+///
+/// Background work cleans up: [PendingRepair] completes writes that some voter missed,
+/// [ExpirySweeper] removes expired values, and [OrphanSweeper] removes left-over tombstones and
+/// promises.
+///
+/// Stabilization is a separate machine, which copies whole partitions between voters. It changes
+/// registers only through [LocalReplicas], so its writes pass through the same cache and respect
+/// the same promises as the protocol's own.
+///
+/// Like every [Machine], this class is used by one thread and does no I/O itself.
+///
+/// Source: Rystsov, CASPaxos: Replicated State Machines without logs, 2018.
 public final class RegisterMachine
     implements Machine<RegisterMessage, RegisterAlarm, RegisterWrite>, LocalReplicas {
 
@@ -90,12 +108,15 @@ public final class RegisterMachine
   private final FreezeDetector stalls = new FreezeDetector();
   private final Set<Rule> rules;
   private final Pacer pacer;
+
+  /// The input that the node is handling; see [#begin].
   private RegisterTurn turn = new RegisterTurn(new Now(0, 0), _ -> {});
 
   /// @param self this node
   /// @param directory the voters of each partition, and which nodes are alive
-  /// @param clock this node's clock
-  /// @param random for the pauses after a higher ballot won
+  /// @param clock gives the cluster time and unique ballots
+  /// @param random for the proposer's backoff after it was outbid
+  /// @param pacer limits the share of time for background work while there are clients
   public RegisterMachine(
       NodeId self,
       ClusterDirectory directory,
@@ -162,19 +183,21 @@ public final class RegisterMachine
         new ExpirySweeper(self, directory, clock, proposer, replicaTable, idempotencyTable, pacer);
   }
 
-  /// How many operations have no answer yet.
+  /// The number of operations that this node coordinates and has not answered yet.
   public int openOperations() {
     return coordinator.openOperations();
   }
 
-  /// The background work on single keys that is left, in the unit of each kind.
+  /// Reports how much background work on single keys is left. Each amount is in the
+  /// [unit][WorkKind#unit] of its kind.
   public void backlog(ObjLongConsumer<WorkKind> out) {
     out.accept(WorkKind.PENDING, pending.size());
     out.accept(WorkKind.EXPIRY, expirySweeper.backlog(turn.now()));
     out.accept(WorkKind.ORPHANS, orphanSweeper.backlog());
   }
 
-  /// How many keys are not yet known to be on all their voters.
+  /// The number of keys that were accepted here and are not yet known to be on all their voters.
+  /// Keys that have overflowed the list of pending keys are not counted.
   public int pendingKeys() {
     return pending.size();
   }
@@ -184,28 +207,34 @@ public final class RegisterMachine
     return replicaTable.damaged();
   }
 
-  /// The request id of the next [#install] or [#drop] that is durable, if there is one.
+  /// Takes the request id of the next [#install] or [#drop] that has finished; empty if there is
+  /// none. The node passes the id to stabilization.
   public Optional<Long> takeDurableRequestId() {
     return partitionReplicas.takeDurableRequestId();
   }
 
-  /// The changes of records that have become durable since the last call.
+  /// Takes the changes of records that have become durable since the last call, oldest first. The
+  /// node passes them to the watch machine.
   public List<AcceptedChange> takeChanges() {
     return store.takeChanges();
   }
 
-  /// Has the record of a key accepted again by its voters.
+  /// Starts a repair round, which has the voters accept the key's current record under a new
+  /// ballot. The caller is not told whether the round succeeds.
   public void rewrite(Key key) {
     proposer.rewrite(key, turn);
   }
 
-  /// Reads a key for the watchers of this node.
+  /// Runs a read on behalf of this node's watchers.
+  ///
+  /// @param client receives the outcome exactly once, possibly during this call
   public void get(Request request, Consumer<Outcome> client) {
     coordinator.run(request, (outcome, _) -> client.accept(outcome), turn);
   }
 
-  /// Begins an input of the node. What stabilization does with the replicas here belongs to that
-  /// input: to its time and its effects.
+  /// Sets the time and the destination of effects for the calls that follow. The node calls this at
+  /// the start of every input, including inputs for other machines, because those machines call
+  /// methods of this class that have no such parameters.
   public void begin(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {
     turn = new RegisterTurn(now, out);
     if (stalls.observe(now)) {
@@ -341,7 +370,10 @@ public final class RegisterMachine
     otherVersions.keep(turn);
   }
 
-  /// A request that waited while this node was frozen has less time, or none.
+  /// A request may have waited in a socket buffer while this process was frozen, and its client may
+  /// have given up by now. Starting the change then could overwrite what the client has written
+  /// since through another node. So the length of the freeze is subtracted from the timeout, and a
+  /// request with no time left is refused (`Rule.STOP_AT_DEADLINE`).
   private void asked(long number, Request request) {
     pacer.clientServed(turn.now());
     long left = request.timeoutMillis() - stalls.waitedMillis();
@@ -362,7 +394,9 @@ public final class RegisterMachine
     }
   }
 
-  /// A voter works for the clients of other nodes, too.
+  /// Tells the pacer when this node votes on an operation of another node's client, because
+  /// background work must leave room for those clients too. Also tells the expiry sweeper how many
+  /// expiring records arrive, so that it can keep up with them.
   private void noteLoad(RegisterMessage message) {
     if (message instanceof RegisterMessage.Accept accept && !accept.proposal().isRepair()) {
       pacer.clientServed(turn.now());

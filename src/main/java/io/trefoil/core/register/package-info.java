@@ -1,3 +1,7 @@
-/// The registers: what one key holds, agreed by the voters of its partition. Begin with
-/// [RegisterMachine]; others may also use `protocol`.
+/// The register protocol, which makes the reads and changes of each key linearizable. Each key is
+/// one Paxos register, replicated on the voters of its partition
+/// (docs/internals/protocols/registers.md).
+///
+/// Start reading at [RegisterMachine]. Other packages use only that class and the types in
+/// `protocol`.
 package io.trefoil.core.register;

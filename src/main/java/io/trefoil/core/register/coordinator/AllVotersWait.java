@@ -14,8 +14,11 @@ import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.RoundTrips;
 
-/// Holds back the answer to a change that is done, until every voter has it or the time is over.
-/// The key's next batch does not wait for that.
+/// Delays the answer to a successful write whose client asked for acknowledgement by all voters. It
+/// polls the voters until each has the write on disk. The key's next batch does not wait for this.
+///
+/// The write is already chosen. So if the deadline passes first, the client is still told that the
+/// write is done, with the number of voters that are known to have it.
 final class AllVotersWait extends RoundTrip {
 
   private final OpenOperation operation;
@@ -34,7 +37,8 @@ final class AllVotersWait extends RoundTrip {
     return new Read(roundId, location, OperationKind.REPAIR, false);
   }
 
-  /// Whatever is accepted above a chosen ballot builds on it.
+  /// A voter has the write if it has accepted the chosen ballot or a higher one, because every
+  /// state under a higher ballot builds on the chosen one.
   @Override
   protected boolean counts(Answer answer) {
     return answer instanceof Reported reported && !applied.ballot().above(reported.accepted());

@@ -30,13 +30,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
-/// Has one batch under way for each key. What arrives meanwhile forms the next one.
+/// Sends this node's changes to their proposers, and retries until each change has a result or has
+/// timed out.
 ///
-/// The key's register keeps a receipt for the batch. So it may be sent to any proposer, any number
-/// of times: first again, and then to the next one.
+/// Each key has at most one batch in flight. Operations that arrive meanwhile wait, and form the
+/// next batch. This keeps the changes of a key in order, and makes batches grow with the load. If
+/// the proposer stays silent, the same batch goes to the next voter, and finally to this node's own
+/// proposer.
+///
+/// ## Why a retry never applies a change twice
+///
+/// The key's register stores a *receipt* with the number and the results of each coordinator's last
+/// batch. The receipt is accepted together with the record. A proposer that finds a receipt for the
+/// batch returns the stored results instead of applying the changes again (`Rule.KEEP_RECEIPTS`).
+/// So a batch can be sent to any proposer, any number of times. One receipt per coordinator is
+/// enough, because batch numbers rise and only one batch per key is in flight.
+///
+/// A receipt is dropped some time after its batch's deadline, and the register's *horizon* then
+/// rises to that deadline. A proposer declines a batch whose deadline is not after the horizon,
+/// because it cannot tell whether the batch was applied (`Rule.RESPECT_HORIZON`).
+///
+/// The receipt protects only retries under the same batch number. So a change moves to a new batch
+/// only when it is certain that the old batch has not applied it and never will; see [#applied] and
+/// [#declined].
 public final class Batcher {
 
-  /// A proposer that is not silent, but has no result, gets a batch so often.
+  /// How often a batch is sent to one proposer at most. This limits the wait for a proposer that
+  /// still responds, but never produces a result.
   private static final int MAX_SENDINGS = 6;
 
   private final NodeId self;
@@ -48,11 +68,12 @@ public final class Batcher {
   private final Map<Key, KeyBatch> byKey = new LinkedHashMap<>();
   private final Map<Long, KeyBatch> byNumber = new LinkedHashMap<>();
 
-  /// The latest time that was seen. If clocks are set back, receipts are still asked for beyond it,
-  /// and so beyond the horizons of all keys.
+  /// The latest cluster time or horizon that this node has seen, in milliseconds since 1970. The
+  /// receipt of a new batch is requested from this time on. If the current time were used, then
+  /// after the clocks were set back every batch would lie before its key's horizon and be declined.
   private long latestMillis;
 
-  /// @param own the proposer of this node
+  /// @param own this node's proposer, which is called directly instead of by a message
   public Batcher(
       NodeId self, ClusterDirectory directory, HybridClock clock, RoundTrips trips, Proposer own) {
     this.self = self;
@@ -63,11 +84,16 @@ public final class Batcher {
     this.choice = new ProposerChoice(self, trips.live());
   }
 
+  /// Whether this node has a batch in flight for a key.
   boolean isBusy(Key key) {
     return byKey.containsKey(key);
   }
 
-  /// @param valueBytes the size of the key's value, if it is known
+  /// Sends an operation at once if its key has no batch in flight, and otherwise queues it for the
+  /// next batch.
+  ///
+  /// @param valueBytes the size of the key's current value, or 0 if unknown. A large value
+  ///   lengthens the wait for the proposer
   void add(OpenOperation operation, int valueBytes, RegisterTurn turn) {
     KeyBatch batch = byKey.get(operation.topic.key());
     if (batch == null) {
@@ -114,6 +140,8 @@ public final class Batcher {
     wake(batch, turn);
     trace(batch, number -> new Event.VoterAsked(number, 0, proposer, Event.Question.SUBMIT), turn);
     Submit submit = batch.message(clock.wallMillis(turn.now()), turn.now());
+    // Once a batch has left this node, any of its changes may be applied without our knowledge. Our
+    // own proposer asks before each change, so there we know which ones it has taken.
     if (proposer.equals(self)) {
       own.submitOwn(submit, (place, now) -> admit(batch, place, now), turn);
     } else {
@@ -122,7 +150,9 @@ public final class Batcher {
     }
   }
 
-  /// The change may be part of a later batch by now.
+  /// Decides whether this node's own proposer may apply the change at index `place` of a batch. It
+  /// may not if the change has timed out, or if the batch has ended: the change may then be part of
+  /// a later batch, and would be applied twice.
   private boolean admit(KeyBatch batch, int place, Now now) {
     OpenOperation change = batch.changes.get(place);
     boolean isWanted =
@@ -137,7 +167,11 @@ public final class Batcher {
     return Value.transferMillis(batch.bytes) * 1_000_000;
   }
 
-  /// A proposer has the results of a batch. Changes beyond them go into the next one.
+  /// Handles a proposer's results: answers the clients, and starts the key's next batch.
+  ///
+  /// The proposer may have applied only the first changes, for example because the next one had
+  /// timed out. The receipt makes that cut final for every proposer, so the remaining operations
+  /// can safely move to the next batch.
   public void applied(NodeId from, Applied applied, RegisterTurn turn) {
     choice.heard(from);
     KeyBatch batch = byNumber.get(applied.batch());
@@ -159,6 +193,8 @@ public final class Batcher {
       place++;
     }
     batch.giveBack(place);
+    // Large replies stay on the voters' disks until our next receipt replaces them. If no change is
+    // waiting to do that, tell the proposer that it can remove them.
     if (Receipt.areLarge(applied.results())
         && batch.waiting.stream().noneMatch(OpenOperation::isChange)) {
       turn.send(
@@ -186,7 +222,9 @@ public final class Batcher {
     }
   }
 
-  /// A proposer is slow, not silent. Another one would only outbid it, and move the value again.
+  /// Handles a proposer's notice that it is still working on a batch, by waiting longer. Switching
+  /// to another proposer would not help: that one would outbid the first, and transfer the value
+  /// again.
   public void delayed(NodeId from, Delayed delayed) {
     KeyBatch batch = byNumber.get(delayed.batch());
     if (batch != null && batch.proposers.getLast().equals(from)) {
@@ -197,8 +235,15 @@ public final class Batcher {
     }
   }
 
-  /// A proposer does not apply a batch. One below the horizon never will be. If it never was
-  /// either, its changes go into the next batch. That happens after clocks were set back.
+  /// Handles a proposer's refusal of a batch. If the refusal names no horizon, only that proposer
+  /// is unable to take the batch, and the next one is tried.
+  ///
+  /// Otherwise the batch is not after the key's horizon, which can happen when clocks were set
+  /// back. No proposer will apply the batch from now on. But one may have applied it earlier, and
+  /// the receipt may have been dropped since. We can rule that out only if a single proposer ever
+  /// got the batch, and vouches for the batch's whole lifetime. Then the changes move to a new
+  /// batch, which lies after the horizon. If not, each change that may have been applied ends with
+  /// an unknown outcome.
   public void declined(NodeId from, Declined declined, RegisterTurn turn) {
     KeyBatch batch = byNumber.get(declined.batch());
     if (batch == null || !batch.proposers.getLast().equals(from)) {
@@ -223,7 +268,8 @@ public final class Batcher {
     end(batch, 0, turn);
   }
 
-  /// A batch has waited long enough, or the time of a client of its key is over.
+  /// Handles the alarm of a batch: fails the operations on its key that have timed out, and sends
+  /// the batch again if its proposer has not answered in time.
   public void due(long number, RegisterTurn turn) {
     KeyBatch batch = byNumber.get(number);
     if (batch == null) {
@@ -240,7 +286,11 @@ public final class Batcher {
     }
   }
 
-  /// One datagram may be lost. A large batch goes by a stream, and has had more time.
+  /// Sends an unanswered batch again, to the same proposer or to the next one.
+  ///
+  /// A small batch travels in a datagram, which may simply be lost, so the proposer is suspected
+  /// only after the second attempt. A large batch travels over a stream and has had extra time, so
+  /// one attempt is enough.
   private void repeat(KeyBatch batch, RegisterTurn turn) {
     NodeId proposer = batch.proposers.getLast();
     boolean isOverdue = batch.sendings > 1 || transferNanos(batch) > choice.timeoutNanos(proposer);
@@ -253,9 +303,9 @@ public final class Batcher {
     send(batch, turn);
   }
 
-  /// Answers the operations whose time is over.
+  /// Fails those of the operations whose deadline has passed.
   ///
-  /// @return whether one still waits
+  /// @return whether any of the operations is still unanswered
   private boolean expire(KeyBatch batch, List<OpenOperation> operations, RegisterTurn turn) {
     boolean isAwaited = false;
     for (OpenOperation operation : operations) {
@@ -269,6 +319,8 @@ public final class Batcher {
     return isAwaited;
   }
 
+  /// The reason to give a client whose operation has timed out. This node's own proposer knows best
+  /// if it is working on the key; otherwise the reason follows from which voters are alive.
   private Outcome.Reason failureReason(KeyBatch batch) {
     if (batch.sendings == 0 && batch.proposers.size() == 1) {
       return new Outcome.Reason.Late();
@@ -281,6 +333,7 @@ public final class Batcher {
     return TimeoutCause.reason(List.of(voters), trips.live()::contains);
   }
 
+  /// Ends a batch, and starts the key's next batch if operations are waiting.
   private void end(KeyBatch batch, int valueBytes, RegisterTurn turn) {
     byKey.remove(batch.topic.key());
     byNumber.remove(batch.number);

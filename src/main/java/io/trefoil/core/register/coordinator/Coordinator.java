@@ -26,12 +26,20 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// Runs the operations of this node's clients (docs/internals/protocols/registers.md). A read asks
-/// a quorum. A change goes to the key's proposer in a batch, and so does a read of a key that is
-/// being changed. Changes of one key take effect in the order in which they were asked for here.
+/// Runs the operations of this node's clients (docs/internals/protocols/registers.md).
 ///
-/// Every operation ends by its deadline. If its change may have been applied, its outcome is then
-/// unknown. Otherwise it is not done.
+/// A linearizable read asks a quorum of the key's voters. If they report the same accepted ballot,
+/// that record is the answer, and nothing is written. If they differ, a write is in progress or was
+/// left unfinished. Returning either record could then contradict a later read, so the read goes to
+/// the key's proposer, which answers only from a chosen state.
+///
+/// A change always goes to the key's proposer, through the [Batcher]. Changes of one key take
+/// effect in the order in which they arrived here. A read of a key that has a batch in flight joins
+/// the next batch, so it sees the changes that arrived before it.
+///
+/// Every operation is answered exactly once, at the latest at its deadline. A change without a
+/// result is reported as [Outcome.NotDone] only if it certainly was not applied and never will be.
+/// Otherwise it is [Outcome.Unknown].
 public final class Coordinator {
 
   private final ClusterDirectory directory;
@@ -39,10 +47,11 @@ public final class Coordinator {
   private final Batcher batcher;
   private final int maxOpen;
 
-  /// Oldest first.
+  /// The operations that have no answer yet, oldest first.
   private final Set<OpenOperation> open = new LinkedHashSet<>();
 
-  /// @param maxOpen with so many operations open, more are refused
+  /// @param maxOpen while this many operations are unanswered, further ones are refused as
+  ///   overloaded
   public Coordinator(ClusterDirectory directory, RoundTrips trips, Batcher batcher, int maxOpen) {
     this.directory = directory;
     this.trips = trips;
@@ -50,18 +59,22 @@ public final class Coordinator {
     this.maxOpen = maxOpen;
   }
 
-  /// How many operations have no answer yet.
+  /// The number of operations that have no answer yet.
   public int openOperations() {
     return open.size();
   }
 
-  /// A client asks.
+  /// Starts a client's operation.
+  ///
+  /// @param number identifies the request in the reply effect that carries its outcome
   public void asked(long number, Request request, RegisterTurn turn) {
     var traced = turn.followsOperations() ? OptionalLong.of(number) : OptionalLong.empty();
     run(request, traced, (outcome, later) -> later.reply(number, outcome), turn);
   }
 
-  /// Runs an operation of this node itself.
+  /// Starts an operation that this node needs for itself.
+  ///
+  /// @param then receives the outcome exactly once, possibly during this call
   public void run(Request request, BiConsumer<Outcome, RegisterTurn> then, RegisterTurn turn) {
     run(request, OptionalLong.empty(), then, turn);
   }
@@ -85,7 +98,9 @@ public final class Coordinator {
     begin(operation, turn);
   }
 
-  /// The outcome of an operation for which no voter is asked.
+  /// The outcome of an operation that ends without asking any voter; empty if the operation can
+  /// start. Full disks do not stop a deletion, which frees space, or a call, whose program may not
+  /// write a value at all.
   private Optional<Outcome> answerAtOnce(Request request, int partition, Now now) {
     if (open.size() >= maxOpen) {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.Overloaded()));
@@ -131,6 +146,8 @@ public final class Coordinator {
     new ReadAll(trips, operation.topic, OperationKind.INSPECT, then).ask(turn);
   }
 
+  /// A client's read from a quorum. It falls back to the key's proposer if the voters differ or the
+  /// value has expired.
   private class LinearizableRead extends QuorumRead {
 
     final OpenOperation operation;
@@ -156,8 +173,12 @@ public final class Coordinator {
     }
   }
 
-  /// A read that any one voter may answer with a value. A voter without one may still be copying,
-  /// even after its move has ended. So only a linearizable read says that a key is absent.
+  /// A read with `consistency=one`, which returns the nearest voter's value even if it is stale.
+  ///
+  /// If that voter has no value, its replica may still be being filled, even after the partition's
+  /// move has ended. Reporting the key as absent could then hide a value that was written long ago.
+  /// So the read continues as a linearizable one
+  /// (`NewReplicasTest.emptyReplicasDoNotSayThatAKeyIsAbsent`).
   private final class NearestRead extends LinearizableRead {
 
     NearestRead(OpenOperation operation) {

@@ -11,45 +11,64 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Operations on one key that go to a proposer together, and how far they have come.
+/// The operations on one key that go to a proposer together, and the state of the attempts to
+/// deliver them. [Batcher] drives it. Times in nanoseconds are on the monotonic clock.
 final class KeyBatch {
 
-  /// A batch ends with so many changes, or before so many bytes. Each change needs room in a
-  /// receipt.
+  /// The number of changes is limited because each result takes room in the batch's receipt.
   private static final int MAX_CHANGES = 512;
 
+  /// The limit on the size of the requests in a batch. The first operation is taken even if it is
+  /// larger.
   private static final int MAX_BYTES = 256 << 10;
 
   final long number;
   final RoundTrip.Topic topic;
+
+  /// When the batch was created.
   final Now made;
+
+  /// The reads and changes of the batch, in the order of their arrival.
   final List<OpenOperation> operations = new ArrayList<>(2);
+
+  /// The changes among [#operations]. The proposer's results are in the same order.
   final List<OpenOperation> changes = new ArrayList<>(2);
 
-  /// The operations that came later. The key's next batch takes them.
+  /// The operations on the same key that wait for a later batch.
   final ArrayDeque<OpenOperation> waiting;
 
-  /// The proposers that were asked; the last is the present one.
+  /// The proposers that have been tried. The last one is the current proposer.
   final List<NodeId> proposers = new ArrayList<>(1);
 
-  /// About how many bytes travel, in both directions.
+  /// The estimated size of the requests and the answer. A larger batch gets more time before it is
+  /// sent again.
   int bytes;
 
-  /// How often it was sent to the present proposer, and when last.
+  /// How often the batch has been sent to the current proposer.
   int sendings;
 
-  /// Whether that proposer has said since then that it works on it.
+  /// Whether the current proposer has reported, since the batch was last sent, that it is working
+  /// on the batch.
   boolean isDelayed;
 
+  /// When the batch was last sent.
   long sentNanos;
+
+  /// When the batch is sent again if it has no answer by then.
   long repeatNanos;
+
+  /// The time for which the batch's alarm is set.
   long alarmNanos;
 
+  /// Until when the receipt is needed: the latest deadline of the changes, in milliseconds since
+  /// 1970; 0 if there are only reads. It is the same in every retry.
   private long untilMillis;
 
-  /// Takes the first of the waiting operations, at least one.
+  /// Moves as many operations as fit, and at least one, from the front of `waiting` into a new
+  /// batch.
   ///
-  /// @param wallMillis from when the time of its receipt is counted
+  /// @param wallMillis the cluster time from which the lifetime of the receipt is counted, in
+  ///   milliseconds since 1970
   KeyBatch(long number, ArrayDeque<OpenOperation> waiting, long wallMillis, Now now) {
     this.number = number;
     this.waiting = waiting;
@@ -69,7 +88,11 @@ final class KeyBatch {
         && bytes + waiting.element().request.bytes() <= MAX_BYTES);
   }
 
-  /// The batch as it is sent now. It ends before the first change whose client has an answer.
+  /// The message for sending the batch now, with the time that each change has left.
+  ///
+  /// A change that has timed out must not be sent any more. It cannot simply be skipped either,
+  /// because results are matched to changes by position. So the message ends before the first such
+  /// change.
   Submit message(long wallMillis, Now now) {
     List<Request> open = new ArrayList<>(changes.size());
     for (OpenOperation change : changes) {
@@ -86,7 +109,8 @@ final class KeyBatch {
     return new Submit(topic.key(), number, wallMillis, leftMillis, untilMillis, open, hasReads);
   }
 
-  /// The earliest time at which it is repeated, or a client's time is over.
+  /// When the alarm must fire next: at the next retry, or at the first deadline of an unanswered
+  /// operation, including those that wait for a later batch.
   long dueNanos() {
     return Math.min(repeatNanos, Math.min(firstDeadline(operations), firstDeadline(waiting)));
   }
@@ -99,7 +123,8 @@ final class KeyBatch {
     return first;
   }
 
-  /// Leaves the operations from this place on to the next batch. None of them was applied.
+  /// Moves the unanswered operations from index `from` on to the front of [#waiting], keeping their
+  /// order. The caller must be certain that this batch has not applied them and never will.
   void giveBack(int from) {
     for (int place = operations.size() - 1; place >= from; place--) {
       OpenOperation operation = operations.get(place);

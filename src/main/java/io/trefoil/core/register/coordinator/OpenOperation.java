@@ -10,20 +10,23 @@ import io.trefoil.core.register.quorum.RoundTrip;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// An operation that a coordinator has taken.
+/// An operation that the coordinator has started, with the callback for its outcome.
 final class OpenOperation {
 
   final Request request;
   final RoundTrip.Topic topic;
 
-  /// Whether its change has left this node, or was proposed here. It may have happened then.
+  /// Whether a proposer may have applied the change, or may still do so. Set when the change is
+  /// sent to another node or taken by this node's proposer. It decides whether a failure is
+  /// reported as unknown or as not done.
   boolean mayBeApplied;
 
   private final Set<OpenOperation> open;
   private final BiConsumer<Outcome, RegisterTurn> client;
   private boolean isAnswered;
 
-  /// @param open the operations without an answer, which it leaves at its end
+  /// @param open the coordinator's unanswered operations. This operation removes itself when it is
+  ///   answered
   OpenOperation(
       Request request,
       RoundTrip.Topic topic,
@@ -47,12 +50,12 @@ final class OpenOperation {
     return topic.deadline();
   }
 
-  /// The time until the deadline, at least 1.
+  /// The milliseconds until the deadline, but at least 1.
   long leftMillis(Now now) {
     return Math.max(1, deadline().leftNanos(now) / 1_000_000);
   }
 
-  /// Tells the client, unless it has an answer.
+  /// Gives the client its outcome. Only the first call has an effect.
   void answer(Outcome outcome, RegisterTurn turn) {
     if (!isAnswered) {
       isAnswered = true;
@@ -61,7 +64,8 @@ final class OpenOperation {
     }
   }
 
-  /// Tells the client that there is no result.
+  /// Ends the operation without a result: as unknown if it [may be applied][#mayBeApplied], and
+  /// otherwise as not done.
   void fail(Outcome.Reason reason, RegisterTurn turn) {
     answer(mayBeApplied ? new Outcome.Unknown(reason) : new Outcome.NotDone(reason), turn);
   }

@@ -10,25 +10,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Chooses the proposer for a batch: the first voter that is alive and answers. All coordinators
-/// usually choose the same. The choice decides speed, never safety.
+/// Chooses the proposer for a batch: the first voter in ring order that is alive and has not been
+/// silent lately. All coordinators usually choose the same node, so that a key's proposers do not
+/// outbid each other. A bad choice only costs time, because Paxos is safe with any number of
+/// proposers.
 final class ProposerChoice {
 
-  /// A proposer may need several round trips, so it gets this long at least.
+  /// The minimum timeout for a proposer, which may need several round trips to the voters.
   private static final long MIN_NANOS = 3 * AnswerTimes.MIN_NANOS;
 
-  /// How long a silent proposer is passed over. By then membership suspects one that has died.
+  /// How long a silent proposer is skipped. If it has died, the membership protocol suspects it by
+  /// the end of this time.
   private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// The proposers that may be dead beside a quorum take this long together, at most: half of the
-  /// usual time of a request.
+  /// The most time that a batch spends on the first proposers, which may all be dead while a quorum
+  /// is still alive: one of three voters, or two of five. It is half of the default request
+  /// timeout, which leaves the other half for a live proposer.
   private static final long FAILOVER_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeId self;
   private final LiveVoters live;
   private final AnswerTimes answerTimes = new AnswerTimes();
 
-  // On the monotonic clock, and only for nodes that were chosen.
+  // Times on the monotonic clock. Only nodes that have been proposers for this node have entries.
   private final Map<NodeId, Long> answeredNanos = new LinkedHashMap<>();
   private final Map<NodeId, Long> silentUntilNanos = new LinkedHashMap<>();
 
@@ -37,10 +41,13 @@ final class ProposerChoice {
     this.live = live;
   }
 
-  /// The next proposer. It is this node if no other is left. It is also this node if no quorum is
-  /// expected: a change that never left it is known to be not done.
+  /// The proposer to try next; this node if no other voter is left.
   ///
-  /// @param tried those that had their turn
+  /// This node is also chosen when too few voters are alive for a quorum. The change will probably
+  /// fail then. If it never leaves this node, the client can be told that it was not done, instead
+  /// of that its outcome is unknown.
+  ///
+  /// @param tried the proposers that have already had this batch
   NodeId next(ReplicaSet voters, List<NodeId> tried, Now now) {
     if (live.areQuorum(voters)) {
       for (NodeId voter : voters.all()) {
@@ -52,36 +59,43 @@ final class ProposerChoice {
     return self;
   }
 
+  /// Whether a proposer is alive, and is not being skipped because it was silent.
   boolean isAnswering(NodeId proposer, Now now) {
     Long until = silentUntilNanos.get(proposer);
     return live.contains(proposer) && (until == null || until <= now.nanos());
   }
 
-  /// How long an answer usually takes at most.
+  /// The time within which a proposer normally answers, estimated from its earlier answers.
   long timeoutNanos(NodeId proposer) {
     return Math.max(MIN_NANOS, answerTimes.timeoutNanos(proposer));
   }
 
-  /// How long the last of these proposers may be silent. It is asked twice. Each further one gets
-  /// more time, because all may just be slow.
+  /// How long to wait for the last proposer in `tried` before the batch is sent again.
+  ///
+  /// Each further proposer gets more time, because the cause may be load that slows them all. The
+  /// first proposers are each asked twice, and share [#FAILOVER_NANOS] between these attempts.
   long timeoutNanos(ReplicaSet voters, List<NodeId> tried) {
     long nanos = timeoutNanos(tried.getLast()) * tried.size();
     int mayBeDead = (voters.old().size() - 1) / 2;
     return tried.size() <= mayBeDead ? Math.min(nanos, FAILOVER_NANOS / (2 * mayBeDead)) : nanos;
   }
 
-  /// A proposer answered a batch that it has worked on since that time.
+  /// Records that a proposer has answered a batch, and updates the estimate of its timeout.
+  ///
+  /// @param sinceNanos when the proposer was sent the batch
   void answered(NodeId proposer, long sinceNanos, Now now) {
     answerTimes.observe(proposer, now.nanos() - sinceNanos);
     answeredNanos.put(proposer, now.nanos());
   }
 
-  /// A proposer has applied some batch, so it is not silent.
+  /// Stops skipping a proposer, because it has answered some batch, even one that has already
+  /// ended.
   void heard(NodeId proposer) {
     silentUntilNanos.remove(proposer);
   }
 
-  /// Passes over a proposer from now on, unless it has answered any batch since that time.
+  /// Skips a proposer for [#SILENCE_NANOS], unless it has answered another batch after
+  /// `sinceNanos`. In that case the node is working, and only one key is slow.
   void suspect(NodeId proposer, long sinceNanos, Now now) {
     if (answeredNanos.getOrDefault(proposer, Long.MIN_VALUE) <= sinceNanos) {
       silentUntilNanos.put(proposer, now.nanos() + SILENCE_NANOS);

@@ -7,35 +7,43 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Optional;
 
-/// What the registers need to know of the cluster, from the node's map and its membership.
+/// What the register machine and stabilization need to know about the cluster. Partitions and
+/// voters come from this node's current cluster map; addresses and liveness come from the
+/// membership protocol. Any answer can change between two inputs.
 public interface ClusterDirectory {
 
-  /// The partition of a key; meaningful only while a map is known.
+  /// The number of the partition that a key belongs to, from 0. Meaningless while the node has no
+  /// map.
   int partitionOf(Key key);
 
-  /// The epoch of the map; 0 while no map is known.
+  /// The epoch of the whole cluster map; 0 while the node has no map. Each partition also has an
+  /// epoch of its own ([ReplicaSet#epoch]), which rises only when its replica set changes.
   long epoch();
 
-  /// How many partitions there are; 0 while no map is known.
+  /// The number of partitions; 0 while the node has no map.
   int partitions();
 
-  /// Whether this node may vote now: it holds a lease from a majority of the council.
+  /// Whether this node may answer as a voter now. It needs a lease from a majority of the council,
+  /// so that it stops voting before the council can force a partition to continue without it.
   boolean mayVote(Now now);
 
-  /// Whether this node may coordinate operations: the council found that its disk is no earlier
-  /// copy. With one it would draw ballots a second time.
+  /// Whether this node may coordinate and propose operations. The council must first confirm that
+  /// the node's disk has not been rolled back to an earlier state. A node with such a disk could
+  /// use the same ballot twice.
   boolean mayCoordinate();
 
-  /// The voters of a partition; empty while no map is known.
+  /// The voters of a partition; empty while the node has no map, or if there is no such partition.
   Optional<ReplicaSet> replicaSet(int partition);
 
-  /// The address of a voter.
+  /// A voter with the address to which its messages are sent.
   Peer peer(NodeId node);
 
-  /// Whether a node is alive, according to membership. This decides which nodes are asked first and
-  /// whether a put is refused for lack of space, never which answers count.
+  /// Whether the membership protocol considers a node alive; always true for this node. The answer
+  /// may be wrong. It decides which voters are asked first and which error a client gets, but never
+  /// which answers form a quorum.
   boolean isReachable(NodeId node);
 
-  /// Whether a node takes no new values because its disk is full, according to membership.
+  /// Whether a node has announced through the membership protocol that its disk is too full for new
+  /// values.
   boolean isFull(NodeId node);
 }

@@ -2,9 +2,9 @@ package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Key;
 
-/// A key and the replica set that is responsible for it.
+/// The address of a register in a request to a voter.
 ///
-/// @param partition the key's partition
-/// @param epoch the partition's epoch, as the sender knows it. A replica in another epoch refuses
-///   the request
+/// @param partition the number of the key's partition
+/// @param epoch the partition's epoch in the sender's map. A voter that is in another epoch refuses
+///   the request (`Rule.REFUSE_OTHER_EPOCH`)
 public record KeyLocation(Key key, int partition, long epoch) {}

@@ -9,98 +9,125 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// This node's replicas of whole partitions, as stabilization uses them: it compares them with
-/// those of other voters, and installs what is missing here.
+/// This node's replicas of whole partitions, as stabilization sees them. The register machine owns
+/// all writes to registers. Stabilization compares replicas with those of other voters, and uses
+/// this interface to install what is missing, to erase surplus replicas, and to report what it
+/// found.
+///
+/// A key is *pending* from the moment this node accepts a record for it until the node knows that
+/// all voters hold that record. All times are nanoseconds on this node's monotonic clock.
 public interface LocalReplicas extends ReplicaDamage {
 
-  /// Learns of every write that changes registers.
+  /// Observes every change of a register, so that checksums can be updated without reading the
+  /// disk.
   interface WriteListener {
 
-    /// A register changes; its write is not durable yet.
+    /// A register has changed in memory, and its write is not durable yet. A register that did not
+    /// exist before, or is being removed, is given as [Register#EMPTY].
     void writeBegan(int partition, Key key, Register before, Register after);
 
-    /// The oldest write of a partition that had begun is durable.
+    /// The partition's oldest unfinished write has become durable. Called once for each
+    /// [#writeBegan].
     void writeEnded(int partition);
 
-    /// All registers of a partition are erased.
+    /// All registers of the partition are being erased.
     void erased(int partition);
   }
 
-  /// Adds a listener for the writes from now on.
+  /// Adds a listener, which is told of all writes that begin from now on.
   void listen(WriteListener listener);
 
-  /// Begins or ends the copying of a partition from another voter. It lasts from before that voter
-  /// is asked until all that it answered is durable here. No tombstone of the partition is
-  /// forgotten meanwhile (!): an older answer may still hold the deleted value, and only the
-  /// tombstone keeps it out. What is not installed when it ends is given up.
+  /// Marks the start or the end of copying a partition from another voter. The mark must be set
+  /// before that voter is first asked, and stay until everything that it sent is durable here.
+  ///
+  /// A page from the other voter can be out of date when it arrives, and contain a value that has
+  /// been deleted since. Only the local tombstone keeps that value from being installed. So no
+  /// tombstone of the partition is removed while the mark is set (decision 0013,
+  /// `MovingVotersTest.aTombstoneIsKeptWhileItsPartitionIsCopied`).
+  ///
+  /// @param isCopying false ends the copying, and abandons the registers that [#install] has had to
+  ///   put off
   void copying(int partition, boolean isCopying);
 
-  /// Installs registers of another voter of the partition's present epoch. For each register, the
-  /// higher accepted ballot and the higher promise are kept. If a promise of either voter forbids a
-  /// record, the register protocol repairs the key.
+  /// Merges registers from another voter of the partition's current epoch into the local replica.
+  /// Each key keeps the record with the higher accepted ballot, and the higher promise. If a
+  /// promise of one voter forbids the other voter's record, the key is first rewritten under a new
+  /// ballot, which needs a quorum and can take long.
   ///
-  /// @param entries registers of that partition as they are copied in this epoch, tombstones
-  ///   included
-  /// @param floor the other voter's floor, below which nothing new may be accepted
-  /// @param requestId comes back as [io.trefoil.core.machine.Input.Persisted] when all of it is
-  ///   durable here, never within this call; not at all if the partition is erased meanwhile, or if
-  ///   the copying ends before
+  /// @param entries registers of the partition, tombstones included, as [StoredRegister#copiedIn]
+  ///   returns them for the current epoch
+  /// @param floor the other voter's floor. The local floor rises to it
+  /// @param requestId comes back as [io.trefoil.core.machine.Input.Persisted] when all entries are
+  ///   durable, but never during this call. It may never come back if the replica is erased or the
+  ///   copying ends first
   void install(int partition, List<StoredRegister> entries, Ballot floor, long requestId);
 
-  /// Takes note of a part of a replica that was read from disk.
+  /// Reports registers that stabilization has read from the local disk. They are searched for
+  /// orphans, such as tombstones whose removal was interrupted.
   void read(int partition, List<StoredRegister> registers);
 
-  /// Takes note of what a whole replica holds: so many keys with a value, of so many bytes.
+  /// Corrects the statistics of a partition, after its whole replica was read or its saved
+  /// statistics were restored.
+  ///
+  /// @param keys the number of keys that have a value
+  /// @param bytes the size of these keys' registers, as in [StoredRegister#bytes]
   void counted(int partition, long keys, long bytes);
 
-  /// About how many keys have a value here.
+  /// The approximate number of keys with a value on this node.
   long keys();
 
-  /// About how many bytes these take.
+  /// The approximate size in bytes of the keys with a value on this node.
   long bytes();
 
-  /// About how many keys of a partition have a value here; too few until its replica was counted.
+  /// The approximate number of keys with a value in one partition. After a crash it is too low
+  /// until the partition has been [counted][#counted].
   long keys(int partition);
 
-  /// About how many bytes these take.
+  /// The approximate size in bytes of the keys with a value in one partition.
   long bytes(int partition);
 
-  /// The partitions of which something accepted here a while ago is not known to be on all voters.
+  /// The partitions that have overflowed, or have a key that has been pending for longer than a
+  /// repair normally takes (about five seconds). Some voter probably lacks a record of these
+  /// partitions.
   BitSet overdue();
 
-  /// The partitions of which so much is pending that not every key is repaired by itself. They must
-  /// be compared as a whole.
+  /// The partitions that have lost entries from the bounded list of pending keys. The lost keys are
+  /// not repaired one by one, so stabilization must compare the whole partition.
   BitSet overflowed();
 
-  /// Takes note that a replica here was found equal on all its voters: nothing accepted here until
-  /// then is pending.
+  /// Reports that comparisons have found a partition's replica equal on all voters.
   ///
-  /// @param untilNanos on the monotonic clock
+  /// @param untilNanos the keys that were accepted here up to this time are no longer pending
   void foundEqual(int partition, long untilNanos);
 
-  /// When the oldest record of a partition that is still pending here was accepted, on the
-  /// monotonic clock; empty if none is pending.
+  /// The earliest time for which [#foundEqual] would clear a pending key or the overflow of a
+  /// partition; empty if nothing is pending.
   OptionalLong pendingSinceNanos(int partition);
 
-  /// The keys of a partition in which another voter may differ, as far as they are known here. They
-  /// only save work: the sums prove what differs.
+  /// The *suspects* of a partition: the keys in which another voter's replica is likely to differ.
+  /// They are a hint that saves reading. The set may be wrong or incomplete, because the checksums
+  /// decide whether replicas are equal.
   Set<Key> suspects(int partition);
 
-  /// Adds to [#suspects], until the replica is found equal up to that time on the monotonic clock.
+  /// Adds keys to the [#suspects], if there is memory for them. They stay at least until
+  /// [#foundEqual] is called with `nanos` or a later time.
   void suspect(int partition, List<Key> keys, long nanos);
 
-  /// Whether a key is pending, and stays so if its replica is found equal before that time.
+  /// Whether a key is pending, and was last accepted or taken up for repair at or after `nanos`.
+  /// Such a key stays pending even if a comparison that began at `nanos` finds the replicas equal.
   boolean isPendingSince(Key key, long nanos);
 
-  /// The partitions of which there is a replica here, empty or not, with a vote or without. The
-  /// caller may change the set.
+  /// The partitions of which this node has a replica, including empty replicas and those for which
+  /// it no longer votes. The caller may modify the set.
   BitSet held();
 
-  /// Erases the replica of a partition that this node does not vote for.
+  /// Erases the local replica of a partition. Does nothing if this node votes for the partition.
   ///
-  /// @param requestId comes back as in [#install] when the erasure is durable
+  /// @param requestId comes back as in [#install] when the erasure is durable, and also if nothing
+  ///   was erased
   void drop(int partition, long requestId);
 
-  /// The floor of a partition: at or below this ballot nothing is promised or accepted.
+  /// The [floor][PartitionReplica] of a partition's local replica; [Ballot#ZERO] if there is no
+  /// replica.
   Ballot floor(int partition);
 }

@@ -2,42 +2,43 @@ package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.model.Key;
 
-/// When a register machine wants to be woken.
+/// The timers of the register machine. Setting an alarm that equals one already set replaces it.
 public sealed interface RegisterAlarm {
 
-  /// The missing voters of a round trip are asked again, or it has reached its deadline.
+  /// A round trip must ask its missing voters again, or has reached its deadline.
   record RepeatDue(RoundId roundId) implements RegisterAlarm {}
 
-  /// A batch is sent again, or an operation on its key has reached its deadline.
+  /// The batch with this number must be sent again, or an operation on its key has reached its
+  /// deadline.
   record BatchDue(long batch) implements RegisterAlarm {}
 
-  /// A proposer that lost a round on this key tries again.
+  /// The proposer's backoff after a lost round on this key is over.
   record PauseEnded(Key key) implements RegisterAlarm {}
 
   /// Programs that run long begin a rest, or have their next turn.
   record SlowLaneDue() implements RegisterAlarm {}
 
-  /// Time to tell the replicas which ballots every voter holds.
+  /// The collected [RegisterMessage.Settle] messages must be sent.
   record SettleDue() implements RegisterAlarm {}
 
-  /// Tombstones that every voter holds may be forgotten.
+  /// The delay of a tombstone that all voters hold is over, so the tombstone may be removed.
   record CollectionDue() implements RegisterAlarm {}
 
-  /// Records that a promise kept out of a replica are tried again.
+  /// Registers from another voter that could not be installed yet must be tried again.
   record MergeDue() implements RegisterAlarm {}
 
-  /// The node shows that it is not frozen.
+  /// A regular tick. If it fires late, the process was frozen or is overloaded.
   record PulseDue() implements RegisterAlarm {}
 
-  /// Old pending keys and orphans are repaired.
+  /// The tick, once a second, that looks for old pending keys, orphans and expired values.
   record RepairDue() implements RegisterAlarm {}
 
-  /// More old pending keys may wait than were repaired at once.
+  /// The next group of pending keys may be repaired, without waiting for [RepairDue].
   record BacklogDue() implements RegisterAlarm {}
 
-  /// The next orphans are removed.
+  /// The next group of orphans may be removed.
   record OrphansDue() implements RegisterAlarm {}
 
-  /// The next expired keys are removed.
+  /// The next page of expired keys may be read.
   record SweepDue() implements RegisterAlarm {}
 }

@@ -1,31 +1,35 @@
 package io.trefoil.core.register.protocol;
 
-/// How much a node keeps in memory for its registers.
+/// The memory limits of the register machine.
 ///
-/// @param bytes about how much the replica may take for the registers that were used last, and for
-///   what it remembers of the last writes
-/// @param cachedRegisters how many of those registers it keeps at most, however small they are
-/// @param pendingKeys how many pending keys it records at most
+/// @param bytes the approximate memory for what the replica remembers: half for cached registers, a
+///   third for pending keys, and a sixth for tombstones that await removal. The limits of the
+///   proposer and of the requests that wait for the disk are derived from this number, and come on
+///   top of it
+/// @param cachedRegisters the maximum number of cached registers, however small they are
+/// @param pendingKeys the maximum number of pending keys that are tracked, if `bytes` allows that
+///   many
 public record RegisterMemory(long bytes, int cachedRegisters, int pendingKeys) {
 
-  /// Enough for busy keys, and so few that the others die young. Others come from the store's
-  /// cache, where they take less room and cost the collector nothing (decision 0075).
+  /// Enough for the busy keys, and so few that other registers are evicted while they are still in
+  /// the garbage collector's young generation. Those are served from the storage engine's cache,
+  /// where they take less room and cause no garbage collection (decision 0075).
   private static final int CACHED = 256;
 
-  /// The memory of a node in the simulator.
+  /// The limits of a node in the simulator.
   public static final RegisterMemory DEFAULT = of(128L << 20);
 
-  /// So many bytes: a half for values, a third for pending keys, and a sixth for tombstones.
+  /// The limits for a number of bytes, with the default number of cached registers.
   public static RegisterMemory of(long bytes) {
     return new RegisterMemory(bytes, CACHED, Integer.MAX_VALUE);
   }
 
-  /// The same with at most so many cached registers.
+  /// These limits with another maximum number of cached registers.
   public RegisterMemory withCachedRegisters(int most) {
     return new RegisterMemory(bytes, most, pendingKeys);
   }
 
-  /// The same with at most so many pending keys.
+  /// These limits with another maximum number of pending keys.
   public RegisterMemory withPendingKeys(int most) {
     return new RegisterMemory(bytes, cachedRegisters, most);
   }

@@ -11,56 +11,73 @@ import io.trefoil.core.operation.Request;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages between coordinators, proposers and replicas. Table:
-/// docs/internals/protocols/registers.md.
+/// The messages of the register protocol (docs/internals/protocols/registers.md).
+///
+/// A coordinator sends changes to a proposer with [Submit]. Coordinators and proposers send an
+/// [Ask] to the voters of a key, which reply with an [Answer]. Any message may be lost, duplicated
+/// or delayed. The sender repeats a request until it has an answer or its deadline has passed.
 public sealed interface RegisterMessage {
 
-  /// A request to a replica, about one key.
+  /// A request to one voter about one key. A voter sends no answer if it has no lease or its disk
+  /// is too far behind.
   sealed interface Ask extends RegisterMessage {
-    /// The round trip that it belongs to.
+    /// Identifies the round trip. The answer repeats it.
     RoundId roundId();
 
-    /// The key that it is about.
+    /// The key, with its partition and the partition's epoch at the sender.
     KeyLocation location();
   }
 
-  /// The answer of a replica.
+  /// A voter's answer to an [Ask].
   sealed interface Answer extends RegisterMessage {
-    /// That of the request.
+    /// The round id of the request that this message answers.
     RoundId roundId();
   }
 
-  /// Asks what the replica has accepted.
+  /// Asks what the voter has accepted. Answered by [Reported].
   ///
-  /// @param isForBallot whether the ballot is enough, because another voter sends the record
+  /// @param kind the purpose of the read. Only a `READ` appears in the voter's operation log. A
+  ///   `REPAIR` gets no record, and waits for the key's unfinished writes
+  /// @param isForBallot whether the accepted ballot is enough, because another voter sends the
+  ///   record
   record Read(RoundId roundId, KeyLocation location, OperationKind kind, boolean isForBallot)
       implements Ask {}
 
-  /// Asks for the promise to accept nothing below this ballot, and for what was accepted so far.
+  /// Phase 1 of Paxos: asks the voter to promise that it will accept no lower ballot, and to report
+  /// what it has accepted so far. Answered by [Promised].
   ///
-  /// @param mayBeAhead whether the ballot is allowed even if it is far ahead of the replica's clock
+  /// @param mayBeAhead whether the voter must not refuse the ballot as [TooFarAhead]. The proposer
+  ///   sets this for repairs, and when it has to outbid a ballot from a clock that was ahead
   record Prepare(RoundId roundId, KeyLocation location, Ballot ballot, boolean mayBeAhead)
       implements Ask {}
 
-  /// Asks to accept a proposal.
+  /// Phase 2 of Paxos: asks the voter to accept a proposal. Answered by [Accepted].
   record Accept(RoundId roundId, KeyLocation location, Proposal proposal) implements Ask {}
 
-  /// Asks to store chosen outcomes of a key as rows; at least one.
+  /// Asks the voter to store idempotency records as rows of the key's idempotency table. Answered
+  /// by [Accepted].
+  ///
+  /// @param outcomes at least one, all from a dedup state that has been chosen
   record StoreOutcomes(RoundId roundId, KeyLocation location, List<StoredOutcome> outcomes)
       implements Ask {}
 
-  /// Asks for the rows of a key with these hashes of Idempotency-Keys; at least one.
+  /// Asks for rows of the key's idempotency table. Answered by [Recalled].
+  ///
+  /// @param idempotencies the hashes of the Idempotency-Keys to look up; at least one
   record Recall(RoundId roundId, KeyLocation location, List<Long> idempotencies) implements Ask {}
 
-  /// Asks a proposer to apply a batch. Points in time are the cluster's, in milliseconds since
-  /// 1970.
+  /// Asks a proposer to apply a batch of operations on one key. Answered by [Applied] or
+  /// [Declined]. Points in time are cluster time, in milliseconds since 1970.
   ///
-  /// @param number rises with each batch of the sender, also from one run to the next
-  /// @param sentMillis when this message was sent. All timeouts count from then
-  /// @param timeoutMillis how long the last of its clients waits
-  /// @param untilMillis how long its receipt is needed; 0 for a batch of reads, which has none
-  /// @param changes in their order. A repeated batch may have only the first ones
-  /// @param hasReads whether the answer must have the record
+  /// @param number identifies the batch. The numbers of one coordinator rise, also across restarts
+  /// @param sentMillis when this message was sent. `timeoutMillis` and the timeouts of the changes
+  ///   count from this time
+  /// @param timeoutMillis how much longer the batch's last client waits for an answer
+  /// @param untilMillis until when the register must keep the batch's receipt; 0 for a batch of
+  ///   only reads, which needs no receipt
+  /// @param changes in the order in which to apply them. When a batch is sent again, the list ends
+  ///   before the first change that has timed out, and may be empty
+  /// @param hasReads whether the batch includes reads, so that the answer must contain the record
   record Submit(
       Key key,
       long number,
@@ -71,15 +88,16 @@ public sealed interface RegisterMessage {
       boolean hasReads)
       implements RegisterMessage {
 
-    /// An empty batch. It says that the replies in the sender's receipt have arrived, and gets no
-    /// answer.
+    /// An empty batch, which is not answered. It tells the proposer that the coordinator has
+    /// received the replies in its last receipt, so that they can be removed from the register.
     public static Submit release(Key key, long number, long sentMillis) {
       return new Submit(
           key, number, sentMillis, Request.DEFAULT_TIMEOUT_MILLIS, 0, List.of(), false);
     }
 
-    /// Whether it is a [#release].
+    /// Whether this batch was made by [#release].
     public boolean isRelease() {
+      /// Whether the batch was created with changes, even if this repetition no longer lists any.
       return !hasChanges() && !hasReads;
     }
 
@@ -89,12 +107,15 @@ public sealed interface RegisterMessage {
     }
   }
 
-  /// Answers [Submit].
+  /// Answers [Submit] once a state that includes the batch has been chosen.
   ///
-  /// @param ballot a chosen ballot that includes the batch
-  /// @param acknowledgements how many voters had accepted that
-  /// @param results those of the first changes. The others were not applied, and never will be
-  /// @param found for the batch's reads: the record, if the key has a value
+  /// @param batch the number of the batch
+  /// @param ballot the ballot of the chosen state
+  /// @param acknowledgements how many voters were known to have accepted that ballot
+  /// @param results one for each change that was applied, in the order of the batch. If the list is
+  ///   shorter than the batch, the remaining changes were not applied, and never will be under this
+  ///   batch number
+  /// @param found the result of the batch's reads: the record, or empty if the key has no value
   record Applied(
       long batch,
       Ballot ballot,
@@ -103,12 +124,14 @@ public sealed interface RegisterMessage {
       Optional<Record> found)
       implements RegisterMessage {}
 
-  /// Answers [Submit]: this proposer does not apply the batch.
+  /// Answers [Submit] when the proposer does not apply the batch.
   ///
-  /// @param horizonMillis the key's horizon, if the batch is not beyond it; 0 if another proposer
-  ///   may apply it
-  /// @param unappliedMillis for so long before this answer, this proposer has certainly applied no
-  ///   copy of the batch
+  /// @param batch the number of the batch
+  /// @param horizonMillis 0 if only this proposer declines, for example for lack of memory, and
+  ///   another one may apply the batch. Otherwise the key's horizon, in milliseconds since 1970:
+  ///   the batch's `untilMillis` is not after it, so no proposer will apply the batch from now on
+  /// @param unappliedMillis the length of the period before this answer in which this proposer has
+  ///   certainly not applied the batch; 0 if it cannot tell
   record Declined(long batch, long horizonMillis, long unappliedMillis)
       implements RegisterMessage {}
 
@@ -117,49 +140,59 @@ public sealed interface RegisterMessage {
   /// @param valueBytes it takes about as long as a value of this size needs to travel
   record Delayed(long batch, int valueBytes) implements RegisterMessage {}
 
-  /// Tells a replica which voters hold these ballots.
+  /// Tells a voter how widely the listed ballots have been accepted. It is neither answered nor
+  /// repeated. If it is lost, the keys stay pending until they are repaired.
   record Settle(Holders holders, List<Settled> settled) implements RegisterMessage {}
 
-  /// Answers [Read].
+  /// Answers [Read] with the voter's durable state.
   ///
-  /// @param record what was accepted; always empty for a repair, or if the ballot was enough
+  /// @param accepted [Ballot#ZERO] if the voter has no record for the key
+  /// @param record the accepted record, which may be a tombstone. Empty if there is none, and also
+  ///   for a repair or a read that asked only for the ballot
   record Reported(RoundId roundId, Ballot accepted, Optional<Record> record) implements Answer {}
 
-  /// Answers [Prepare].
+  /// Answers [Prepare] once the promise is durable. It contains the state that the voter had
+  /// accepted when it made the promise.
   ///
-  /// @param accepted what it had accepted when it promised
+  /// @param accepted [Ballot#ZERO] if the voter has no record for the key
+  /// @param dedupState the accepted dedup state. Without a record, it has only the horizon that
+  ///   follows from the voter's floor
   record Promised(RoundId roundId, Ballot accepted, Optional<Record> record, DedupState dedupState)
       implements Answer {}
 
-  /// Answers [Accept] and [StoreOutcomes]: it is on disk.
+  /// Answers [Accept] and [StoreOutcomes] once the data is durable.
   record Accepted(RoundId roundId) implements Answer {}
 
-  /// Answers [Prepare] and [Accept]: the ballot is too low.
+  /// Refuses a [Prepare] or an [Accept] because its ballot is too low.
   ///
-  /// @param highest what a ballot must exceed
+  /// @param highest the voter's promise or floor, which the next ballot must exceed
   record Outbid(RoundId roundId, Ballot highest) implements Answer {}
 
-  /// Answers [Prepare] and [Accept]: the ballot is too far ahead of this replica's clock.
+  /// Refuses a [Prepare] or an [Accept] because the time of its ballot is too far ahead of the
+  /// voter's clock.
   ///
-  /// @param wallMillis this replica's wall clock
+  /// @param wallMillis the voter's time, in milliseconds since 1970
   record TooFarAhead(RoundId roundId, long wallMillis) implements Answer {}
 
-  /// Answers any [Ask]: the partition's epoch is another here.
+  /// Refuses any [Ask] because the voter is in another epoch of the partition than the sender.
   ///
-  /// @param epoch this replica's epoch for the partition; 0 if it does not vote for it
+  /// @param epoch the voter's epoch of the partition; 0 if the node does not vote for the partition
+  ///   or its replica is damaged
   record WrongEpoch(RoundId roundId, long epoch) implements Answer {}
 
-  /// Answers [Recall] with the rows that the replica has.
+  /// Answers [Recall] with those of the requested rows that the voter has.
   record Recalled(RoundId roundId, List<StoredOutcome> outcomes) implements Answer {}
 
-  /// One key of a [Settle].
+  /// One key of a [Settle], with the ballot that the voters have accepted for it.
   record Settled(Key key, int partition, Ballot ballot) {}
 
-  /// Which voters hold a ballot.
+  /// Which voters are known to have accepted the ballots of a [Settle].
   enum Holders {
-    /// All voters: the key is no longer pending.
+    /// All voters. The key is no longer pending, and a tombstone or an expired value may be
+    /// removed.
     ALL,
-    /// A quorum, so its record is chosen. Only told of tombstones: listings pass them from then on.
+    /// A quorum, so the record is chosen. Sent only for tombstones: the voter must keep the
+    /// tombstone, but listings can skip the key from now on.
     QUORUM
   }
 }

@@ -6,15 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/// Settings of the register machine.
+/// The settings of the register machine, and the state that it starts from.
 ///
-/// @param maxOpenOperations how many operations a coordinator keeps open; more: more memory under
-///   load
-/// @param collectAfter how long a tombstone that all voters hold is kept. It must exceed the
-///   difference between clocks: the floor that replaces the tombstone refuses lower ballots
-/// @param idempotency how long the outcomes of operations with an Idempotency-Key are remembered
-/// @param memory how much is kept in memory
-/// @param replicas the partitions of which the disk holds a replica
+/// @param maxOpenOperations how many unanswered operations the coordinator allows before it refuses
+///   further ones as overloaded. A higher limit takes more memory under load
+/// @param collectAfter how long a tombstone is kept after all voters are known to hold it. This
+///   must exceed the difference between the nodes' clocks, because removing the tombstone raises
+///   the floor, which refuses the lower ballots of a node with a slower clock
+/// @param idempotency how long the result of a change with an Idempotency-Key is kept at least
+/// @param memory the memory limits
+/// @param replicas the metadata of the replicas that were on disk at the start
 /// @param interpreter runs the programs of calls
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
@@ -26,14 +27,13 @@ public record RegisterSettings(
     Interpreter interpreter,
     Set<Rule> rules) {
 
-  /// How many operations are kept open unless an operator says otherwise.
+  /// The default of `maxOpenOperations`.
   public static final int DEFAULT_MAX_OPEN = 10_000;
 
-  /// How long outcomes are remembered unless an operator says otherwise: a minute in which
-  /// operations may be repeated, the longest time of a request, and a quarter of both for clocks
-  /// with another speed.
+  /// The default of `idempotency`: one minute in which a client may retry, plus one minute for the
+  /// longest request, plus a quarter of both for clocks that run at different speeds.
   public static final Duration DEFAULT_IDEMPOTENCY = Duration.ofSeconds(150);
 
-  /// How long a tombstone that all voters hold is kept.
+  /// The default of `collectAfter`.
   public static final Duration DEFAULT_COLLECT_AFTER = Duration.ofSeconds(2);
 }

@@ -4,8 +4,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.machine.Turn;
 
-/// One input of the register machine being handled. It only binds the type parameters of [Turn]:
-/// Java has no names for generic types.
+/// The [Turn] of the register machine. This class only binds the type parameters, because Java has
+/// no type aliases.
 public final class RegisterTurn extends Turn<RegisterMessage, RegisterAlarm, RegisterWrite> {
 
   public RegisterTurn(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {

@@ -5,41 +5,44 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.Indexed;
 import java.util.List;
 
-/// What a replica puts on disk.
+/// The writes that the register machine asks the disk to make durable.
 public sealed interface RegisterWrite {
-  /// A write that gives one register a new state.
+  /// A write that replaces or removes the register of one key.
   sealed interface OfKey extends RegisterWrite {
     Key key();
   }
 
-  /// A register changed.
+  /// Stores the new state of a register.
   ///
   /// @param partition the key's partition
-  /// @param before what the store's index says of the key
-  /// @param register the whole new state of the register
+  /// @param before the key's index entry before this write, so that the store can update its index
+  ///   without reading the old register
+  /// @param register the complete new state
   record Changed(int partition, Key key, Indexed before, Register register) implements OfKey {
 
-    /// The first write of a key.
+    /// Stores a register whose key is not in the index yet.
     public Changed(int partition, Key key, Register register) {
       this(partition, key, Indexed.NOT, register);
     }
   }
 
-  /// A tombstone or an expired value that all voters hold is forgotten: the key's register is no
-  /// more, and the replica's floor says so.
+  /// Removes a register that is no longer needed: a tombstone or an expired value that all voters
+  /// hold, or an expired row of an idempotency table. The same write stores the partition's floor,
+  /// so that a crash cannot keep the removal and lose the raised floor.
   ///
-  /// @param replica the partition as it is after that
-  /// @param before what the store's index says of the key
+  /// @param replica the partition's metadata after the removal
+  /// @param before the key's index entry before this write
   record Collected(PartitionReplica replica, Key key, Indexed before) implements OfKey {}
 
-  /// The deletion of a key is known to be chosen: the index need not list the key any more.
+  /// Removes a deleted key from the index that listings read, once the deletion is known to be
+  /// chosen. The tombstone itself stays.
   record Unlisted(int partition, Key key) implements RegisterWrite {}
 
-  /// Replicas come, go on in a later epoch, or go.
+  /// Creates, updates or erases replicas of whole partitions.
   ///
-  /// @param kept as they are from now on
-  /// @param erased the partitions all of whose registers go; those that are kept begin empty, the
-  ///   others are forgotten as a whole
+  /// @param kept the new metadata of the replicas that are created or updated
+  /// @param erased the partitions whose registers are all erased. A partition that is also in
+  ///   `kept` starts again as an empty replica; any other loses its metadata too
   record ReplicasChanged(List<PartitionReplica> kept, List<Integer> erased)
       implements RegisterWrite {}
 }

@@ -2,18 +2,22 @@ package io.trefoil.core.register.protocol;
 
 import java.util.SortedSet;
 
-/// The replicas here of which something cannot be read. They have no vote until their node enters
-/// the replica set again.
+/// Tracks the partitions whose local replica is damaged, which means that the disk could not read
+/// some part of it.
+///
+/// The unreadable part may have been a promise or an accepted record that a quorum depends on. So
+/// the node stops voting for the whole partition (`Rule.ABSTAIN_WHEN_DAMAGED`). It votes again
+/// after the council has readmitted it as a new voter, which erases the damaged replica.
 public interface ReplicaDamage {
 
-  /// Stops voting for a partition because something of its replica cannot be read.
+  /// Marks the local replica of a partition as damaged.
   ///
-  /// @return whether that was not known yet
+  /// @return true if the replica was not marked before
   boolean damage(int partition);
 
-  /// Whether something of a replica here cannot be read.
+  /// Whether the local replica of a partition is marked as damaged.
   boolean isDamaged(int partition);
 
-  /// The partitions whose replica here is damaged.
+  /// The partitions whose local replica is damaged, as a read-only view.
   SortedSet<Integer> damaged();
 }

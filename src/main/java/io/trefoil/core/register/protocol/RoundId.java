@@ -1,7 +1,8 @@
 package io.trefoil.core.register.protocol;
 
-/// Identifies one round trip. An answer returns that of its request.
+/// Identifies one round trip. An answer carries the id of its request, so that the sender can
+/// ignore answers to earlier requests.
 ///
-/// @param operation the asker's number for its question
-/// @param round counts the sets of voters that were asked, from 1
+/// @param operation the sender's number for the question, which it never uses again
+/// @param round starts at 1, and rises when the question is put to the voters of a new epoch
 public record RoundId(long operation, int round) {}

@@ -1,3 +1,3 @@
-/// What other packages may see of the register machine: messages, alarms, writes, settings. Nothing
-/// here decides anything.
+/// The types through which other packages use the register machine: its messages, alarms, disk
+/// writes and settings. This package contains no protocol logic.
 package io.trefoil.core.register.protocol;
