@@ -54,8 +54,8 @@ class OperatorCallsTest {
         .atMost(SOON)
         .until(
             () ->
-                cluster.get(a.timeline(0)).lines().stream()
-                    .map(line -> line.node() + ": " + line.entry().message())
+                cluster.get(a.timeline(0)).events().stream()
+                    .map(line -> line.node() + ": " + line.message())
                     .toList(),
             lines -> lines.contains("b: The order to decommission d was accepted."));
     assertEquals(Optional.of(Release.VERSION), member(cluster, "a", "b").release());

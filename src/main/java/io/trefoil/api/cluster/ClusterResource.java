@@ -9,6 +9,8 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.SharedBody;
 import io.trefoil.core.model.Key;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.view.ClusterView;
+import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.service.KeyService;
 import io.vertx.ext.web.RoutingContext;
@@ -56,11 +58,11 @@ public class ClusterResource {
 
   /// Describes the cluster.
   @GET
-  public Uni<ClusterAnswer> cluster() {
-    return node.cluster().map(ClusterAnswer::of);
+  public Uni<ClusterView> cluster() {
+    return node.cluster();
   }
 
-  /// Returns the voters and the health of each partition, as a [RingAnswer].
+  /// Returns the voters and the health of each partition, as a [RingView].
   @GET
   @Path("ring")
   @Produces(MediaType.APPLICATION_JSON)
@@ -74,8 +76,7 @@ public class ClusterResource {
       return last.getValue();
     }
     try {
-      var body =
-          new SharedBody(MediaType.APPLICATION_JSON, json.writeValueAsBytes(RingAnswer.of(view)));
+      var body = new SharedBody(MediaType.APPLICATION_JSON, json.writeValueAsBytes(view));
       lastRing = Map.entry(view, body);
       return body;
     } catch (IOException e) {
@@ -86,10 +87,10 @@ public class ClusterResource {
   /// Returns the partition of a key, and what each of its replicas stores.
   @GET
   @Path("keys{key: (/.*)?}")
-  public Uni<KeyAnswer> explain(@Context RoutingContext http) {
+  public Uni<KeyView> explain(@Context RoutingContext http) {
     RequestTarget target = RequestTarget.of(http.request().uri());
     var parameters = QueryParameters.parse(target.query(), List.of(KeyEncoding.PARAMETER));
     Key key = KeyEncoding.parse(target, KEYS, parameters);
-    return service.explain(Callers.of(http), key).map(KeyAnswer::of);
+    return service.explain(Callers.of(http), key);
   }
 }

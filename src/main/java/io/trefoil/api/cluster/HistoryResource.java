@@ -8,6 +8,7 @@ import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -41,7 +42,7 @@ public class HistoryResource {
   /// Returns the latest events and orders.
   @GET
   @Path("timeline")
-  public Uni<TimelineAnswer> timeline(@Context RoutingContext http) {
+  public Uni<TimelineView> timeline(@Context RoutingContext http) {
     String query = RequestTarget.of(http.request().uri()).query();
     String after = QueryParameters.parse(query, List.of(AFTER)).word(AFTER).orElse("0");
     if (!after.matches("[0-9]{1,18}")) {
@@ -49,6 +50,7 @@ public class HistoryResource {
           "The query parameter after must be the number 'last' of an earlier answer.");
     }
     boolean isOperator = Callers.of(http).may(Need.of(Role.OPERATOR));
-    return node.timeline(Long.parseLong(after)).map(view -> TimelineAnswer.of(view, isOperator));
+    return node.timeline(Long.parseLong(after))
+        .map(view -> isOperator ? view : view.withoutClients());
   }
 }

@@ -134,7 +134,7 @@ public class OperatorResource {
   /// Lets the remaining members of a council continue without the lost ones.
   @POST
   @Path("council:force")
-  public Uni<ClusterAnswer> force(@Context RoutingContext http) {
+  public Uni<ClusterView> force(@Context RoutingContext http) {
     return JsonBody.read(http, service, List.of(GIVE_UP))
         .map(body -> body.texts(GIVE_UP))
         .chain(
@@ -143,8 +143,7 @@ public class OperatorResource {
                     Callers.of(http),
                     "force the council, giving up " + names.stream().distinct().toList(),
                     () -> forceWithout(names, http)))
-        .chain(node::cluster)
-        .map(ClusterAnswer::of);
+        .chain(node::cluster);
   }
 
   private Uni<CommandResult> forceWithout(List<String> names, RoutingContext http) {
@@ -164,7 +163,6 @@ public class OperatorResource {
             view.members().stream()
                 .filter(m -> m.name().equals(name) && isListed(m))
                 .findFirst()
-                .map(ClusterAnswer.Member::of)
                 .orElseThrow(() -> unknownMember(name));
     return node.cluster().map(listed).map(body -> Response.accepted(body).build());
   }

@@ -5,6 +5,7 @@ import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.KeyService;
@@ -41,18 +42,30 @@ public class PartitionResource {
     this.service = service;
   }
 
+  /// One page of the keys of a partition.
+  ///
+  /// @param partitions how many partitions the cluster has
+  /// @param keys in the order of their bytes
+  /// @param next the value of `after` for the next page; empty if this is the last page
+  public record Page(int partition, int partitions, List<Key> keys, Optional<Key> next) {}
+
   /// Returns one page of keys, as a quorum of the partition's voters knows them.
   @GET
   @Path("{partition}/keys")
-  public Uni<KeysAnswer> keys(
-      @PathParam("partition") String partition, @Context RoutingContext http) {
+  public Uni<Page> keys(@PathParam("partition") String partition, @Context RoutingContext http) {
     int number = number(partition);
     RequestTarget target = RequestTarget.of(http.request().uri());
     Optional<Key> after = QueryParameters.parse(target.query(), List.of(AFTER)).key(AFTER);
     return service
         .partition(Callers.of(http), number, after, PAGE, TIMEOUT_MILLIS)
         .invoke(view -> check(number, view))
-        .map(view -> KeysAnswer.of(number, view));
+        .map(
+            view ->
+                new Page(
+                    number,
+                    view.partitions(),
+                    view.keys().stream().map(ListedKey::key).toList(),
+                    view.next()));
   }
 
   private static int number(String text) {

@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.service.Budget;
 import io.trefoil.service.KeyService;
@@ -47,14 +48,13 @@ public class PreviewResource {
 
   /// Computes the result of a change. Nothing is changed.
   @POST
-  public Uni<PreviewAnswer> preview(@Context RoutingContext http) {
+  public Uni<PreviewView> preview(@Context RoutingContext http) {
     Callers.count(http, previews);
     return JsonBody.read(http, service, List.of(JOIN, LEAVE))
         .map(PreviewResource::change)
         .chain(
             change -> node.preview(change).map(view -> view.orElseThrow(() -> impossible(change))))
-        .invoke(view -> view.refusal().ifPresent(PreviewResource::refuse))
-        .map(PreviewAnswer::of);
+        .invoke(view -> view.refusal().ifPresent(PreviewResource::refuse));
   }
 
   private static void refuse(String reason) {

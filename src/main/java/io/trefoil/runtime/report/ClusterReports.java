@@ -127,7 +127,15 @@ public final class ClusterReports implements NodeListener {
   public void timeline(long after, Consumer<? super TimelineView> answer) {
     Timeline all = exchange.timeline();
     long known = after > all.last() ? 0 : after;
-    gather(() -> answer.accept(new TimelineView(all.after(known), all.last(), missing())));
+    gather(
+        () ->
+            answer.accept(
+                new TimelineView(
+                    all.after(known).stream()
+                        .map(line -> TimelineView.Line.of(line.id(), line.node(), line.entry()))
+                        .toList(),
+                    all.last(),
+                    missing())));
   }
 
   private void gather(Runnable then) {

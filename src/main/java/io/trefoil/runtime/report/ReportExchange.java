@@ -11,7 +11,6 @@ import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
 import io.trefoil.runtime.view.Release;
 import io.trefoil.runtime.view.StatsView;
-import io.trefoil.runtime.view.TimelineView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -213,7 +212,7 @@ final class ReportExchange {
     source.servedNanos = now.nanos();
     long until = Math.min(wanted.until(), intervalOf(now));
     var intervals = ownOperations.counts(Math.max(0, wanted.from()), until);
-    var entries = ownEntries.after(wanted.after()).stream().map(TimelineView.Line::entry).toList();
+    var entries = ownEntries.after(wanted.after()).stream().map(Timeline.Line::entry).toList();
     send(
         source,
         new NodeReport(

@@ -1,7 +1,6 @@
 package io.trefoil.runtime.report;
 
 import io.trefoil.core.model.report.TimelineEntry;
-import io.trefoil.runtime.view.TimelineView;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -10,7 +9,10 @@ import java.util.List;
 /// The latest entries, numbered in the order of their arrival.
 final class Timeline {
 
-  private final Deque<TimelineView.Line> lines = new ArrayDeque<>();
+  /// An entry with its number, and the name of the node that recorded it.
+  record Line(long id, String node, TimelineEntry entry) {}
+
+  private final Deque<Line> lines = new ArrayDeque<>();
   private final int most;
   private long last;
 
@@ -21,14 +23,14 @@ final class Timeline {
   }
 
   void add(String node, TimelineEntry entry) {
-    lines.add(new TimelineView.Line(++last, node, entry));
+    lines.add(new Line(++last, node, entry));
     if (lines.size() > most) {
       lines.remove();
     }
   }
 
   /// The entries with higher numbers, in the order of their times.
-  List<TimelineView.Line> after(long id) {
+  List<Line> after(long id) {
     return lines.stream()
         .filter(line -> line.id() > id)
         .sorted(Comparator.comparingLong(line -> line.entry().millis()))

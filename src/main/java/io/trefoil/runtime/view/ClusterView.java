@@ -1,5 +1,7 @@
 package io.trefoil.runtime.view;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicationHealth;
@@ -7,6 +9,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -33,6 +36,7 @@ import java.util.function.Predicate;
 ///   disks hold is brought in when they return
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
+@JsonPropertyOrder("summary")
 public record ClusterView(
     String name,
     Optional<String> id,
@@ -50,6 +54,12 @@ public record ClusterView(
     List<String> awaited,
     List<Member> members,
     List<Activity> activities) {
+
+  /// The state of the cluster in words.
+  @JsonProperty
+  public ClusterSummary summary() {
+    return ClusterSummary.of(this);
+  }
 
   /// How many partitions are in which state. Each partition counts once as `fullyReplicated`,
   /// `unverified`, `underReplicated` or `unavailable`; `moving` and `forced` are counted in
@@ -138,6 +148,7 @@ public record ClusterView(
   /// @param epoch its latest known map epoch; 0 if it had none
   /// @param clockOffsetMs its wall clock minus that of most of its peers; empty while unknown
   /// @param release the release of its program; empty while unknown
+  @JsonPropertyOrder({"name", "id", "status", "state"})
   public record Member(
       String name,
       NodeId id,
@@ -154,5 +165,12 @@ public record ClusterView(
       Optional<Integer> diskUsePercent,
       long epoch,
       Optional<Long> clockOffsetMs,
-      Optional<String> release) {}
+      Optional<String> release) {
+
+    /// The state as the API shows it: in lower case, or `unknown`.
+    @JsonProperty("state")
+    public String stateLabel() {
+      return state.map(known -> known.name().toLowerCase(Locale.ROOT)).orElse("unknown");
+    }
+  }
 }

@@ -20,13 +20,15 @@ import java.util.function.Function;
 /// One key's partition and what each of its replicas holds, for `GET /v1/cluster/keys/{key}`.
 ///
 /// @param key the key
-/// @param ringPosition its place on the ring, an unsigned number
-/// @param partition its partition; -1 while no map is known
+/// @param ringPosition its place on the ring, 16 hexadecimal digits
+/// @param partition its partition; empty while no map is known
 /// @param epoch the map epoch in which the partition's voters last changed; 0 while no map is known
 /// @param replicas its voters in ring order: primary, secondary, tertiary; none while no map is
 ///   known
 public record KeyView(
-    Key key, long ringPosition, int partition, long epoch, List<Replica> replicas) {
+    Key key, String ringPosition, Optional<Integer> partition, long epoch, List<Replica> replicas) {
+
+  private static final List<String> ROLES = List.of("primary", "secondary", "tertiary");
 
   /// A view of one key.
   ///
@@ -40,48 +42,53 @@ public record KeyView(
       Function<NodeId, Optional<Claim>> claimOf,
       Outcome inspected,
       Optional<List<NodeId>> complete) {
-    long ringPosition = RingPosition.of(key);
+    String ringPosition = "%016x".formatted(RingPosition.of(key));
     if (map.isEmpty()) {
-      return new KeyView(key, ringPosition, -1, 0, List.of());
+      return new KeyView(key, ringPosition, Optional.empty(), 0, List.of());
     }
-    int partition = map.get().partitions().of(ringPosition);
+    int partition = map.get().partitions().of(key);
     ReplicaSet set = map.get().replicaSet(partition);
     List<Replica> replicas =
         set.all().stream()
             .map(
                 voter ->
                     Replica.of(
+                        set.all().indexOf(voter),
                         voter,
                         map.get(),
                         claimOf.apply(voter),
                         inspected,
                         complete.map(all -> all.contains(voter))))
             .toList();
-    return new KeyView(key, ringPosition, partition, set.epoch(), replicas);
+    return new KeyView(key, ringPosition, Optional.of(partition), set.epoch(), replicas);
   }
 
   /// One voter of the key.
   ///
+  /// @param role primary, secondary, tertiary, or voter for any further one
   /// @param id its identity
   /// @param name the operator's name for it
   /// @param alive whether membership considers it alive
-  /// @param accepted the ballot that it accepted last, [Ballot#ZERO] if none; empty if it did not
-  ///   answer
+  /// @param answered whether it answered this request
+  /// @param accepted the ballot that it accepted last; empty if there is none or it did not answer
   /// @param version the version of the record that it holds; empty if it holds none or did not
   ///   answer
   /// @param complete whether its replica of the partition is complete, by its latest report to the
   ///   council; empty while unknown
   /// @param deleted whether it holds the tombstone of a deleted key
   public record Replica(
+      String role,
       NodeId id,
       String name,
       boolean alive,
+      boolean answered,
       Optional<Ballot> accepted,
       Optional<Version> version,
       Optional<Boolean> complete,
       boolean deleted) {
 
     private static Replica of(
+        int place,
         NodeId voter,
         ClusterMap map,
         Optional<Claim> claim,
@@ -93,13 +100,15 @@ public record KeyView(
               : Optional.empty();
       Optional<Record> record = state.flatMap(ReplicaState::record);
       return new Replica(
+          place < ROLES.size() ? ROLES.get(place) : "voter",
           voter,
           claim
               .map(known -> known.metadata().name())
               .or(() -> map.member(voter).map(MapMember::name))
               .orElse(""),
           claim.filter(known -> known.state() == MemberState.ALIVE).isPresent(),
-          state.map(ReplicaState::accepted),
+          state.isPresent(),
+          state.map(ReplicaState::accepted).filter(ballot -> ballot.above(Ballot.ZERO)),
           record.map(Record::version),
           complete,
           record.map(held -> held.value().isEmpty()).orElse(false));

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MemberStatus;
@@ -23,10 +24,10 @@ import java.util.function.ToLongFunction;
 /// @param newReplicas how many replicas would be made
 /// @param total how many replicas there would be afterwards
 /// @param bytes about how many bytes would be copied; empty while the nodes' usage is unknown
-/// @param peakToMeanBefore the largest number of partitions on a member now, divided by the mean
-/// @param peakToMeanAfter the same afterwards
-/// @param shares how many partitions each member would have, in order of name
-/// @param refusal why the order would be refused, as part of a message; empty if it would not
+/// @param peakToMean how evenly the partitions are distributed
+/// @param members how many partitions each member would have, in order of name
+/// @param refusal why the order would be refused, as part of a message; empty if it would not. The
+///   API reports a refusal as a problem, so it is not in the JSON
 /// @param keys about how many keys would be copied; empty like `bytes`
 /// @param moves the partitions that would get a new voter, in their order
 public record PreviewView(
@@ -35,10 +36,9 @@ public record PreviewView(
     int newReplicas,
     int total,
     Optional<Long> bytes,
-    double peakToMeanBefore,
-    double peakToMeanAfter,
-    List<Share> shares,
-    Optional<String> refusal,
+    PeakToMean peakToMean,
+    List<Share> members,
+    @JsonIgnore Optional<String> refusal,
     Optional<Long> keys,
     List<Move> moves) {
 
@@ -50,8 +50,7 @@ public record PreviewView(
           0,
           0,
           Optional.empty(),
-          0,
-          0,
+          new PeakToMean(0, 0),
           List.of(),
           Optional.empty(),
           Optional.empty(),
@@ -110,8 +109,7 @@ public record PreviewView(
         preview.newReplicas(),
         preview.total(),
         estimate(map, preview.newReplicas(), nodeUsages, NodeUsage::bytes),
-        peakToMean(preview.shares()),
-        preview.peakToMean(),
+        new PeakToMean(peakToMeanBefore(preview.shares()), preview.peakToMean()),
         preview.shares().stream()
             .map(s -> new Share(s.member().name(), s.before(), s.after()))
             .sorted(Comparator.comparing(Share::name))
@@ -148,12 +146,25 @@ public record PreviewView(
         : Optional.of(Math.round((double) all / replicasNow * newReplicas));
   }
 
-  private static double peakToMean(List<Preview.Share> shares) {
+  private static double peakToMeanBefore(List<Preview.Share> shares) {
     List<Integer> partitions =
         shares.stream().map(Preview.Share::before).filter(before -> before > 0).toList();
     int peak = partitions.stream().mapToInt(Integer::intValue).max().orElse(0);
     double mean = partitions.stream().mapToInt(Integer::intValue).average().orElse(1);
     return peak / mean;
+  }
+
+  /// The largest number of partitions on one member, divided by the mean. 1 is perfectly even.
+  ///
+  /// @param before the present value
+  /// @param after the value after the change
+  public record PeakToMean(double before, double after) {
+
+    /// Rounds both values to four decimal places.
+    public PeakToMean {
+      before = RingView.rounded(before);
+      after = RingView.rounded(after);
+    }
   }
 
   /// One member's partitions.

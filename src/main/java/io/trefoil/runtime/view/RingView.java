@@ -1,5 +1,8 @@
 package io.trefoil.runtime.view;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MemberStatus;
@@ -21,7 +24,17 @@ import java.util.stream.IntStream;
 /// @param members in order of node id
 /// @param voters for each partition its voters in ring order, as indexes into `members`
 /// @param moving for each moving partition its future voters, as indexes into `members`
-/// @param health the condition of each partition
+/// @param health the condition of each partition; in JSON, an index into [#conditions]
+@RegisterForReflection(registerFullHierarchy = true)
+@JsonPropertyOrder({
+  "epoch",
+  "partitions",
+  "replication",
+  "members",
+  "voters",
+  "moving",
+  "conditions"
+})
 public record RingView(
     long epoch,
     int replication,
@@ -32,6 +45,18 @@ public record RingView(
 
   /// Without a map there is no ring.
   public static final RingView NONE = new RingView(0, 0, List.of(), List.of(), Map.of(), List.of());
+
+  /// How many partitions there are.
+  @JsonProperty
+  public int partitions() {
+    return voters.size();
+  }
+
+  /// The names of the [PartitionCondition]s, from best to worst.
+  @JsonProperty
+  public List<String> conditions() {
+    return List.of("fullyReplicated", "unverified", "underReplicated", "unavailable");
+  }
 
   /// The ring of a map, still without its health.
   public static RingView of(ClusterMap map) {
@@ -104,19 +129,24 @@ public record RingView(
         .toList();
   }
 
+  /// Rounds to four decimal places.
+  static double rounded(double ratio) {
+    return Math.round(ratio * 10_000) / 10_000.0;
+  }
+
   /// One member's share of the ring.
   ///
-  /// @param id its identity
   /// @param name the operator's name for it
+  /// @param id its identity
   /// @param zone its failure domain; empty if none was named
   /// @param weight its share relative to others
   /// @param status its place in the cluster map
   /// @param primaries how many partitions it is, or will be, the first voter of
   /// @param replicas how many partitions it votes for, or will vote for, including the primaries
-  /// @param share its part of all replicas, from 0 to 1
+  /// @param share its part of all replicas, from 0 to 1, rounded to four decimal places
   public record Share(
-      NodeId id,
       String name,
+      NodeId id,
       String zone,
       int weight,
       MemberStatus status,
@@ -124,10 +154,15 @@ public record RingView(
       int replicas,
       double share) {
 
+    /// Rounds the share.
+    public Share {
+      share = rounded(share);
+    }
+
     private static Share of(MapMember member, int primaries, int replicas, double share) {
       return new Share(
-          member.id(),
           member.name(),
+          member.id(),
           member.zone(),
           member.weight(),
           member.status(),

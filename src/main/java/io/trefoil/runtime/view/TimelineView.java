@@ -1,18 +1,60 @@
 package io.trefoil.runtime.view;
 
 import io.trefoil.core.model.report.TimelineEntry;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
-/// What has happened lately, as far as one node knows.
+/// The recent events of the cluster that one node knows of, for `GET /v1/cluster/timeline`.
 ///
-/// @param lines the oldest first
-/// @param last the highest id that this node has given
-/// @param missing the names of the members whose latest entries are not known
-public record TimelineView(List<Line> lines, long last, List<String> missing) {
+/// @param events the oldest first
+/// @param last the highest id that this node has assigned
+/// @param missing the names of the members whose latest events are not known
+public record TimelineView(List<Line> events, long last, List<String> missing) {
 
-  /// One entry.
+  /// The same timeline without the names of clients, which only operators may see.
+  public TimelineView withoutClients() {
+    return new TimelineView(events.stream().map(Line::withoutClient).toList(), last, missing);
+  }
+
+  /// One event. The components from `member` on are empty where they do not apply.
   ///
-  /// @param id rises in the order in which this node has learned of the entries
-  /// @param node the name of the node that noted it
-  public record Line(long id, String node, TimelineEntry entry) {}
+  /// @param id rises in the order in which this node learned of the events
+  /// @param time in ISO 8601
+  /// @param node the name of the node that recorded the event
+  /// @param member the name of the member that the event is about
+  /// @param by the client that gave the order
+  /// @param outcome `done`, `refused` or `unknown`
+  public record Line(
+      long id,
+      String time,
+      String kind,
+      TimelineEntry.Severity level,
+      String message,
+      String node,
+      Optional<String> member,
+      Optional<String> order,
+      Optional<String> by,
+      Optional<String> outcome) {
+
+    /// The line for an entry that the named node recorded.
+    public static Line of(long id, String node, TimelineEntry entry) {
+      return new Line(
+          id,
+          Instant.ofEpochMilli(entry.millis()).toString(),
+          entry.kind(),
+          entry.severity(),
+          entry.message(),
+          node,
+          Optional.ofNullable(entry.fields().get("member")),
+          Optional.ofNullable(entry.fields().get("order")),
+          Optional.ofNullable(entry.fields().get("by")),
+          Optional.ofNullable(entry.fields().get("outcome")));
+    }
+
+    private Line withoutClient() {
+      return new Line(
+          id, time, kind, level, message, node, member, order, Optional.empty(), outcome);
+    }
+  }
 }

@@ -19,6 +19,7 @@ import io.trefoil.runtime.view.KeyView;
 import io.vertx.core.eventbus.ReplyFailure;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -162,7 +163,8 @@ class ClusterResourceTest extends ApiTest {
 
   @Test
   void aKeyHasNoPlaceWithoutAMap() {
-    node.show(new KeyView(ExampleViews.KEY.key(), 1, -1, 0, List.of()));
+    node.show(
+        new KeyView(ExampleViews.KEY.key(), "0000000000000001", Optional.empty(), 0, List.of()));
     request()
         .get("/v1/cluster/keys?key=..")
         .then()

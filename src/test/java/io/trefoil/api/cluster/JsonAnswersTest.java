@@ -9,6 +9,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.core.model.MemberState;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import jakarta.inject.Inject;
@@ -55,8 +56,7 @@ class JsonAnswersTest extends ApiTest {
             10,
             48,
             Optional.empty(),
-            1,
-            1,
+            new PreviewView.PeakToMean(1, 1),
             List.of(SHARE),
             Optional.empty(),
             Optional.empty(),
@@ -69,8 +69,12 @@ class JsonAnswersTest extends ApiTest {
 
   private static Set<String> returned() throws ClassNotFoundException {
     Set<String> names = new TreeSet<>();
-    for (var resource : new ClassFileImporter().importPackages("io.trefoil.api")) {
+    for (var resource :
+        new ClassFileImporter().importPackages("io.trefoil.api", "io.trefoil.runtime.view")) {
       if (resource.isRecord() && resource.isAnnotatedWith(RegisterForReflection.class)) {
+        if (resource.getAnnotationOfType(RegisterForReflection.class).registerFullHierarchy()) {
+          collect(Class.forName(resource.getName()), names);
+        }
         names.add(resource.getName());
       }
       if (resource.isAnnotatedWith(Path.class)) {
@@ -90,11 +94,17 @@ class JsonAnswersTest extends ApiTest {
         collect(whole.getRawType(), names);
         Arrays.stream(whole.getActualTypeArguments()).forEach(part -> collect(part, names));
       }
+      // ViewJson writes the values of the core as scalars, without their components.
+      case Class<?> value when value.isRecord() && value.getName().startsWith("io.trefoil.core.") ->
+          names.add(value.getName());
       case Class<?> record when record.isRecord() && names.add(record.getName()) -> {
         for (RecordComponent part : record.getRecordComponents()) {
           collect(part.getGenericType(), names);
         }
       }
+      // A member's state is written by its label, so Jackson never looks at that enum.
+      case Class<?> constants when constants.isEnum() && constants != MemberState.class ->
+          names.add(constants.getName());
       case Type _ -> {
         // Not made of anything of ours.
       }

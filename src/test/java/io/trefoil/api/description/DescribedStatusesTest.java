@@ -48,7 +48,16 @@ class DescribedStatusesTest extends ApiTest {
 
   private static PreviewView preview(Optional<String> refusal) {
     return new PreviewView(
-        7, 9, 10, 48, Optional.empty(), 1, 1.2, List.of(), refusal, Optional.empty(), List.of());
+        7,
+        9,
+        10,
+        48,
+        Optional.empty(),
+        new PreviewView.PeakToMean(1, 1.2),
+        List.of(),
+        refusal,
+        Optional.empty(),
+        List.of());
   }
 
   @Test

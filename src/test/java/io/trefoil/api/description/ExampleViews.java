@@ -112,7 +112,7 @@ public final class ExampleViews {
   public static final TimelineView TIMELINE =
       new TimelineView(
           List.of(
-              new TimelineView.Line(
+              TimelineView.Line.of(
                   7,
                   "node-a",
                   new TimelineEntry(
@@ -151,9 +151,9 @@ public final class ExampleViews {
           3,
           List.of(
               new RingView.Share(
-                  FakeFacade.ID, "node-a", "", 1, MemberStatus.ACTIVE, 2, 2, 2.0 / 3),
+                  "node-a", FakeFacade.ID, "", 1, MemberStatus.ACTIVE, 2, 2, 2.0 / 3),
               new RingView.Share(
-                  FakeFacade.PEER, "node-b", "", 1, MemberStatus.LEAVING, 0, 1, 1.0 / 3)),
+                  "node-b", FakeFacade.PEER, "", 1, MemberStatus.LEAVING, 0, 1, 1.0 / 3)),
           List.of(List.of(0, 1), List.of(1)),
           Map.of(1, List.of(0)),
           List.of(PartitionCondition.FULLY_REPLICATED, PartitionCondition.UNDER_REPLICATED));
@@ -162,29 +162,35 @@ public final class ExampleViews {
   public static final KeyView KEY =
       new KeyView(
           new Key("any"),
-          -2,
-          15,
+          "fffffffffffffffe",
+          Optional.of(15),
           1,
           List.of(
               new Replica(
+                  "primary",
                   FakeFacade.ID,
                   "node-a",
+                  true,
                   true,
                   Optional.of(BALLOT),
                   Optional.of(new Version(BALLOT)),
                   Optional.of(true),
                   false),
               new Replica(
+                  "secondary",
                   FakeFacade.PEER,
                   "node-b",
                   true,
-                  Optional.of(Ballot.ZERO),
+                  true,
+                  Optional.empty(),
                   Optional.empty(),
                   Optional.of(false),
                   false),
               new Replica(
+                  "tertiary",
                   SILENT,
                   "node-c",
+                  false,
                   false,
                   Optional.empty(),
                   Optional.empty(),

@@ -4,24 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.path.json.JsonPath;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.access.CallerResource;
-import io.trefoil.api.cluster.ClusterAnswer;
-import io.trefoil.api.cluster.KeyAnswer;
-import io.trefoil.api.cluster.KeysAnswer;
-import io.trefoil.api.cluster.PreviewAnswer;
-import io.trefoil.api.cluster.RingAnswer;
-import io.trefoil.api.cluster.TimelineAnswer;
+import io.trefoil.api.cluster.PartitionResource;
+import io.trefoil.runtime.view.Activity;
+import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.runtime.view.KeyView;
+import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.PreviewView;
+import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.StatsView;
+import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.service.problem.ProblemKind;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -95,24 +96,24 @@ class OpenApiTest extends ApiTest {
 
   @Test
   void theJsonThatIsDescribedIsTheJsonThatIsAnswered() {
-    assertProperties("Cluster", ClusterAnswer.class);
+    assertProperties("Cluster", ClusterView.class);
     assertProperties("Cluster.properties.partitions", PartitionCounts.class);
-    assertProperties("Cluster.properties.outage", ClusterAnswer.Wait.class);
-    assertProperties("Member", ClusterAnswer.Member.class);
-    assertProperties("Activity", ClusterAnswer.UnderWay.class);
+    assertProperties("Cluster.properties.outage", Outage.class);
+    assertProperties("Member", ClusterView.Member.class);
+    assertProperties("Activity", Activity.class);
     assertProperties("Stats", StatsView.class);
     assertProperties("Sample", StatsView.Sample.class);
-    assertProperties("Timeline", TimelineAnswer.class);
-    assertProperties("TimelineEvent", TimelineAnswer.Happening.class);
-    assertProperties("KeyPlace", KeyAnswer.class);
-    assertProperties("Replica", KeyAnswer.Replica.class);
+    assertProperties("Timeline", TimelineView.class);
+    assertProperties("TimelineEvent", TimelineView.Line.class);
+    assertProperties("KeyPlace", KeyView.class);
+    assertProperties("Replica", KeyView.Replica.class);
     assertProperties("Caller", CallerResource.CallerAnswer.class);
     assertProperties("Preview.properties.moves.items", PreviewView.Move.class);
-    assertProperties("Ring", RingAnswer.class);
-    assertProperties("RingMember", RingAnswer.Member.class);
-    assertProperties("PartitionKeys", KeysAnswer.class);
-    assertProperties("Preview", PreviewAnswer.class);
-    assertProperties("Preview.properties.peakToMean", PreviewAnswer.PeakToMean.class);
+    assertProperties("Ring", RingView.class);
+    assertProperties("RingMember", RingView.Share.class);
+    assertProperties("PartitionKeys", PartitionResource.Page.class);
+    assertProperties("Preview", PreviewView.class);
+    assertProperties("Preview.properties.peakToMean", PreviewView.PeakToMean.class);
     assertProperties("Preview.properties.members.items", PreviewView.Share.class);
   }
 
@@ -167,8 +168,14 @@ class OpenApiTest extends ApiTest {
   private static void assertProperties(String schema, Class<?> answered) {
     Map<String, Object> properties =
         description().getMap("components.schemas." + schema + ".properties");
+    var json = new ObjectMapper();
+    var written = json.getSerializationConfig().introspect(json.constructType(answered));
     assertEquals(
-        new TreeSet<>(Arrays.stream(answered.getRecordComponents()).map(c -> c.getName()).toList()),
+        new TreeSet<>(
+            written.findProperties().stream()
+                .filter(p -> p.couldSerialize())
+                .map(p -> p.getName())
+                .toList()),
         new TreeSet<>(properties.keySet()));
     assertEquals(
         properties.keySet(),

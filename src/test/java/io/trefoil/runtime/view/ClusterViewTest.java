@@ -203,17 +203,43 @@ class ClusterViewTest {
             inspected,
             Optional.of(List.of(A, B)));
 
-    assertEquals(RingPosition.of(key), view.ringPosition());
-    assertEquals(map.partitions().of(key), view.partition());
+    assertEquals(RingPosition.of(key), Long.parseUnsignedLong(view.ringPosition(), 16));
+    assertEquals(Optional.of(map.partitions().of(key)), view.partition());
+    List<NodeId> voters = map.replicaSet(map.partitions().of(key)).all();
+    List<String> roles = List.of("primary", "secondary", "tertiary");
     KeyView.Replica a =
         new KeyView.Replica(
-            A, "n1", true, Optional.of(ballot), Optional.of(version), Optional.of(true), true);
+            roles.get(voters.indexOf(A)),
+            A,
+            "n1",
+            true,
+            true,
+            Optional.of(ballot),
+            Optional.of(version),
+            Optional.of(true),
+            true);
     KeyView.Replica b =
         new KeyView.Replica(
-            B, "n2", true, Optional.of(Ballot.ZERO), Optional.empty(), Optional.of(true), false);
+            roles.get(voters.indexOf(B)),
+            B,
+            "n2",
+            true,
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(true),
+            false);
     KeyView.Replica c =
         new KeyView.Replica(
-            C, "n3", false, Optional.empty(), Optional.empty(), Optional.of(false), false);
+            roles.get(voters.indexOf(C)),
+            C,
+            "n3",
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(false),
+            false);
     assertEquals(List.of(a, b, c), inOrderOfId(view.replicas()));
   }
 

@@ -1,9 +1,11 @@
-package io.trefoil.api.cluster;
+package io.trefoil.runtime.view;
 
-import io.trefoil.runtime.view.ClusterView;
-import io.trefoil.runtime.view.Outage;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.runtime.view.ClusterView.Member;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The state of the cluster in words: the worst thing that the answering node knows.
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 /// @param message the state, and what it means for the keys
 /// @param reason why it is so; null if all is well
 /// @param advice what to do; null if all is well
+@RegisterForReflection
 public record ClusterSummary(String level, String message, String reason, String advice) {
 
   private static final int MAX_NAMES = 3;
@@ -20,10 +23,14 @@ public record ClusterSummary(String level, String message, String reason, String
 
   /// Sums up a view.
   static ClusterSummary of(ClusterView view) {
-    List<ClusterAnswer.Member> members =
+    List<Member> members =
         view.members().stream()
-            .map(ClusterAnswer.Member::of)
-            .filter(member -> "active".equals(member.status()) || "leaving".equals(member.status()))
+            .filter(
+                member ->
+                    member
+                        .status()
+                        .filter(Set.of(MemberStatus.ACTIVE, MemberStatus.LEAVING)::contains)
+                        .isPresent())
             .toList();
     return unavailable(view)
         .or(() -> full(members))
@@ -70,13 +77,11 @@ public record ClusterSummary(String level, String message, String reason, String
         "Start the members that are away, or fix the network between the members.");
   }
 
-  private static Optional<ClusterSummary> full(List<ClusterAnswer.Member> members) {
+  private static Optional<ClusterSummary> full(List<Member> members) {
     List<String> names =
         members.stream()
-            .filter(
-                member ->
-                    member.diskUsePercent() != null && member.diskUsePercent() >= FULL_PERCENT)
-            .map(ClusterAnswer.Member::name)
+            .filter(member -> member.diskUsePercent().orElse(0) >= FULL_PERCENT)
+            .map(Member::name)
             .toList();
     return names.isEmpty()
         ? Optional.empty()
@@ -86,19 +91,19 @@ public record ClusterSummary(String level, String message, String reason, String
             "Delete keys, enlarge the disks, or add nodes.");
   }
 
-  private static Optional<ClusterSummary> away(List<ClusterAnswer.Member> members) {
-    List<ClusterAnswer.Member> away =
-        members.stream().filter(member -> !member.state().equals("alive")).toList();
+  private static Optional<ClusterSummary> away(List<Member> members) {
+    List<Member> away =
+        members.stream().filter(member -> !member.stateLabel().equals("alive")).toList();
     if (away.isEmpty()) {
       return Optional.empty();
     }
     String state =
         Stream.of("dead", "suspect", "restarting")
-            .filter(each -> away.stream().map(ClusterAnswer.Member::state).allMatch(each::equals))
+            .filter(each -> away.stream().map(Member::stateLabel).allMatch(each::equals))
             .findAny()
             .orElse("away");
     return warning(
-        are(away.stream().map(ClusterAnswer.Member::name).toList()) + " " + state,
+        are(away.stream().map(Member::name).toList()) + " " + state,
         "Each key still has a majority of its replicas, but fewer failures are survived now.",
         state.equals("restarting")
             ? WAIT
@@ -126,8 +131,7 @@ public record ClusterSummary(String level, String message, String reason, String
             "Check its disk.");
   }
 
-  private static Optional<ClusterSummary> tooFew(
-      ClusterView view, List<ClusterAnswer.Member> members) {
+  private static Optional<ClusterSummary> tooFew(ClusterView view, List<Member> members) {
     int count = members.size();
     return count >= view.replication()
         ? Optional.empty()

@@ -1,4 +1,4 @@
-package io.trefoil.api.cluster;
+package io.trefoil.runtime.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.runtime.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
