@@ -502,7 +502,6 @@ paths:
                     peer: 10.0.0.1:7400
                     zone: ''
                     version: 1
-                    primaries: 4096
                     replicas: 4096
                     keys: 120000
                     bytes: 25600000
@@ -566,7 +565,6 @@ paths:
                     zone: ''
                     weight: 1
                     status: active
-                    primaries: 2
                     replicas: 2
                     share: 1.0
                 voters: [[0], [0]]
@@ -901,8 +899,7 @@ paths:
                 partition: 3116
                 epoch: 1
                 replicas:
-                  - role: primary
-                    id: 5f1c9e0a77b3d214
+                  - id: 5f1c9e0a77b3d214
                     name: node-1
                     alive: true
                     answered: true
@@ -1156,7 +1153,6 @@ components:
             peer: 10.0.0.2:7400
             zone: ''
             version: 1
-            primaries: 800
             replicas: 2457
             keys: 120000
             bytes: 25600000
@@ -1717,7 +1713,7 @@ components:
     Member:
       description: One node.
       type: object
-      required: [name, id, status, state, http, peer, zone, version, primaries, replicas, keys, bytes,
+      required: [name, id, status, state, http, peer, zone, version, replicas, keys, bytes,
         diskUsePercent, epoch, clockOffsetMs, release]
       properties:
         name: {type: string, description: The operator's name for it.}
@@ -1737,8 +1733,7 @@ components:
         peer: {type: string, description: Its address for other nodes.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
         version: {type: integer, description: The highest protocol version it speaks.}
-        primaries: {type: integer, description: Partitions that it is the first replica of.}
-        replicas: {type: integer, description: 'Partitions that need a replica on it, primaries included.'}
+        replicas: {type: integer, description: 'Partitions that need a replica on it.'}
         keys:
           description: About how many keys with a value it stores; null if not known.
           type: [integer, 'null']
@@ -1775,9 +1770,8 @@ components:
     Replica:
       description: One replica of a key.
       type: object
-      required: [role, id, name, alive, answered, accepted, version, complete, deleted]
+      required: [id, name, alive, answered, accepted, version, complete, deleted]
       properties:
-        role: {type: string, enum: [primary, secondary, tertiary, voter], description: Its place in ring order.}
         id: {type: string, description: Its identity.}
         name: {type: string, description: The operator's name for it.}
         alive: {type: boolean, description: Whether it is alive according to membership.}
@@ -1854,14 +1848,13 @@ components:
     RingMember:
       description: One member's share of the ring.
       type: object
-      required: [name, id, zone, weight, status, primaries, replicas, share]
+      required: [name, id, zone, weight, status, replicas, share]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: Its identity.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
         weight: {type: integer, description: Its share relative to others.}
         status: {type: string, enum: [active, leaving, evicted, lost], description: Its status in the cluster map.}
-        primaries: {type: integer, description: 'Partitions it is, or will be, the first replica of.'}
         replicas: {type: integer, description: 'Partitions that it keeps, or will keep.'}
         share: {type: number, description: 'Its part of all replicas, 0 to 1.'}
     Replication:

@@ -8,7 +8,7 @@ import { CONDITIONS } from "./ring.js";
 
 const NAMES = 306;
 const HEALTH = 283;
-const PRIMARY = { inner: 222, outer: 270 };
+const FIRST_REPLICA = { inner: 222, outer: 270 };
 const OTHER_REPLICAS = { inner: 157, outer: 219 };
 const NEW_REPLICAS = { inner: 133, outer: 151 };
 const LETTER_WIDTH = 11;
@@ -52,7 +52,7 @@ export function drawRing({ members, health, replicas, receivers }, away, picked)
 }
 
 function bandOf(replica, replicas) {
-  if (replica === 0) return PRIMARY;
+  if (replica === 0) return FIRST_REPLICA;
   const width = (OTHER_REPLICAS.outer - OTHER_REPLICAS.inner) / Math.max(2, replicas - 1);
   const outer = OTHER_REPLICAS.outer - (replica - 1) * width;
   return { inner: outer - width + 3, outer };

@@ -51,9 +51,7 @@ function result({ value, error }) {
         (replica) =>
           html`<li>
             ${memberName(replica.name || replica.id)}
-            <span class="muted"
-              >${replica.role}${replica.complete === false ? ", incomplete" : ""}</span
-            >
+            <span class="muted">${replica.complete === false ? "incomplete" : ""}</span>
             ${holding(replica, newest)}
             ${
               replica.version && html`<code class="muted" title="Version">${replica.version}</code>`

@@ -3,7 +3,8 @@
  *
  * Neighbours on the ring have different owners, so in ring order every member is spread
  * like dust. Sorted by their voters, the same partitions form a few wide arcs: one for each
- * primary, divided by the owner of the second replica, and so on. Places are in turns, from 0 to 1.
+ * owner of the first replica, divided by the owner of the second, and so on. Places are in turns,
+ * from 0 to 1.
  */
 
 import { byName } from "../shared/format.js";
@@ -22,7 +23,7 @@ const SPOKES = 256;
  * @param {boolean} byPosition whether to keep the ring order
  * @returns `members`, with the one that would join; and for each place its partition (`order`),
  *   its `health`, and indexes into `members`: the `receivers` of new replicas, and the owners in
- *   `replicas[0]` for the primary, `replicas[1]` for the second replica, and so on
+ *   `replicas[0]` for the first replica, `replicas[1]` for the second replica, and so on
  */
 export function arrange(ring, preview, byPosition) {
   const { members, receivers } = preview ? plannedMoves(ring, preview) : realMoves(ring);
@@ -65,16 +66,16 @@ function plannedMoves(ring, preview) {
   return { members, receivers };
 }
 
-/** Voters are the digits. They count on from the primary, so that all sectors look alike. */
+/** Voters are the digits. They count on from the first one, so that all sectors look alike. */
 function groupNumbers({ members, voters }, depth) {
   const sorted = members.toSorted((a, b) => byName(a.name, b.name));
   const ranks = members.map((member) => sorted.indexOf(member));
   const base = members.length;
   return voters.map((set) => {
-    const primary = ranks[set[0]];
-    let number = primary;
+    const first = ranks[set[0]];
+    let number = first;
     for (let replica = 1; replica < depth; replica++) {
-      number = number * base + (((ranks[set[replica]] ?? primary) - primary + base) % base);
+      number = number * base + (((ranks[set[replica]] ?? first) - first + base) % base);
     }
     return number;
   });

@@ -12,8 +12,8 @@ export function legend(ring, preview, byPosition) {
       ${entry("ring-move", moving, preview ? "would move" : "moving")}
     </ul>
     <p class="ring-caption muted">
-      The rim shows health, the wide band each partition's primary, and the bands within its other
-      replicas. Replicas that are away lose their colour.
+      The rim shows health, and each band inside it one replica of the
+      partition. Replicas that are away lose their colour.
       ${moving ? "The innermost arcs show who gets a new replica." : null}
       ${
         byPosition

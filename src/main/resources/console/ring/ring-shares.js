@@ -43,7 +43,6 @@ class RingShares extends View {
         <thead>
           <tr>
             <th>Member</th>
-            <th class="number">Primary</th>
             <th class="number">Replicas</th>
             <th class="number">Share</th>
           </tr>
@@ -59,7 +58,7 @@ class RingShares extends View {
     </section>`;
   }
 
-  #row({ name, status, primaries, replicas, share }, absence) {
+  #row({ name, status, replicas, share }, absence) {
     const picked = name === this.picked;
     const pick = () =>
       this.dispatchEvent(new CustomEvent("pick", { detail: picked ? null : name }));
@@ -69,7 +68,6 @@ class RingShares extends View {
         ${absence && badge(absence === "dead" ? "critical" : "warning", absence)}
         ${status === "active" ? null : badge("info", status)}
       </th>
-      <td class="number">${count(primaries)}</td>
       <td class="number">${count(replicas)}</td>
       <td class="number">${percent(share)}</td>
     </tr>`;

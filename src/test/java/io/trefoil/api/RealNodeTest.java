@@ -178,7 +178,6 @@ class RealNodeTest {
         .then()
         .statusCode(200)
         .body("replicas.id", contains(id))
-        .body("replicas.role", contains("primary"))
         .body("replicas.version", contains(tag.replace("\"", "")))
         .body("replicas[0].accepted", startsWith("1/"));
   }

@@ -19,9 +19,9 @@ class OperatorCommandsTest {
   private static final String RING =
       """
       {"epoch":3,"partitions":2,"replication":3,"members":[
-         {"name":"node-2","id":"b2","zone":"","weight":1,"status":"leaving","primaries":0,
+         {"name":"node-2","id":"b2","zone":"","weight":1,"status":"leaving",
           "replicas":1,"share":0.3333},
-         {"name":"node-1","id":"a1","zone":"","weight":1,"status":"active","primaries":2,
+         {"name":"node-1","id":"a1","zone":"","weight":1,"status":"active",
           "replicas":2,"share":0.6667}],
        "voters":[[0,1],[1]],"moving":{"1":[0]}}
       """;
@@ -58,9 +58,9 @@ class OperatorCommandsTest {
         replication  3
         moving       1
 
-        NAME    ID  WEIGHT  STATUS   PRIMARIES  REPLICAS   SHARE
-        node-1  a1       1  active           2         2  0.6667
-        node-2  b2       1  leaving          0         1  0.3333
+        NAME    ID  WEIGHT  STATUS   REPLICAS   SHARE
+        node-1  a1       1  active          2  0.6667
+        node-2  b2       1  leaving         1  0.3333
         """,
         captured.out());
   }

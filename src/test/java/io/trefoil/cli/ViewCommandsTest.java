@@ -28,9 +28,9 @@ class ViewCommandsTest {
   private static final String EXPLAINED =
       """
       {"key":"a","ringPosition":"00000000000000ff","partition":17,"epoch":1,"replicas":[
-         {"role":"primary","id":"b2","name":"node-2","alive":true,"answered":true,
+         {"id":"b2","name":"node-2","alive":true,"answered":true,
           "accepted":"1@7f.b2","version":"1-2-3","deleted":false},
-         {"role":"secondary","id":"a1","name":"node-1","alive":false,"answered":false,
+         {"id":"a1","name":"node-1","alive":false,"answered":false,
           "accepted":null,"version":null,"deleted":false}]}
       """;
 
@@ -80,9 +80,9 @@ class ViewCommandsTest {
         """
         1 of 2 replicas answered, with one version of the value.
 
-        NAME    ROLE       ALIVE  STORES
-        node-2  primary    yes    1-2-3
-        node-1  secondary  no     (no answer)
+        NAME    ALIVE  STORES
+        node-2  yes    1-2-3
+        node-1  no     (no answer)
 
         key           a
         ringPosition  00000000000000ff

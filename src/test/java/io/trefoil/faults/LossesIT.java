@@ -81,11 +81,11 @@ class LossesIT {
 
   @Test
   @Order(1)
-  void aPrimaryKilledForGoodFailsNoRequestAndItsShareGoesToTheOthers() throws IOException {
+  void aFirstReplicaKilledForGoodFailsNoRequestAndItsShareGoesToTheOthers() throws IOException {
     observer.awaitStable(left);
-    int primary = replicas("client 0 key 0").getFirst();
+    int first = replicas("client 0 key 0").getFirst();
     clients.start();
-    loseForGood(primary);
+    loseForGood(first);
     assertEquals(List.of(), clients.stop());
     for (int node : left) {
       assertEquals(List.of(), clients.readAllThrough(cluster.endpoints(node)));

@@ -122,7 +122,6 @@ class OperatorCallsTest {
       RingView ring = cluster.get(cluster.facade("b").ring());
       assertEquals(64, ring.voters().size());
       assertEquals(List.of(64, 64, 64), ring.members().stream().map(s -> s.replicas()).toList());
-      assertEquals(64, ring.members().stream().mapToInt(RingView.Share::primaries).sum());
 
       Change joining = new Change.Join("d", "", 1);
       PreviewView join =

@@ -190,7 +190,7 @@ public final class Cluster {
     return running.get(random.nextInt(running.size()));
   }
 
-  /// The hosts that vote for a key: primary, secondary, tertiary.
+  /// The hosts that vote for a key, in ring order.
   public List<Integer> replicas(Key key) {
     ClusterMap map = node(anyRunning()).map().orElseThrow();
     return map.replicaSet(map.partitions().of(key)).old().stream().map(this::hostOf).toList();

@@ -24,8 +24,7 @@ public final class ExplainCommand extends ResultCommand {
 
   private static final List<String> FIELDS = List.of("key", "ringPosition", "partition", "epoch");
 
-  private static final List<String> COLUMNS =
-      List.of("name", "role", "alive", "complete", "stores");
+  private static final List<String> COLUMNS = List.of("name", "alive", "complete", "stores");
 
   @Mixin private EndpointOptions nodes;
 

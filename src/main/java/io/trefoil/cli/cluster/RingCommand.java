@@ -22,7 +22,7 @@ public final class RingCommand extends ResultCommand {
   private static final List<String> FIELDS = List.of("epoch", "partitions", "replication");
 
   private static final List<String> COLUMNS =
-      List.of("name", "id", "zone", "weight", "status", "primaries", "replicas", "share");
+      List.of("name", "id", "zone", "weight", "status", "replicas", "share");
 
   @Mixin private EndpointOptions nodes;
 

@@ -76,7 +76,7 @@ public final class Ring {
     return List.copyOf(sets);
   }
 
-  /// The target of one partition, in ring order: primary, secondary, tertiary.
+  /// The target of one partition, in ring order.
   ///
   /// Each lap around the ring takes at most one node from every zone. What is still missing is
   /// taken on the next lap. So the replicas are spread over zones as evenly as possible.

@@ -138,9 +138,8 @@ public record ClusterView(
   /// @param peer `host:port` where peers reach it
   /// @param zone its failure domain; empty if none was named
   /// @param version the highest protocol version it speaks; 0 if unknown
-  /// @param primaries how many partitions it is the first voter of
-  /// @param replicas how many partitions need a replica on it, those included: it votes for them,
-  ///   or they wait for it
+  /// @param replicas how many partitions need a replica on it: it votes for them, or they wait for
+  ///   it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
   /// @param bytes about how many bytes these keys and values take; empty while unknown
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new
@@ -158,7 +157,6 @@ public record ClusterView(
       String peer,
       String zone,
       int version,
-      int primaries,
       int replicas,
       Optional<Long> keys,
       Optional<Long> bytes,

@@ -144,7 +144,7 @@ public final class ClusterViewBuilder {
   private List<Member> members(NodeId self, long skewMillis) {
     TreeSet<NodeId> all = new TreeSet<>(claims.keySet());
     map.ifPresent(known -> known.members().forEach(member -> all.add(member.id())));
-    Map<NodeId, int[]> shares = shares();
+    Map<NodeId, Integer> replicas = replicaCounts();
     Map<NodeId, NodeUsage> usages = new HashMap<>();
     nodeUsages.forEach(nodeUsage -> usages.put(nodeUsage.node(), nodeUsage));
     return all.stream()
@@ -152,32 +152,28 @@ public final class ClusterViewBuilder {
             id ->
                 member(
                     id,
-                    shares.getOrDefault(id, new int[2]),
+                    replicas.getOrDefault(id, 0),
                     Optional.ofNullable(usages.get(id)),
                     id.equals(self) ? Optional.of(skewMillis) : clockOffsets.apply(id)))
         .toList();
   }
 
-  /// How many partitions each member is the first voter of, and how many need a replica on it: it
-  /// votes for them, or they wait for it.
-  private Map<NodeId, int[]> shares() {
-    Map<NodeId, int[]> shares = new HashMap<>();
+  /// How many partitions need a replica on each member: the member votes for them, or they wait for
+  /// its return.
+  private Map<NodeId, Integer> replicaCounts() {
+    Map<NodeId, Integer> counts = new HashMap<>();
     for (ReplicaSet set : map.map(ClusterMap::replicaSets).orElse(List.of())) {
-      for (NodeId voter : set.all()) {
-        int[] share = shares.computeIfAbsent(voter, _ -> new int[2]);
-        share[0] += voter.equals(set.target().getFirst()) ? 1 : 0;
-        share[1]++;
-      }
+      set.all().forEach(voter -> counts.merge(voter, 1, Integer::sum));
       set.absent().stream()
           .map(ReplicaSet.Absent::node)
           .filter(node -> !set.contains(node))
-          .forEach(node -> shares.computeIfAbsent(node, _ -> new int[2])[1]++);
+          .forEach(node -> counts.merge(node, 1, Integer::sum));
     }
-    return shares;
+    return counts;
   }
 
   private Member member(
-      NodeId id, int[] share, Optional<NodeUsage> nodeUsage, Optional<Long> offset) {
+      NodeId id, int replicas, Optional<NodeUsage> nodeUsage, Optional<Long> offset) {
     Optional<Claim> claim = Optional.ofNullable(claims.get(id));
     NodeMetadata metadata =
         claim.map(Claim::metadata).orElseGet(() -> metadata(mapMember(id).orElseThrow()));
@@ -190,8 +186,7 @@ public final class ClusterViewBuilder {
         metadata.address().toString(),
         metadata.zone(),
         metadata.wireVersion(),
-        share[0],
-        share[1],
+        replicas,
         nodeUsage.map(NodeUsage::keys),
         nodeUsage.map(NodeUsage::bytes),
         claim.map(known -> known.metadata().diskUse()),

@@ -23,12 +23,9 @@ import java.util.function.Function;
 /// @param ringPosition its place on the ring, 16 hexadecimal digits
 /// @param partition its partition; empty while no map is known
 /// @param epoch the map epoch in which the partition's voters last changed; 0 while no map is known
-/// @param replicas its voters in ring order: primary, secondary, tertiary; none while no map is
-///   known
+/// @param replicas its voters in ring order; none while no map is known
 public record KeyView(
     Key key, String ringPosition, Optional<Integer> partition, long epoch, List<Replica> replicas) {
-
-  private static final List<String> ROLES = List.of("primary", "secondary", "tertiary");
 
   /// A view of one key.
   ///
@@ -53,7 +50,6 @@ public record KeyView(
             .map(
                 voter ->
                     Replica.of(
-                        set.all().indexOf(voter),
                         voter,
                         map.get(),
                         claimOf.apply(voter),
@@ -65,7 +61,6 @@ public record KeyView(
 
   /// One voter of the key.
   ///
-  /// @param role primary, secondary, tertiary, or voter for any further one
   /// @param id its identity
   /// @param name the operator's name for it
   /// @param alive whether membership considers it alive
@@ -77,7 +72,6 @@ public record KeyView(
   ///   council; empty while unknown
   /// @param deleted whether it holds the tombstone of a deleted key
   public record Replica(
-      String role,
       NodeId id,
       String name,
       boolean alive,
@@ -88,7 +82,6 @@ public record KeyView(
       boolean deleted) {
 
     private static Replica of(
-        int place,
         NodeId voter,
         ClusterMap map,
         Optional<Claim> claim,
@@ -100,7 +93,6 @@ public record KeyView(
               : Optional.empty();
       Optional<Record> record = state.flatMap(ReplicaState::record);
       return new Replica(
-          place < ROLES.size() ? ROLES.get(place) : "voter",
           voter,
           claim
               .map(known -> known.metadata().name())

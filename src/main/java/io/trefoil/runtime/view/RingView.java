@@ -111,21 +111,14 @@ public record RingView(
   }
 
   private static List<Share> shares(ClusterMap map, Map<NodeId, Integer> indexes) {
-    int[] primaries = new int[map.members().size()];
     int[] replicas = new int[map.members().size()];
     for (ReplicaSet set : map.replicaSets()) {
-      primaries[indexes.get(set.target().getFirst())]++;
       set.target().forEach(voter -> replicas[indexes.get(voter)]++);
     }
     double all = IntStream.of(replicas).sum();
     return IntStream.range(0, replicas.length)
         .mapToObj(
-            index ->
-                Share.of(
-                    map.members().get(index),
-                    primaries[index],
-                    replicas[index],
-                    replicas[index] / all))
+            index -> Share.of(map.members().get(index), replicas[index], replicas[index] / all))
         .toList();
   }
 
@@ -141,8 +134,7 @@ public record RingView(
   /// @param zone its failure domain; empty if none was named
   /// @param weight its share relative to others
   /// @param status its place in the cluster map
-  /// @param primaries how many partitions it is, or will be, the first voter of
-  /// @param replicas how many partitions it votes for, or will vote for, including the primaries
+  /// @param replicas how many partitions it votes for, or will vote for
   /// @param share its part of all replicas, from 0 to 1, rounded to four decimal places
   public record Share(
       String name,
@@ -150,7 +142,6 @@ public record RingView(
       String zone,
       int weight,
       MemberStatus status,
-      int primaries,
       int replicas,
       double share) {
 
@@ -159,14 +150,13 @@ public record RingView(
       share = rounded(share);
     }
 
-    private static Share of(MapMember member, int primaries, int replicas, double share) {
+    private static Share of(MapMember member, int replicas, double share) {
       return new Share(
           member.name(),
           member.id(),
           member.zone(),
           member.weight(),
           member.status(),
-          primaries,
           replicas,
           share);
     }

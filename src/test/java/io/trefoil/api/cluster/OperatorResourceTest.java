@@ -98,7 +98,6 @@ class OperatorResourceTest extends ApiTest {
         member.peer(),
         member.zone(),
         member.version(),
-        member.primaries(),
         member.replicas(),
         member.keys(),
         member.bytes(),

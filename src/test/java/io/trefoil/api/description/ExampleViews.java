@@ -64,7 +64,6 @@ public final class ExampleViews {
                   "10.0.0.1:7400",
                   "east",
                   1,
-                  9,
                   16,
                   Optional.of(100L),
                   Optional.of(2_048L),
@@ -81,7 +80,6 @@ public final class ExampleViews {
                   "10.0.0.2:7400",
                   "",
                   0,
-                  7,
                   16,
                   Optional.empty(),
                   Optional.empty(),
@@ -150,10 +148,9 @@ public final class ExampleViews {
           7,
           3,
           List.of(
+              new RingView.Share("node-a", FakeFacade.ID, "", 1, MemberStatus.ACTIVE, 2, 2.0 / 3),
               new RingView.Share(
-                  "node-a", FakeFacade.ID, "", 1, MemberStatus.ACTIVE, 2, 2, 2.0 / 3),
-              new RingView.Share(
-                  "node-b", FakeFacade.PEER, "", 1, MemberStatus.LEAVING, 0, 1, 1.0 / 3)),
+                  "node-b", FakeFacade.PEER, "", 1, MemberStatus.LEAVING, 1, 1.0 / 3)),
           List.of(List.of(0, 1), List.of(1)),
           Map.of(1, List.of(0)),
           List.of(PartitionCondition.FULLY_REPLICATED, PartitionCondition.UNDER_REPLICATED));
@@ -167,7 +164,6 @@ public final class ExampleViews {
           1,
           List.of(
               new Replica(
-                  "primary",
                   FakeFacade.ID,
                   "node-a",
                   true,
@@ -177,7 +173,6 @@ public final class ExampleViews {
                   Optional.of(true),
                   false),
               new Replica(
-                  "secondary",
                   FakeFacade.PEER,
                   "node-b",
                   true,
@@ -187,7 +182,6 @@ public final class ExampleViews {
                   Optional.of(false),
                   false),
               new Replica(
-                  "tertiary",
                   SILENT,
                   "node-c",
                   false,

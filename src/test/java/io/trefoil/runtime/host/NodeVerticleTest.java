@@ -125,7 +125,6 @@ class NodeVerticleTest {
         assertEquals(64, member.replicas());
         assertEquals(cluster.peer(member.name()).toString(), member.peer());
       }
-      assertEquals(64, view.members().stream().mapToInt(Member::primaries).sum());
 
       KeyView key =
           await()

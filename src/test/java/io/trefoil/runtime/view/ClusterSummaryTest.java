@@ -42,7 +42,6 @@ class ClusterSummaryTest {
               "",
               1,
               0,
-              0,
               Optional.empty(),
               Optional.empty(),
               Optional.of(disk),

@@ -72,7 +72,6 @@ class ClusterViewTest {
                     "z",
                     1,
                     0,
-                    0,
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(41),
@@ -153,7 +152,6 @@ class ClusterViewTest {
     assertEquals(Optional.empty(), silent.state());
     assertEquals("h2:7400", silent.peer());
     assertEquals(2, silent.replicas());
-    assertEquals(1, silent.primaries());
     assertEquals(Optional.empty(), silent.clockOffsetMs());
   }
 
@@ -206,10 +204,8 @@ class ClusterViewTest {
     assertEquals(RingPosition.of(key), Long.parseUnsignedLong(view.ringPosition(), 16));
     assertEquals(Optional.of(map.partitions().of(key)), view.partition());
     List<NodeId> voters = map.replicaSet(map.partitions().of(key)).all();
-    List<String> roles = List.of("primary", "secondary", "tertiary");
     KeyView.Replica a =
         new KeyView.Replica(
-            roles.get(voters.indexOf(A)),
             A,
             "n1",
             true,
@@ -220,26 +216,10 @@ class ClusterViewTest {
             true);
     KeyView.Replica b =
         new KeyView.Replica(
-            roles.get(voters.indexOf(B)),
-            B,
-            "n2",
-            true,
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(true),
-            false);
+            B, "n2", true, true, Optional.empty(), Optional.empty(), Optional.of(true), false);
     KeyView.Replica c =
         new KeyView.Replica(
-            roles.get(voters.indexOf(C)),
-            C,
-            "n3",
-            false,
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(false),
-            false);
+            C, "n3", false, false, Optional.empty(), Optional.empty(), Optional.of(false), false);
     assertEquals(List.of(a, b, c), inOrderOfId(view.replicas()));
   }
 

@@ -227,7 +227,7 @@ public final class SimulatedCluster {
     await(what, SOON, holds);
   }
 
-  /// The nodes that store a key: primary, secondary, tertiary.
+  /// The nodes that store a key, in ring order.
   public List<Integer> replicas(String key) {
     ClusterMap map = node(anyNode()).map().orElseThrow();
     return map.replicaSet(map.partitions().of(new Key(key))).all().stream()

@@ -12,7 +12,7 @@ import java.util.Optional;
 class SimulatedClusterExampleTest {
 
   @SimulatedTest(nodes = 5, seeds = 5)
-  void whatIsAcknowledgedOutlivesItsPrimary(SimulatedCluster cluster) {
+  void whatIsAcknowledgedOutlivesItsFirstReplica(SimulatedCluster cluster) {
     cluster.lose(0.1);
     assertInstanceOf(Outcome.Done.class, cluster.create("order-17", "paid"));
 
