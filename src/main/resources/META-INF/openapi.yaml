@@ -644,7 +644,7 @@ paths:
     get:
       operationId: getTimeline
       tags: [Cluster]
-      summary: List recent events and orders
+      summary: List recent events and admin commands
       description: The latest 500 that the answering node knows of, those of other members included.
       parameters:
         - name: after
@@ -665,12 +665,12 @@ paths:
                 events:
                   - id: 1795399100000007
                     time: '2026-11-23T02:00:00.250Z'
-                    kind: order
+                    kind: admin-command
                     level: info
-                    message: The order to decommission node-4 was accepted.
+                    message: The command to decommission node-4 was accepted.
                     node: node-2
                     member: node-4
-                    order: decommission
+                    command: decommission
                     by: ann
                     outcome: done
                 last: 1795399100000007
@@ -757,7 +757,7 @@ paths:
         can be stopped permanently. Any node accepts the request. GET /v1/cluster shows the progress: the
         member's `replicas` go down to 0.
       responses:
-        '202': {$ref: '#/components/responses/Ordered'}
+        '202': {$ref: '#/components/responses/CommandAccepted'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -774,7 +774,7 @@ paths:
       summary: Cancel a decommission
       description: The member gets its share of the ring back.
       responses:
-        '202': {$ref: '#/components/responses/Ordered'}
+        '202': {$ref: '#/components/responses/CommandAccepted'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1136,7 +1136,7 @@ components:
             status: 406
             detail: The header Accept excludes the only media type that '/v1/cluster' has.
             outcome: none
-    Ordered:
+    CommandAccepted:
       description: The cluster map was changed. The answer is the member's current state.
       headers:
         Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
@@ -1696,20 +1696,20 @@ components:
           type: array
           items: {type: string}
     TimelineEvent:
-      description: One event, or one order.
+      description: One event, or one admin command.
       type: object
-      required: [id, time, kind, level, message, node, member, order, by, outcome]
+      required: [id, time, kind, level, message, node, member, command, by, outcome]
       properties:
         id: {type: integer, format: int64, description: Rises in the order in which this node learned of them.}
         time: {type: string, format: date-time, description: When it happened.}
-        kind: {type: string, description: 'What happened, such as member, stability, copied or order.'}
+        kind: {type: string, description: 'What happened, such as member, stability, copied or admin-command.'}
         level: {type: string, enum: [info, warning, error], description: How much it matters.}
         message: {type: string, description: The same for people. The texts may change.}
         node: {type: string, description: The name of the node that noted it.}
         member: {type: [string, 'null'], description: The name of the member that it is about.}
-        order: {type: [string, 'null'], description: 'The name of an order, such as decommission.'}
-        by: {type: [string, 'null'], description: Who gave the order. Only operators are told.}
-        outcome: {type: [string, 'null'], description: 'How the order ended: done, refused or unknown.'}
+        command: {type: [string, 'null'], description: 'The name of an admin command, such as decommission.'}
+        by: {type: [string, 'null'], description: Who gave the admin command. Only operators are told.}
+        outcome: {type: [string, 'null'], description: 'How the admin command ended: done, refused or unknown.'}
     Member:
       description: One node.
       type: object

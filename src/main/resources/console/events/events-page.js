@@ -12,7 +12,7 @@ const FILTERS = {
   All: () => true,
   Problems: ({ level }) => level !== "info",
   Members: ({ kind }) => ["started", "member", "status"].includes(kind),
-  Orders: ({ kind }) => kind === "order",
+  "Admin commands": ({ kind }) => kind === "admin-command",
 };
 
 /** Adds what is new to the known timeline. Events may come late, or again after a restart. */
@@ -42,7 +42,7 @@ class EventsPage extends View {
     return html`<header class="page-head">
         <div>
           <h1>Events</h1>
-          <p>What happened and who ordered it, newest first.</p>
+          <p>What happened and who caused it, newest first.</p>
         </div>
         <div class="row">
           <div class="segmented" role="group" aria-label="Kind of events">
@@ -69,7 +69,7 @@ class EventsPage extends View {
     if (!events.length)
       return empty(
         "Nothing has happened yet",
-        "Members that come and go, copying and orders appear here as they happen.",
+        "Members that come and go, copying and admin commands appear here as they happen.",
         "clock",
       );
     const wanted = this.search.trim().toLowerCase();

@@ -27,11 +27,11 @@ function entry(event) {
       <summary>
         <time datetime=${event.time}>${time(event.time)}</time>
         <span class="mark" role="img" aria-label=${event.level}
-          >${icon(event.kind === "order" ? "order" : level)}</span
+          >${icon(event.kind === "admin-command" ? "admin-command" : level)}</span
         >
         <span
           >${prose(message)}
-          <span class="muted">${event.by && `Ordered by ${event.by}.`}</span>
+          <span class="muted">${event.by && `Requested by ${event.by}.`}</span>
           ${event.outcome && badge(level, event.outcome)}</span
         >
         <small>${duration(age)} ago ${icon("down")}</small>
@@ -47,7 +47,7 @@ function field([name, value]) {
     <dd class="mono">${value}</dd>`;
 }
 
-/** The event's level in the console, which also marks an order that was carried out. */
+/** The event's level in the console, which also marks a command that was carried out. */
 function levelOf({ level, outcome }) {
   if (level === "error") return "critical";
   return level === "info" && outcome === "done" ? "ok" : level;

@@ -1,6 +1,6 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import "../orders/member-orders.js";
+import "../admin/member-commands.js";
 import { byName, bytes, count, millis } from "../shared/format.js";
 import { badge, empty, memberName } from "../shared/parts.js";
 import { may } from "../shared/session.js";
@@ -82,7 +82,7 @@ class MemberTable extends View {
         <thead>
           <tr>
             ${COLUMNS.map((column) => this.#heading(column))}
-            <th ?hidden=${!may("operator")}><span class="visually-hidden">Orders</span></th>
+            <th ?hidden=${!may("operator")}><span class="visually-hidden">Admin commands</span></th>
           </tr>
         </thead>
         <tbody>
@@ -115,7 +115,7 @@ class MemberTable extends View {
       </td>`;
     return html`<tr>
       ${COLUMNS.map(cell)}
-      <td ?hidden=${!may("operator")}><member-orders .member=${member}></member-orders></td>
+      <td ?hidden=${!may("operator")}><member-commands .member=${member}></member-commands></td>
     </tr>`;
   }
 }

@@ -11,7 +11,7 @@ const PATHS = {
   ring: `${CIRCLE}m5 0a4 4 0 1 0 8 0 4 4 0 1 0-8 0m4-9v5m3.5 6 4 2.5M8.5 14l-4 2.5`,
   key: "M3 16a4.5 4.5 0 1 0 9 0 4.5 4.5 0 1 0-9 0m8-3 9-9m-3 3 3 3",
   events: "M9 6h12M9 12h12M9 18h12M3 6h1m-1 6h1m-1 6h1",
-  order: "m5 7 5 5-5 5m8 1h6",
+  "admin-command": "m5 7 5 5-5 5m8 1h6",
   folder: "M3 5h6l2 3h10v11H3z",
   file: "M6 3h8l5 5v13H6zm8 0v5h5",
   search: "M4 11a7 7 0 1 0 14 0 7 7 0 1 0-14 0m12 5 5 5",

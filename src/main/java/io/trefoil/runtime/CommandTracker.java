@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Matches commands for the node with the events that answer them: operators' orders, surveys, and
+/// Matches commands for the node with the events that answer them: admin commands, surveys, and
 /// listings of keys. A command without an answer ends at its timeout.
 ///
 /// Used on the node's event loop.
 public final class CommandTracker implements NodeListener {
 
-  /// The longest timeout of an order; the node itself gives up after that.
-  private static final long MAX_ORDER_MILLIS = 25_000;
+  /// The longest timeout of an admin command; the node itself gives up after that.
+  private static final long MAX_COMMAND_MILLIS = 25_000;
 
   /// How much longer than the node itself tries to list keys its answer is waited for.
   private static final long LIST_GRACE_MILLIS = 1_000;
@@ -45,7 +45,7 @@ public final class CommandTracker implements NodeListener {
     this.last = first;
   }
 
-  /// Sends an operator's order to the node.
+  /// Sends an admin command to the node.
   ///
   /// @param command makes the command, given its number
   /// @param millis how long to wait for an answer; 25,000 at most
@@ -53,7 +53,7 @@ public final class CommandTracker implements NodeListener {
   public void run(LongFunction<Command> command, long millis, Consumer<CommandResult> onEnd) {
     submit(
         command,
-        Math.clamp(millis, 1, MAX_ORDER_MILLIS),
+        Math.clamp(millis, 1, MAX_COMMAND_MILLIS),
         event -> onEnd.accept(event.map(CommandTracker::result).orElse(CommandResult.UNANSWERED)));
   }
 
@@ -97,7 +97,7 @@ public final class CommandTracker implements NodeListener {
 
   @Override
   public void announced(Event event) {
-    if (event instanceof Event.OrderAnswered(long number, var _)) {
+    if (event instanceof Event.CommandAnswered(long number, var _)) {
       answered(number, Optional.of(event));
     } else if (event instanceof Event.Surveyed surveyed) {
       answered(surveyed.number(), Optional.of(event));
@@ -128,7 +128,7 @@ public final class CommandTracker implements NodeListener {
   }
 
   private static CommandResult result(Event event) {
-    return event instanceof Event.OrderAnswered(long _, var refusal)
+    return event instanceof Event.CommandAnswered(long _, var refusal)
         ? refusal.map(CommandResult::refused).orElse(CommandResult.DONE)
         : CommandResult.DONE;
   }

@@ -6,7 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.runtime.view.WatchNews;
 import java.util.List;
@@ -31,8 +31,8 @@ public sealed interface NodeCall {
   /// Tell what has happened after the line with this id; the answer is a `TimelineView`.
   record DescribeTimeline(long after) implements NodeCall {}
 
-  /// Put an order on the timeline; there is no answer.
-  record NoteOrder(GivenOrder order, CommandResult result) implements NodeCall {}
+  /// Put an admin command on the timeline; there is no answer.
+  record NoteAdminCommand(AdminCommand command, CommandResult result) implements NodeCall {}
 
   /// Describe a key; the answer is a [KeyView].
   record ExplainKey(Key key) implements NodeCall {}

@@ -17,8 +17,8 @@ import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Unknown;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.watch.protocol.WatchPosition;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterView;
-import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
@@ -170,13 +170,14 @@ public class NodeFacade {
   }
 
   /// The same command, which is put on the timeline when it ends, also if its client has left.
-  public Uni<CommandResult> noted(GivenOrder order, Uni<CommandResult> command) {
+  public Uni<CommandResult> noted(AdminCommand adminCommand, Uni<CommandResult> command) {
     return command
         .onTermination()
         .invoke(
             (result, _, _) -> {
               var note =
-                  new NodeCall.NoteOrder(order, result == null ? CommandResult.BROKEN_OFF : result);
+                  new NodeCall.NoteAdminCommand(
+                      adminCommand, result == null ? CommandResult.BROKEN_OFF : result);
               vertx.eventBus().send(address, note, ReferenceCodec.options());
             });
   }

@@ -4,8 +4,8 @@ import io.micrometer.core.instrument.Counter;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
+import io.trefoil.runtime.observe.AuditLog;
 import io.trefoil.runtime.observe.LogLimit;
-import io.trefoil.runtime.observe.OrdersLog;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -19,21 +19,21 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
-/// Logs who gives orders, and who is refused: the client, its address, and what it asked. Every
-/// order is logged, and so is its outcome. Refusals and the reads of operators can be very
-/// frequent, so only some lines per second are logged for them: a flood would push orders out of
-/// the log.
+/// Logs who gives admin commands, and who is refused: the client, its address, and what it asked.
+/// Every admin command is logged, and so is its outcome. Refusals and the reads of operators can be
+/// very frequent, so only some lines per second are logged for them: a flood would push admin
+/// commands out of the log.
 @Singleton
 public class AccessLog {
 
   private static final Logger LOG = Logger.getLogger(AccessLog.class);
-  private static final Logger ORDERS = Logger.getLogger(OrdersLog.CATEGORY);
+  private static final Logger AUDIT = Logger.getLogger(AuditLog.CATEGORY);
 
   /// Characters that would begin a new line in the log, or control the terminal that shows it.
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\x80-\\x9f\\u2028\\u2029]");
 
-  /// An order that names five members fits.
+  /// An admin command that names five members fits.
   private static final int MAX_LOGGED = 1_000;
 
   /// Of a refused request, whose path anybody can make long.
@@ -57,22 +57,22 @@ public class AccessLog {
   private final Counter unauthenticated = Refusals.counter("unauthenticated");
   private final Counter forbidden = Refusals.counter("forbidden");
 
-  /// @param orders for attempts to act as an operator
-  private record ClientLimits(LogLimit orders, LogLimit others) {}
+  /// @param adminCommands for attempts to act as an operator
+  private record ClientLimits(LogLimit adminCommands, LogLimit others) {}
 
-  /// Logs an order when it begins, and how it ends.
+  /// Logs an admin command when it begins, and how it ends.
   ///
-  /// @param wish the order as it was understood, such as `decommission node-2`
+  /// @param wish the admin command as it was understood, such as `decommission node-2`
   /// @param work carries it out; it fails with a [ProblemException] if it is not done
-  public <T> Uni<T> order(Caller caller, String wish, Supplier<Uni<T>> work) {
+  public <T> Uni<T> audit(Caller caller, String wish, Supplier<Uni<T>> work) {
     String who = "%s at %s".formatted(printable(caller.described()), caller.origin().address());
-    ORDERS.infof("%s asks: %s", who, printable(wish));
+    AUDIT.infof("%s asks: %s", who, printable(wish));
     return Uni.createFrom()
         .deferred(work::get)
         .onTermination()
         .invoke(
             (_, failure, isCancelled) ->
-                ORDERS.infof(
+                AUDIT.infof(
                     "%s has asked: %s. Outcome: %s",
                     who, printable(wish), printable(outcome(failure, isCancelled))));
   }
@@ -121,7 +121,7 @@ public class AccessLog {
         Problem.of(
             ProblemKind.FORBIDDEN,
             mistakes.isEmpty() ? detail : detail + " " + mistakes.getFirst()),
-        (need.role() == Role.OPERATOR ? limits.orders() : limits.others()).next());
+        (need.role() == Role.OPERATOR ? limits.adminCommands() : limits.others()).next());
   }
 
   private synchronized ClientLimits limitsOf(String client) {

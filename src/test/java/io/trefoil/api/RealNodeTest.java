@@ -67,7 +67,7 @@ class RealNodeTest {
   }
 
   @Test
-  void aRefusedOrderIsOnTheTimelineAndADryRunIsNot() {
+  void aRefusedAdminCommandIsOnTheTimelineAndADryRunIsNot() {
     String name = request().get("/v1/cluster").path("members[0].name");
     long last = request().get("/v1/cluster/timeline").jsonPath().getLong("last");
     String member = "/v1/cluster/members/" + name;
@@ -81,8 +81,8 @@ class RealNodeTest {
     request()
         .get("/v1/cluster/timeline?after=" + last)
         .then()
-        .rootPath("events.findAll { it.kind == 'order' }")
-        .body("order", equalTo(List.of("decommission")))
+        .rootPath("events.findAll { it.kind == 'admin-command' }")
+        .body("command", equalTo(List.of("decommission")))
         .body("member", equalTo(List.of(name)))
         .body("outcome", equalTo(List.of("refused")));
   }

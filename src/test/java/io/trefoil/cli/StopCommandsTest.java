@@ -45,10 +45,10 @@ class StopCommandsTest {
     long used = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     assertEquals("node 2 can now be stopped for a short time\n", captured.out());
     // The node gets the time that is left.
-    String order = "POST /v1/cluster/members/node%202:prepare-stop?timeout=";
+    String path = "POST /v1/cluster/members/node%202:prepare-stop?timeout=";
     assertTrue(
         LongStream.rangeClosed(Math.max(1, 7 - used), 7)
-            .anyMatch(left -> store.requests().equals(List.of(order + left + "s"))),
+            .anyMatch(left -> store.requests().equals(List.of(path + left + "s"))),
         store.requests().toString());
   }
 

@@ -292,7 +292,7 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
       take(new Input.Told<>(notice));
     }
 
-    /// Gives the process an operator's order.
+    /// Gives the process an admin command.
     public final void command(Command command) {
       tell(new Notice.Commanded(command));
     }

@@ -25,7 +25,7 @@ class FiveReplicasIT {
   private final TestConsole console = new TestConsole();
 
   @Test
-  void twoDeathsStopKeysOnlyUntilFiveReplicasAreOrdered(@TempDir Path folder) throws IOException {
+  void twoDeathsStopKeysOnlyUntilFiveReplicasAreRequested(@TempDir Path folder) throws IOException {
     // Nothing is evicted, so only the replicas that were there can answer.
     try (var cluster =
             RunningCluster.start(

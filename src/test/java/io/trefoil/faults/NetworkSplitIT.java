@@ -185,7 +185,7 @@ class NetworkSplitIT {
   /// The nodes are open and have no tokens. This test reaches them from another network namespace.
   @Test
   @Order(4)
-  void anOrderFromAnotherMachineIsRefused() {
+  void anAdminCommandFromAnotherMachineIsRefused() {
     var console = new TestConsole();
     String node = cluster.endpoints(List.of(1));
     assertNotEquals(0, console.run("decommission", "node-5", "-e", node));

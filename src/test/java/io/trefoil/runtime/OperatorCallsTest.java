@@ -14,8 +14,8 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.runtime.CommandResult.Kind;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterView.Member;
-import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.runtime.view.Release;
@@ -42,7 +42,7 @@ class OperatorCallsTest {
 
   @TempDir Path folder;
 
-  /// Another node tells of b's writes, its order, its release and its clock.
+  /// Another node tells of b's writes, its admin command, its release and its clock.
   private static void awaitReportOfB(TestCluster cluster) {
     NodeFacade a = cluster.facade("a");
     await()
@@ -57,7 +57,7 @@ class OperatorCallsTest {
                 cluster.get(a.timeline(0)).events().stream()
                     .map(line -> line.node() + ": " + line.message())
                     .toList(),
-            lines -> lines.contains("b: The order to decommission d was accepted."));
+            lines -> lines.contains("b: The command to decommission d was accepted."));
     assertEquals(Optional.of(Release.VERSION), member(cluster, "a", "b").release());
     await().atMost(SOON).until(() -> member(cluster, "a", "b").clockOffsetMs().isPresent());
   }
@@ -73,9 +73,9 @@ class OperatorCallsTest {
       NodeFacade b = cluster.facade("b");
       await().atMost(SOON).until(() -> cluster.get(b.cluster()).stable());
 
-      var order = new GivenOrder("decommission", Optional.of("d"), "decommission d", "ann");
+      var command = new AdminCommand("decommission", Optional.of("d"), "decommission d", "ann");
       assertEquals(
-          CommandResult.DONE, cluster.get(b.noted(order, b.decommission("d", TIMEOUT_MILLIS))));
+          CommandResult.DONE, cluster.get(b.noted(command, b.decommission("d", TIMEOUT_MILLIS))));
       awaitReportOfB(cluster);
       await()
           .until(

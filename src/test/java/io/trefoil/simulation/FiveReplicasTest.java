@@ -106,7 +106,7 @@ class FiveReplicasTest {
   }
 
   @Test
-  void anOrderChangesARunningClusterToFiveReplicasAndBack() {
+  void anAdminCommandChangesARunningClusterToFiveReplicasAndBack() {
     start(6, 3);
     for (int replicas : List.of(5, 3)) {
       load(100, 10, List.of());
@@ -114,29 +114,29 @@ class FiveReplicasTest {
       load(500, 10, List.of());
       awaitReplicas(replicas);
     }
-    assertEquals(List.of("done", "done"), orderAnswers());
+    assertEquals(List.of("done", "done"), commandAnswers());
   }
 
   @Test
   void impossibleNumbersAreRefused() {
     start(4, 3);
-    order(new Fault.Replicate(4), new Fault.Replicate(5));
+    submit(new Fault.Replicate(4), new Fault.Replicate(5));
     assertEquals(
         List.of(
             "a key has 3 replicas, to survive one failure, or 5, to survive two",
             "5 replicas need 5 active members, but the cluster has 4"),
-        orderAnswers());
+        commandAnswers());
     awaitReplicas(3);
   }
 
   @Test
-  void noMemberOfFiveLeavesOnceFiveReplicasAreOrdered() {
+  void noMemberOfFiveLeavesOnceFiveReplicasAreRequested() {
     start(5, 3);
-    order(new Fault.Replicate(5), new Fault.Order(4, MemberStatus.LEAVING));
+    submit(new Fault.Replicate(5), new Fault.ChangeStatus(4, MemberStatus.LEAVING));
     assertTrue(
-        orderAnswers().stream()
+        commandAnswers().stream()
             .anyMatch(text -> text.endsWith("4 members would be left to keep 5 replicas")),
-        orderAnswers()::toString);
+        commandAnswers()::toString);
     awaitReplicas(5);
   }
 
@@ -145,14 +145,14 @@ class FiveReplicasTest {
     start(5, 5);
     List.of(3, 4).forEach(cluster::crash);
     load(100, 100, List.of());
-    order(new Fault.Replicate(3));
+    submit(new Fault.Replicate(3));
     load(100, 300, List.of());
     cluster.world.apply(new Fault.Replicate(3));
     load(200, 20, List.of());
     awaitReplicas(3);
     assertEquals(
         List.of("2 members are away; start them, or wait until they are evicted", "done"),
-        orderAnswers());
+        commandAnswers());
   }
 
   private static WorldSettings settings(int nodes, int replicas) {
@@ -184,19 +184,19 @@ class FiveReplicasTest {
     }
   }
 
-  private void order(Fault... orders) {
-    for (Fault order : orders) {
-      cluster.world.apply(order);
+  private void submit(Fault... commands) {
+    for (Fault command : commands) {
+      cluster.world.apply(command);
       cluster.run(Duration.ofMillis(20));
     }
     cluster.run(Duration.ofSeconds(3));
   }
 
-  private List<String> orderAnswers() {
+  private List<String> commandAnswers() {
     return cluster.said.stream()
         .map(Cluster.Said::event)
-        .filter(Event.OrderAnswered.class::isInstance)
-        .map(event -> ((Event.OrderAnswered) event).refusal().orElse("done"))
+        .filter(Event.CommandAnswered.class::isInstance)
+        .map(event -> ((Event.CommandAnswered) event).refusal().orElse("done"))
         .toList();
   }
 }

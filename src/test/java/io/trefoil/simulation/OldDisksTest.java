@@ -94,7 +94,7 @@ class OldDisksTest {
     Cluster cluster = deleted(seed, Rule.ALL);
     NodeId before = cluster.world.host(1).id();
 
-    cluster.world.apply(new Fault.Order(1, MemberStatus.LEAVING));
+    cluster.world.apply(new Fault.ChangeStatus(1, MemberStatus.LEAVING));
     cluster.run(Duration.ofSeconds(20));
     cluster.world.apply(new Fault.Stop(1, true));
     cluster.run(Duration.ofSeconds(20));
@@ -113,7 +113,7 @@ class OldDisksTest {
   @MethodSource("seeds")
   void aCopyFromANodeThatWasTheWholeCouncilIsNoticed(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
-    cluster.world.apply(new Fault.Order(0, MemberStatus.LEAVING));
+    cluster.world.apply(new Fault.ChangeStatus(0, MemberStatus.LEAVING));
     cluster.run(Duration.ofSeconds(20));
     cluster.world.apply(new Fault.Stop(0, true));
     cluster.await(SOON, "the council has one member", () -> council(cluster).size() == 1);

@@ -47,7 +47,7 @@ class StableTest {
   void theLastReportOfAMemberThatLeftSaysNothing(long stopMillis) {
     var cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 4).withSeeds(3));
     awaitStable(cluster);
-    cluster.world.apply(new Fault.Order(3, MemberStatus.LEAVING));
+    cluster.world.apply(new Fault.ChangeStatus(3, MemberStatus.LEAVING));
     cluster.await(SOON, "it votes for nothing", () -> !votes(cluster, 3));
     cluster.world.tell(cluster.world.host(3), new Notice.Leaving());
     cluster.run(Duration.ofMillis(stopMillis));

@@ -232,7 +232,7 @@ class EncryptedTransportTest {
         });
   }
 
-  /// All kinds of messages, under a member's id: claims, maps, promises, accepts, orders.
+  /// All kinds of messages, under a member's id: claims, maps, promises, accepts, admin commands.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void noMessageOfAForgerReachesANode(boolean hasOtherKey) {

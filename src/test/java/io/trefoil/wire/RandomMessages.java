@@ -431,12 +431,12 @@ public final class RandomMessages {
               values.bits());
       case MapMessage.ReportAnswer _ -> new MapMessage.Outdated(values.bits(), values.coin());
       case MapMessage.Outdated _ ->
-          new MapMessage.Order(
+          new MapMessage.ChangeStatus(
               values.count(1),
               values.text(255),
               values.oneOf(MemberStatus.values()),
               values.bits());
-      case MapMessage.Order _ ->
+      case MapMessage.ChangeStatus _ ->
           new MapMessage.Answered(values.count(1), values.maybe(() -> "no: " + values.text(99)));
       case MapMessage.Answered _ ->
           new MapMessage.MayStop(

@@ -39,7 +39,7 @@ public class HistoryResource {
     return node.stats();
   }
 
-  /// Returns the latest events and orders.
+  /// Returns the latest events and admin commands.
   @GET
   @Path("timeline")
   public Uni<TimelineView> timeline(@Context RoutingContext http) {

@@ -8,8 +8,8 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.Replication;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterView;
-import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Operators' orders about members, replicas and the council. Every node takes them.
+/// Admin commands about members, replicas and the council. Every node takes them.
 @Singleton
 @Path(ClusterResource.ROOT)
 public class OperatorResource {
@@ -43,7 +43,7 @@ public class OperatorResource {
   private final KeyService service;
   private final AccessLog log;
 
-  /// Orders that this node passes on to the steward or the council.
+  /// Admin commands that this node passes on to the steward or the council.
   @Inject
   OperatorResource(NodeFacade node, KeyService service, AccessLog log) {
     this.log = log;
@@ -51,29 +51,29 @@ public class OperatorResource {
     this.service = service;
   }
 
-  /// Carries out an order about a member.
+  /// Carries out an admin command about a member.
   @POST
   @Path("members{rest: (/.*)?}")
-  public Uni<Response> order(@Context RoutingContext http) {
-    MemberOrder order = MemberOrder.parse(RequestTarget.of(http.request().uri()));
-    String wish = order.givenBy(clientOf(http)).wish();
-    return log.order(
+  public Uni<Response> memberCommand(@Context RoutingContext http) {
+    MemberCommand request = MemberCommand.parse(RequestTarget.of(http.request().uri()));
+    String wish = request.givenBy(clientOf(http)).wish();
+    return log.audit(
         Callers.of(http),
-        order.isDryRun() ? "only check: " + wish : wish,
+        request.isDryRun() ? "only check: " + wish : wish,
         () ->
             node.cluster()
-                .invoke(view -> requireMember(view, order))
-                .chain(() -> carryOut(order, http)));
+                .invoke(view -> requireMember(view, request))
+                .chain(() -> carryOut(request, http)));
   }
 
-  private Uni<Response> carryOut(MemberOrder order, RoutingContext http) {
+  private Uni<Response> carryOut(MemberCommand request, RoutingContext http) {
     Uni<CommandResult> command =
-        order.isDryRun()
-            ? node.checkStop(order.name(), order.timeoutMillis())
-            : node.noted(order.givenBy(clientOf(http)), commandOf(order));
-    return switch (order.verb()) {
+        request.isDryRun()
+            ? node.checkStop(request.name(), request.timeoutMillis())
+            : node.noted(request.givenBy(clientOf(http)), commandOf(request));
+    return switch (request.verb()) {
       case DECOMMISSION, RECOMMISSION ->
-          requireDone(command, ProblemKind.MEMBER_NEEDED).chain(() -> member(order.name()));
+          requireDone(command, ProblemKind.MEMBER_NEEDED).chain(() -> member(request.name()));
       case GIVE_UP ->
           requireDone(command, ProblemKind.MEMBER_NEEDED).map(_ -> Response.noContent().build());
       case PREPARE_STOP ->
@@ -81,10 +81,10 @@ public class OperatorResource {
     };
   }
 
-  private Uni<CommandResult> commandOf(MemberOrder order) {
-    String name = order.name();
-    long millis = order.timeoutMillis();
-    return switch (order.verb()) {
+  private Uni<CommandResult> commandOf(MemberCommand request) {
+    String name = request.name();
+    long millis = request.timeoutMillis();
+    return switch (request.verb()) {
       case DECOMMISSION -> node.decommission(name, millis);
       case RECOMMISSION -> node.recommission(name, millis);
       case GIVE_UP -> node.giveUp(name, millis);
@@ -111,13 +111,13 @@ public class OperatorResource {
 
   private Uni<CommandResult> setReplication(int replicas, RoutingContext http) {
     String wish = "keep " + replicas + " replicas of each key";
-    var order = new GivenOrder("replication", Optional.empty(), wish, clientOf(http));
-    return log.order(
+    var request = new AdminCommand("replication", Optional.empty(), wish, clientOf(http));
+    return log.audit(
         Callers.of(http),
         wish,
         () ->
             requireDone(
-                node.noted(order, node.setReplication(replicas, MemberOrder.DEFAULT_MILLIS)),
+                node.noted(request, node.setReplication(replicas, MemberCommand.DEFAULT_MILLIS)),
                 ProblemKind.REPLICATION_REFUSED));
   }
 
@@ -139,7 +139,7 @@ public class OperatorResource {
         .map(body -> body.texts(GIVE_UP))
         .chain(
             names ->
-                log.order(
+                log.audit(
                     Callers.of(http),
                     "force the council, giving up " + names.stream().distinct().toList(),
                     () -> forceWithout(names, http)))
@@ -147,14 +147,14 @@ public class OperatorResource {
   }
 
   private Uni<CommandResult> forceWithout(List<String> names, RoutingContext http) {
-    var order =
-        new GivenOrder("council-force", Optional.empty(), "force the council", clientOf(http));
+    var request =
+        new AdminCommand("council-force", Optional.empty(), "force the council", clientOf(http));
     return node.cluster()
         .map(view -> councilMembers(view, names))
         .chain(
             lost ->
                 requireDone(
-                    node.noted(order, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST));
+                    node.noted(request, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST));
   }
 
   private Uni<Response> member(String name) {
@@ -185,12 +185,12 @@ public class OperatorResource {
   }
 
   /// A member that is given up may have been evicted before.
-  private static void requireMember(ClusterView view, MemberOrder order) {
-    boolean givesUp = order.verb() == MemberOrder.Verb.GIVE_UP;
+  private static void requireMember(ClusterView view, MemberCommand request) {
+    boolean givesUp = request.verb() == MemberCommand.Verb.GIVE_UP;
     if (view.members().stream()
-        .filter(m -> m.name().equals(order.name()))
+        .filter(m -> m.name().equals(request.name()))
         .noneMatch(m -> isListed(m) || givesUp && m.status().isPresent())) {
-      throw unknownMember(order.name());
+      throw unknownMember(request.name());
     }
   }
 

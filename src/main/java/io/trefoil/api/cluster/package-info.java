@@ -1,3 +1,2 @@
-/// The cluster over HTTP: its members, its ring, and the orders of operators. Begin with
-/// [ClusterResource].
+/// The cluster over HTTP: its members, its ring, and admin commands. Begin with [ClusterResource].
 package io.trefoil.api.cluster;

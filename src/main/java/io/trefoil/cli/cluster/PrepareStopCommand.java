@@ -68,14 +68,14 @@ public final class PrepareStopCommand extends ResultCommand {
   }
 
   /// Repeats the request until the member can stop, the request is refused, or the time is over.
-  private void await(HttpCall order) throws InterruptedException {
+  private void await(HttpCall command) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
     try (Trefoil client = nodes.client(Duration.ofSeconds(MAX_REQUEST_SECONDS))) {
       while (true) {
         long left = Math.ceilDiv(Math.max(1, end - System.nanoTime()), 1_000_000_000L);
         long seconds = Math.min(MAX_REQUEST_SECONDS, left);
         try {
-          client.send(HttpCall.post(order.path() + "?timeout=" + seconds + "s", ""));
+          client.send(HttpCall.post(command.path() + "?timeout=" + seconds + "s", ""));
           return;
         } catch (TrefoilException e) {
           if (!mayChange(e.problem()) || System.nanoTime() + RETRY_INTERVAL.toNanos() >= end) {

@@ -36,10 +36,10 @@ public final class ReplicationCommand extends ResultCommand {
     if (refusal.isPresent()) {
       throw new CommandFailedException(ExitCode.USAGE, "REPLICAS " + refusal.get());
     }
-    ObjectNode order = document().put("replicas", replicas);
-    nodes.send(HttpCall.post("/v1/cluster/replication", order.toString()));
+    ObjectNode body = document().put("replicas", replicas);
+    nodes.send(HttpCall.post("/v1/cluster/replication", body.toString()));
     printResult(
-        order.put("outcome", "done"),
+        body.put("outcome", "done"),
         "each key gets " + replicas + " replicas; 'trefoil await-stable' waits for that");
   }
 }

@@ -1,2 +1,2 @@
-/// The commands that show the cluster or give it orders. Begin with [ClusterCommand].
+/// The commands that show the cluster or give it admin commands. Begin with [ClusterCommand].
 package io.trefoil.cli.cluster;

@@ -26,7 +26,7 @@ import java.util.Optional;
 ///
 /// @param endpoints the HTTP addresses of all nodes, separated by commas
 /// @param port the port of the [ControlPort]
-/// @param secret what an order must contain; only the user can read the file
+/// @param secret what an action must contain; only the user can read the file
 public record ClusterFile(String endpoints, int port, String secret) {
 
   static final String NAME = "running.json";

@@ -13,25 +13,25 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/// Carries orders from another process to the running `trefoil local`, over loopback. Only that
+/// Carries actions from another process to the running `trefoil local`, over loopback. Only that
 /// process kills and starts nodes. So they stay its children, and no process id is taken on trust.
 ///
-/// A request is the secret, the order and the node's name. The answer is an exit code and a
+/// A request is the secret, the action and the node's name. The answer is an exit code and a
 /// message.
 final class ControlPort implements AutoCloseable {
 
   /// What can be done to a node.
-  enum Order {
+  enum Action {
     KILL,
     START
   }
 
-  /// Carries out orders, maybe several at once.
+  /// Carries out actions, maybe several at once.
   interface Handler {
 
     /// @return a message that says what was done
-    /// @throws CommandFailedException if the order is refused
-    String handle(Order order, String node) throws IOException, InterruptedException;
+    /// @throws CommandFailedException if the action is refused
+    String handle(Action action, String node) throws IOException, InterruptedException;
   }
 
   private static final int REQUEST_TIMEOUT_MILLIS = 60_000;
@@ -51,15 +51,15 @@ final class ControlPort implements AutoCloseable {
     return new ClusterFile(plan.endpoints(), server.getLocalPort(), secret);
   }
 
-  /// Sends an order, and waits until it is carried out.
+  /// Sends an action, and waits until it is carried out.
   ///
   /// @return a message that says what was done
   /// @throws CommandFailedException if it is refused, or not answered
-  static String send(ClusterFile cluster, Order order, String node) {
+  static String send(ClusterFile cluster, Action action, String node) {
     try (var socket = new Socket(LocalPlan.HOST, cluster.port())) {
       var out = new DataOutputStream(socket.getOutputStream());
       out.writeUTF(cluster.secret());
-      out.writeUTF(order.name());
+      out.writeUTF(action.name());
       out.writeUTF(node);
       var in = new DataInputStream(socket.getInputStream());
       ExitCode code = ExitCode.valueOf(in.readUTF());
@@ -90,17 +90,17 @@ final class ControlPort implements AutoCloseable {
       socket.setSoTimeout(REQUEST_TIMEOUT_MILLIS);
       var in = new DataInputStream(socket.getInputStream());
       if (MessageDigest.isEqual(bytes(in.readUTF()), bytes(secret))) {
-        carryOut(Order.valueOf(in.readUTF()), in.readUTF(), socket);
+        carryOut(Action.valueOf(in.readUTF()), in.readUTF(), socket);
       }
     } catch (IOException | InterruptedException _) {
       // The sender is gone, or sees that the connection ends.
     }
   }
 
-  private void carryOut(Order order, String node, Socket socket)
+  private void carryOut(Action action, String node, Socket socket)
       throws IOException, InterruptedException {
     try {
-      answer(socket, ExitCode.OK, handler.handle(order, node));
+      answer(socket, ExitCode.OK, handler.handle(action, node));
     } catch (CommandFailedException e) {
       answer(socket, e.exitCode(), e.getMessage());
     } catch (IOException e) {

@@ -12,6 +12,6 @@ final class LocalKillCommand extends LocalNodeCommand {
 
   @Override
   protected void run() {
-    send(ControlPort.Order.KILL);
+    send(ControlPort.Action.KILL);
   }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// An order for one node of a running local cluster.
+/// An action for one node of a running local cluster.
 abstract class LocalNodeCommand extends ResultCommand {
 
   @Spec private CommandSpec command;
@@ -23,18 +23,18 @@ abstract class LocalNodeCommand extends ResultCommand {
       description = "The folder of the cluster. Needed only if several clusters run.")
   private Path data;
 
-  /// Gives an order for the node, and prints the result.
+  /// Requests an action for the node, and prints the result.
   ///
   /// @throws CommandFailedException if it is not carried out
-  void send(ControlPort.Order order) {
-    // An ignored --data would send the order to another cluster.
+  void send(ControlPort.Action action) {
+    // An ignored --data would send the action to another cluster.
     if (!command.parent().commandLine().getParseResult().matchedOptions().isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "options must stand after '" + command.name() + "'");
     }
     Path folder = data == null ? ClusterFile.defaultLink(System.getenv()) : data;
     ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
-    String message = ControlPort.send(cluster, order, name);
+    String message = ControlPort.send(cluster, action, name);
     printResult(document().put("name", name).put("detail", message), message);
   }
 

@@ -55,7 +55,7 @@ final class LocalRun {
       Runtime.getRuntime().addShutdownHook(onSignal);
       try {
         start(cluster, encrypted(plan, folder), program, timeout);
-        takeOrders(cluster, plan, timeout);
+        serveControlPort(cluster, plan, timeout);
       } finally {
         removeHook(onSignal);
       }
@@ -73,13 +73,13 @@ final class LocalRun {
     }
   }
 
-  private void takeOrders(LocalCluster cluster, LocalPlan plan, Duration timeout)
+  private void serveControlPort(LocalCluster cluster, LocalPlan plan, Duration timeout)
       throws IOException, InterruptedException {
     becomeDefault(plan);
     cluster.watch((child, code) -> printEnded(child, code, plan));
     ControlPort.Handler handler =
-        (order, node) ->
-            switch (order) {
+        (action, node) ->
+            switch (action) {
               case KILL -> cluster.kill(node);
               case START -> cluster.startAgain(node, timeout);
             };
@@ -105,12 +105,12 @@ final class LocalRun {
     }
   }
 
-  /// An order as the user types it.
-  private String order(String verb, LocalNode node, LocalPlan plan) {
-    String order = "trefoil local " + verb + " " + node.name();
+  /// A command as the user types it.
+  private String commandLine(String verb, LocalNode node, LocalPlan plan) {
+    String line = "trefoil local " + verb + " " + node.name();
     return isDefault(plan)
-        ? order
-        : order + " " + NodeCommandLine.shellText(List.of("--data", plan.folder().toString()));
+        ? line
+        : line + " " + NodeCommandLine.shellText(List.of("--data", plan.folder().toString()));
   }
 
   private boolean isDefault(LocalPlan plan) {
@@ -186,8 +186,8 @@ final class LocalRun {
         "         curl " + last + "/v1/kv/greeting",
         "         trefoil get greeting" + (isDefault(plan) ? "" : " -e " + plan.endpoints()),
         "         redis-cli -p " + node.respPort() + " get greeting",
-        "crash    " + order("kill", node, plan),
-        "         " + order("start", node, plan),
+        "crash    " + commandLine("kill", node, plan),
+        "         " + commandLine("start", node, plan),
         "stop     Ctrl-C");
   }
 
@@ -201,7 +201,7 @@ final class LocalRun {
             + ". Its log is "
             + childProcess.node().log()
             + ". To start it again, run this in another terminal:\n  "
-            + order("start", childProcess.node(), plan));
+            + commandLine("start", childProcess.node(), plan));
   }
 
   private static ObjectNode json(LocalCluster cluster, LocalPlan plan) {

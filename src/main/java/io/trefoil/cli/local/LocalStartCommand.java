@@ -14,6 +14,6 @@ final class LocalStartCommand extends LocalNodeCommand {
 
   @Override
   protected void run() {
-    send(ControlPort.Order.START);
+    send(ControlPort.Action.START);
   }
 }

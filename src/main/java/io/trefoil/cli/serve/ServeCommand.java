@@ -34,7 +34,7 @@ public final class ServeCommand extends ResultCommand {
       List.of(
           "quarkus.log.console.stderr",
           "quarkus.log.handler.console.\"operations\".stderr",
-          "quarkus.log.handler.console.\"orders\".stderr");
+          "quarkus.log.handler.console.\"audit\".stderr");
 
   private final Map<String, String> settings = new LinkedHashMap<>();
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /// A command of an operator, given to this node. Each is answered by one event with the same
 /// number: [Event.Surveyed] for a survey, [Event.KeysListed] or [Event.ListingFailed] for a list of
-/// keys, and [Event.OrderAnswered] for all others, and if there was no answer. A watch is answered
-/// by many events, and its end by none.
+/// keys, and [Event.CommandAnswered] for all others, and if there was no answer. A watch is
+/// answered by many events, and its end by none.
 public sealed interface Command {
 
   /// The number of the command, unique on this node.

@@ -59,7 +59,7 @@ public sealed interface Event {
   ///
   /// @param number the command's number
   /// @param refusal the message of a refusal; empty if it was carried out
-  record OrderAnswered(long number, Optional<String> refusal) implements Event {}
+  record CommandAnswered(long number, Optional<String> refusal) implements Event {}
 
   /// The answer to a survey.
   ///

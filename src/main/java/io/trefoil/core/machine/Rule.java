@@ -89,7 +89,8 @@ public enum Rule {
   ASK_FOR_MAPS,
   /// A council member accepts a map only from a proposer that has received its promise.
   CHECK_NONCES,
-  /// A council member believes reports and orders only of nodes that have received its answers.
+  /// A council member believes reports and admin commands only of nodes that have received its
+  /// answers.
   CHECK_SENDERS,
   /// A node gets into the map when it has reported, and so has this map.
   ADMIT_AFTER_REPORT,

@@ -21,11 +21,11 @@ import io.trefoil.core.map.consensus.DurabilityBarrier;
 import io.trefoil.core.map.consensus.Genesis;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
+import io.trefoil.core.map.council.AdminCommandClient;
 import io.trefoil.core.map.council.Council;
 import io.trefoil.core.map.council.CouncilClient;
 import io.trefoil.core.map.council.CouncilRecovery;
 import io.trefoil.core.map.council.MapPuller;
-import io.trefoil.core.map.council.OrderClient;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapAlarm;
@@ -39,13 +39,13 @@ import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Accept;
 import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Decided;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
 import io.trefoil.core.map.protocol.MapMessage.OfGenesis;
-import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Prepare;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
@@ -99,7 +99,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   private final Genesis genesis;
   private final Council council;
   private final CouncilClient councilClient;
-  private final OrderClient orderClient;
+  private final AdminCommandClient adminCommandClient;
 
   /// The last adopted map, on disk or not.
   private Optional<ClusterMap> adopted;
@@ -137,7 +137,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
             self, genesisSettings, persistedVotes.genesis(), puller.question(0), barrier, random);
     council = new Council(self.id(), policy, persistedVotes, view, barrier, outbox, rules, random);
     councilClient = new CouncilClient(self.id(), policy, view, outbox, barrier, rules);
-    orderClient = new OrderClient(outbox, councilClient::nonceOf);
+    adminCommandClient = new AdminCommandClient(outbox, councilClient::nonceOf);
     adopted = map;
     this.map = map;
   }
@@ -268,12 +268,12 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Report report -> council.reported(from, report, isConfirmed(), turn);
       case ReportAnswer noted -> councilClient.noted(from.id(), noted, turn);
       case Outdated outdated -> outdated(from, outdated, turn);
-      case Order order -> council.ordered(from, order, turn);
-      case Replicate order -> council.ordered(from, order, turn);
+      case ChangeStatus command -> council.adminCommand(from, command, turn);
+      case Replicate command -> council.adminCommand(from, command, turn);
       case MayStop question -> council.mayStop(from, question, turn);
       case Survey question -> council.surveyed(from, question, turn);
-      case Answered answered -> orderClient.answered(answered, turn);
-      case Surveyed surveyed -> orderClient.surveyed(surveyed, turn);
+      case Answered answered -> adminCommandClient.answered(answered, turn);
+      case Surveyed surveyed -> adminCommandClient.surveyed(surveyed, turn);
       case OfGenesis _, Decided _, Advanced _ -> {
         // Late words about a first map that is known.
       }
@@ -326,8 +326,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case RoundDue due -> {
         turn.wake(due, ROUND);
         council.round(lateNanos > ROUND.toNanos() || !isConfirmed(), turn);
-        councilClient.round(orderClient.isWaiting(), turn);
-        orderClient.round(steward(), turn);
+        councilClient.round(adminCommandClient.isWaiting(), turn);
+        adminCommandClient.round(steward(), turn);
       }
       case AttemptDue _ -> council.attemptDue(turn);
     }
@@ -344,7 +344,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Notice.Started _ -> turn.wake(new GenesisDue(), Genesis.PERIOD);
       case Notice.SeedsResolved(var seeds) when adopted.isEmpty() -> genesis.resolved(seeds, turn);
       case Notice.Commanded(Command.OfSteward command) ->
-          orderClient.give(command, steward(), turn);
+          adminCommandClient.give(command, steward(), turn);
       case Notice.Commanded(Command.ForceCouncil command) -> force(command, turn);
       case Notice.SeedsResolved _,
           Notice.MapAdopted _,
@@ -391,7 +391,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     var refusal =
         map.map(known -> recovery(known, turn).refusal(command.givenUp()))
             .orElse(Optional.of("there is no map to go on from"));
-    var answer = new Event.OrderAnswered(command.number(), refusal);
+    var answer = new Event.CommandAnswered(command.number(), refusal);
     if (refusal.isPresent()) {
       turn.announce(answer);
       return;

@@ -20,7 +20,8 @@ public record ClientRights(String name, List<Grant> grants, List<String> mistake
   public static final ClientRights ALL =
       new ClientRights("anyone", List.of(new Grant(Role.OPERATOR, "")));
 
-  /// Those of a client from another machine on a node without tokens: no orders, no scripts.
+  /// Those of a client from another machine on a node without tokens: no admin commands, no
+  /// scripts.
   public static final ClientRights WITHOUT_TOKEN =
       new ClientRights("", List.of(new Grant(Role.WRITER, "")));
 

@@ -140,7 +140,8 @@ final class CallHandler {
       case NodeCall.DescribeRing() -> describeRing(answer);
       case NodeCall.DescribeStats() -> reports.stats(answer);
       case NodeCall.DescribeTimeline(long after) -> reports.timeline(after, answer);
-      case NodeCall.NoteOrder(var order, var result) -> reports.ordered(order, result);
+      case NodeCall.NoteAdminCommand(var command, var result) ->
+          reports.adminCommand(command, result);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.ListKeys list -> list(list, answer);
       case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->

@@ -18,9 +18,9 @@ import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.ReferenceCodec;
+import io.trefoil.runtime.observe.AuditLog;
 import io.trefoil.runtime.observe.LogQueue;
 import io.trefoil.runtime.observe.OperationLog;
-import io.trefoil.runtime.observe.OrdersLog;
 import io.trefoil.runtime.settings.EnvironmentCheck;
 import io.trefoil.runtime.settings.HttpPort;
 import io.trefoil.runtime.settings.InvalidSettingException;
@@ -139,7 +139,7 @@ public class NodeLauncher {
       status.fail("The node did not start.");
       throw startError(failed.getCause());
     }
-    for (String logger : List.of("", OperationLog.CATEGORY, OrdersLog.CATEGORY)) {
+    for (String logger : List.of("", OperationLog.CATEGORY, AuditLog.CATEGORY)) {
       logs.addAll(LogQueue.before(java.util.logging.Logger.getLogger(logger)));
     }
     if (settings.resp().port().isPresent()) {

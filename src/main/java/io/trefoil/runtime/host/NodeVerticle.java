@@ -293,7 +293,7 @@ public final class NodeVerticle extends AbstractVerticle {
             Event.OfWatch _,
             Event.ListingFailed _,
             Event.OtherVersionKept _,
-            Event.OrderAnswered _ -> {
+            Event.CommandAnswered _ -> {
           // The status does not depend on these.
         }
       }

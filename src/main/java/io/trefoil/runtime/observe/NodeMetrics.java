@@ -258,7 +258,7 @@ public final class NodeMetrics implements NodeListener {
           Event.Step _,
           Event.ReplicaDamaged _,
           Event.CopyFinished _,
-          Event.OrderAnswered _,
+          Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
           Event.KeysListed _,

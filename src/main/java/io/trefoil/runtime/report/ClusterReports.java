@@ -14,8 +14,8 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.observe.NodeListener;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterViewBuilder;
-import io.trefoil.runtime.view.GivenOrder;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
@@ -94,9 +94,9 @@ public final class ClusterReports implements NodeListener {
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);
   }
 
-  /// Notes an order that was given at this node.
-  public void ordered(GivenOrder order, CommandResult result) {
-    own.ordered(order, result);
+  /// Notes an admin command that was given at this node.
+  public void adminCommand(AdminCommand command, CommandResult result) {
+    own.adminCommand(command, result);
   }
 
   /// Asks the members for their reports, if that is due. It does not wait for them.

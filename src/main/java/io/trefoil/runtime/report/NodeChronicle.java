@@ -4,7 +4,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.report.TimelineEntry.Severity;
 import io.trefoil.runtime.CommandResult;
-import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.Release;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -98,7 +98,7 @@ final class NodeChronicle {
     }
   }
 
-  void ordered(GivenOrder order, CommandResult result) {
+  void adminCommand(AdminCommand command, CommandResult result) {
     String outcome =
         switch (result.kind()) {
           case DONE -> "done";
@@ -112,12 +112,16 @@ final class NodeChronicle {
           case UNANSWERED -> " has an unknown outcome: " + result.reason() + ".";
         };
     var fields =
-        new HashMap<>(Map.of("order", order.order(), "by", order.by(), "outcome", outcome));
-    order.member().ifPresent(member -> fields.put("member", member));
+        new HashMap<>(Map.of("command", command.name(), "by", command.by(), "outcome", outcome));
+    command.member().ifPresent(member -> fields.put("member", member));
     Severity severity = result.kind() == CommandResult.Kind.DONE ? Severity.INFO : Severity.WARNING;
     timeline.accept(
         new TimelineEntry(
-            millis.getAsLong(), "order", severity, "The order to " + order.wish() + end, fields));
+            millis.getAsLong(),
+            "admin-command",
+            severity,
+            "The command to " + command.wish() + end,
+            fields));
   }
 
   /// Follows the clock. An offset that slow packets can explain is no trouble.

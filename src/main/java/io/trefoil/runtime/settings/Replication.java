@@ -3,9 +3,9 @@ package io.trefoil.runtime.settings;
 import io.trefoil.core.map.protocol.ClusterMap;
 import java.util.Optional;
 
-/// The setting for the number of replicas. It counts when a cluster is founded. Later only an order
-/// changes the number, so that a node with an old setting neither erases replicas nor fails to
-/// start.
+/// The setting for the number of replicas. It counts when a cluster is founded. Later only an admin
+/// command changes the number, so that a node with an old setting neither erases replicas nor fails
+/// to start.
 public final class Replication {
 
   /// The setting's name.

@@ -209,7 +209,7 @@ public interface TrefoilSettings {
 
     /// With `closed`, a node without tokens serves clients of this machine only, and a node without
     /// a key talks to peers on this machine only. With `open`, anyone who reaches such a node can
-    /// read and change keys; orders without a token are still taken from this machine only.
+    /// read and change keys; admin commands without a token are still taken from this machine only.
     @WithParentName
     @WithDefault("closed")
     Mode mode();
@@ -224,7 +224,7 @@ public interface TrefoilSettings {
     ClientAuth clientCertificates();
 
     /// With an identity provider, only its roles that begin with this text count, without it: with
-    /// `trefoil-`, the role `trefoil-operator` gives orders, and `operator` does not.
+    /// `trefoil-`, the role `trefoil-operator` gives admin commands, and `operator` does not.
     Optional<String> rolePrefix();
   }
 

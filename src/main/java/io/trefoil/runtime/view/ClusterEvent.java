@@ -85,7 +85,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
           Event.IdentityVoid _,
           Event.Step _,
           Event.PacketRejected _,
-          Event.OrderAnswered _,
+          Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
           Event.KeysListed _,

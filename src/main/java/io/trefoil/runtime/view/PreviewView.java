@@ -26,8 +26,8 @@ import java.util.function.ToLongFunction;
 /// @param bytes about how many bytes would be copied; empty while the nodes' usage is unknown
 /// @param peakToMean how evenly the partitions are distributed
 /// @param members how many partitions each member would have, in order of name
-/// @param refusal why the order would be refused, as part of a message; empty if it would not. The
-///   API reports a refusal as a problem, so it is not in the JSON
+/// @param refusal why the admin command would be refused, as part of a message; empty if it would
+///   not. The API reports a refusal as a problem, so it is not in the JSON
 /// @param keys about how many keys would be copied; empty like `bytes`
 /// @param moves the partitions that would get a new voter, in their order
 public record PreviewView(

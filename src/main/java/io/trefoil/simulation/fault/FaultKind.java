@@ -61,11 +61,11 @@ public enum FaultKind {
   DECAY,
   /// A process is started if none runs: a node joins or returns.
   JOIN,
-  /// A node is ordered to leave, and later to stay after all.
+  /// A node is told to leave, and later to stay after all.
   DRAIN,
-  /// A node is ordered to leave, and later leaves.
+  /// A node is told to leave, and later leaves.
   LEAVE,
-  /// Three or five replicas are ordered, and later the other number.
+  /// Three or five replicas are requested, and later the other number.
   REPLICATE,
 
   /// A process announces that it will be back, stops, and is started again.
@@ -143,10 +143,10 @@ public enum FaultKind {
       case JOIN -> new Episode(List.of(new Fault.Restart(host)), List.of());
       case DRAIN ->
           episode(
-              new Fault.Order(host, MemberStatus.LEAVING),
-              new Fault.Order(host, MemberStatus.ACTIVE));
+              new Fault.ChangeStatus(host, MemberStatus.LEAVING),
+              new Fault.ChangeStatus(host, MemberStatus.ACTIVE));
       case LEAVE ->
-          episode(new Fault.Order(host, MemberStatus.LEAVING), new Fault.Stop(host, true));
+          episode(new Fault.ChangeStatus(host, MemberStatus.LEAVING), new Fault.Stop(host, true));
       case REPLICATE -> replicate(random.nextBoolean());
       case STOP -> episode(new Fault.Stop(host, false), new Fault.Restart(host));
       case STOP_ALL ->

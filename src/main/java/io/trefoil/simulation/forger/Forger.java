@@ -88,11 +88,11 @@ public record Forger(String cluster, Peer member, String name, long run) {
         .toList();
   }
 
-  /// False orders: take the member out, and let another one stop.
-  public List<Envelope> orders() {
+  /// False admin commands: take the member out, and let another one stop.
+  public List<Envelope> commands() {
     return Stream.of(
-            new MapMessage.Order(LATER, name, MemberStatus.LEAVING, 1),
-            new MapMessage.Order(LATER + 1, name, MemberStatus.LOST, 0),
+            new MapMessage.ChangeStatus(LATER, name, MemberStatus.LEAVING, 1),
+            new MapMessage.ChangeStatus(LATER + 1, name, MemberStatus.LOST, 0),
             new MapMessage.MayStop(LATER + 2, name, 1, false),
             new MapMessage.Replicate(LATER + 3, ClusterMap.HIGH_REPLICATION, 1))
         .map(Message.OfMap::new)

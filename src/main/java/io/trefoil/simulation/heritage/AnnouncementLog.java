@@ -63,7 +63,7 @@ final class AnnouncementLog implements Observer {
           Event.MapAdopted _,
           Event.LeaseHeld _,
           Event.LeaseLost _,
-          Event.OrderAnswered _,
+          Event.CommandAnswered _,
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,

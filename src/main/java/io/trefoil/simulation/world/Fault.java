@@ -93,11 +93,11 @@ public sealed interface Fault {
   /// Parts of a disk's content become unreadable. A running process notices when it reads them.
   record Decay(int host) implements Fault {}
 
-  /// The operator orders the node on a host to leave, or to stay after all. The order is sent once;
-  /// if it reaches no steward, it is lost.
-  record Order(int host, MemberStatus status) implements Fault {}
+  /// The operator tells the node on a host to leave, or to stay after all. The admin command is
+  /// sent once; if it reaches no steward, it is lost.
+  record ChangeStatus(int host, MemberStatus status) implements Fault {}
 
-  /// The operator orders another number of replicas of each key.
+  /// The operator sets another number of replicas of each key.
   record Replicate(int replicas) implements Fault {}
 
   /// A process announces that it stops, for good or for a while, and stops a moment later.

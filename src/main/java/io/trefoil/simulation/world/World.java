@@ -273,8 +273,9 @@ public final class World {
           fill(hosts.get(host), new Notice.DiskMeasured(Notice.DiskMeasured.FULL, isExhausted));
       case Fault.FreeDisk(int host) -> fill(hosts.get(host), Host.ROOMY);
       case Fault.Decay(int host) -> hosts.get(host).disk.decay(eventLoop.disks);
-      case Fault.Order(int host, MemberStatus status) -> order(hosts.get(host).name(), status);
-      case Fault.Replicate(int replicas) -> order(new Command.SetReplication(++asked, replicas));
+      case Fault.ChangeStatus(int host, MemberStatus status) ->
+          submit(hosts.get(host).name(), status);
+      case Fault.Replicate(int replicas) -> submit(new Command.SetReplication(++asked, replicas));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
     }
@@ -289,22 +290,22 @@ public final class World {
     var peer = new Peer(member.id(), member.address());
     var forger = new Forger(WorldSettings.CLUSTER, peer, member.name(), member.disk.runs());
     var lies = new ArrayList<>(forger.claims());
-    lies.addAll(forger.orders());
+    lies.addAll(forger.commands());
     member.disk.map().ifPresent(map -> lies.addAll(forger.maps(map)));
     for (Host host : hosts) {
       lies.forEach(lie -> inject(host, peer, lie));
     }
   }
 
-  private void order(String name, MemberStatus status) {
-    order(
+  private void submit(String name, MemberStatus status) {
+    submit(
         status == MemberStatus.LEAVING
             ? new Command.Decommission(++asked, name)
             : new Command.Recommission(++asked, name));
   }
 
-  /// Gives an operator's order to the first node that runs.
-  private void order(Command command) {
+  /// Gives an admin command to the first node that runs.
+  private void submit(Command command) {
     running().stream().findFirst().ifPresent(host -> tell(host, new Notice.Commanded(command)));
   }
 

@@ -19,7 +19,7 @@ class AccessLogTest extends ApiTest {
   private static final String ANYONE = "anyone at 127\\.0\\.0\\.1:[0-9]+ ";
 
   @Test
-  void everyOrderHasALineAndSoHasItsOutcome() {
+  void everyAdminCommandHasALineAndSoHasItsOutcome() {
     node.show(ExampleViews.CLUSTER);
     String members = "/v1/cluster/members/";
     try (var log = new LoggedAccess()) {

@@ -1,6 +1,6 @@
 package io.trefoil.api.access;
 
-import io.trefoil.runtime.observe.OrdersLog;
+import io.trefoil.runtime.observe.AuditLog;
 import io.trefoil.service.AccessLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,7 +15,7 @@ final class LoggedAccess implements AutoCloseable {
   private final List<String> lines = new CopyOnWriteArrayList<>();
   private final PatternFormatter text = new PatternFormatter("%s");
   private final List<Logger> loggers =
-      List.of(Logger.getLogger(AccessLog.class.getName()), Logger.getLogger(OrdersLog.CATEGORY));
+      List.of(Logger.getLogger(AccessLog.class.getName()), Logger.getLogger(AuditLog.CATEGORY));
 
   private final ExtHandler handler =
       new ExtHandler() {

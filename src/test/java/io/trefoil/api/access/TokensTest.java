@@ -89,7 +89,7 @@ class TokensTest extends ApiTest {
   }
 
   @Test
-  void onlyOperatorsAreToldWhoGaveAnOrder() {
+  void onlyOperatorsAreToldWhoGaveAnAdminCommand() {
     String path = "/v1/cluster/timeline";
     assertEquals("ann", as("operator").get(path).jsonPath().getString("events[0].by"));
     assertEquals("done", as("writer").get(path).jsonPath().getString("events[0].outcome"));
@@ -266,27 +266,27 @@ class TokensTest extends ApiTest {
 
   /// There is one such line a second at most.
   @Test
-  void otherRefusalsHideNoRefusedOrder() {
+  void otherRefusalsHideNoRefusedAdminCommand() {
     try (var log = new LoggedAccess()) {
       for (String member : new String[] {"node-a", "node-b", "node-c"}) {
-        String order = "/v1/cluster/members/" + member + ":decommission";
+        String path = "/v1/cluster/members/" + member + ":decommission";
         request().get("/v1/kv/k").then().statusCode(401);
         as("shop").delete("/v1/kv/k").then().statusCode(403);
-        as("shop").post(order).then().statusCode(403);
-        assertTrue(log.has("Refused: POST " + order + " by .*: The token 'shop' .*"));
+        as("shop").post(path).then().statusCode(403);
+        assertTrue(log.has("Refused: POST " + path + " by .*: The token 'shop' .*"));
       }
     }
   }
 
   @Test
-  void aFloodOfOneTokenHidesNoRefusedOrderOfAnother() {
-    String order = "/v1/cluster/members/node-a:decommission";
+  void aFloodOfOneTokenHidesNoRefusedAdminCommandOfAnother() {
+    String path = "/v1/cluster/members/node-a:decommission";
     String flood = "/v1/cluster/members/" + "z".repeat(3_000) + ":decommission";
     try (var log = new LoggedAccess()) {
       IntStream.range(0, 100).forEach(_ -> as("reader").post(flood).then().statusCode(403));
-      as("shop").post(order).then().statusCode(403);
+      as("shop").post(path).then().statusCode(403);
 
-      assertTrue(log.has("Refused: POST " + order + " by .*: The token 'shop' .*"));
+      assertTrue(log.has("Refused: POST " + path + " by .*: The token 'shop' .*"));
       assertFalse(log.has(".*z{300}.*"));
     }
   }

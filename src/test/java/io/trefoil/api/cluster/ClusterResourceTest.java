@@ -128,7 +128,7 @@ class ClusterResourceTest extends ApiTest {
   }
 
   @Test
-  void anOrderToANodeThatDoesNotAnswerMayBeCarriedOut() {
+  void anAdminCommandToANodeThatDoesNotAnswerMayBeCarriedOut() {
     node.fail(ReplyFailure.TIMEOUT);
     assertProblem(request().get("/v1/cluster").then(), 503, "not-ready", "none");
     assertProblem(

@@ -40,7 +40,7 @@ class OperatorResourceTest extends ApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"decommission", "recommission"})
-  void anOrderIsAcceptedAndShowsTheMember(String verb) {
+  void anAdminCommandIsAcceptedAndShowsTheMember(String verb) {
     request()
         .post("/v1/cluster/members/node-b:" + verb)
         .then()
@@ -131,7 +131,7 @@ class OperatorResourceTest extends ApiTest {
   }
 
   @Test
-  void onlyAPossibleNumberOfReplicasIsOrdered() {
+  void onlyAPossibleNumberOfReplicasIsRequested() {
     String path = "/v1/cluster/replication";
     assertProblem(request().body("{\"replicas\": 4}").post(path).then(), 400, "bad-request", "none")
         .body("detail", containsString("'replicas' is 4; a key has 3 replicas"));
@@ -156,7 +156,7 @@ class OperatorResourceTest extends ApiTest {
         "/v1/cluster/members/:decommission",
         "/v1/cluster/members/a/b:decommission"
       })
-  void whatIsNoOrderIsNowhere(String target) throws IOException {
+  void whatIsNoAdminCommandIsNowhere(String target) throws IOException {
     assertEquals("no-such-path", RawHttp.exchange("POST", target).problem());
   }
 
@@ -168,7 +168,7 @@ class OperatorResourceTest extends ApiTest {
   }
 
   @Test
-  void anOrderIsPosted() {
+  void anAdminCommandIsPosted() {
     request()
         .get("/v1/cluster/members/node-b:decommission")
         .then()

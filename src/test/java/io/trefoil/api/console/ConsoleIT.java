@@ -51,8 +51,8 @@ class ConsoleIT {
   }
 
   @Test
-  void anOrderAtAnotherNodeJoinsThePast() {
-    EventsSteps.anOrderAtAnotherNodeJoinsThePast(console);
+  void anAdminCommandAtAnotherNodeJoinsThePast() {
+    EventsSteps.anAdminCommandAtAnotherNodeJoinsThePast(console);
   }
 
   @Test
@@ -126,14 +126,14 @@ class ConsoleIT {
   }
 
   @Test
-  void aReaderIsOfferedNoOrders() {
-    OrderSteps.aReaderIsOfferedNoOrders(console);
+  void aReaderIsOfferedNoAdminCommands() {
+    AdminCommandSteps.aReaderIsOfferedNoAdminCommands(console);
   }
 
   /// It is the last, because node-4 does not return.
   @Order(Integer.MAX_VALUE)
   @Test
   void aDecommissionRunsToItsEnd() {
-    OrderSteps.aDecommissionRunsToItsEnd(console);
+    AdminCommandSteps.aDecommissionRunsToItsEnd(console);
   }
 }

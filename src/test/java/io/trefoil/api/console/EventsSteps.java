@@ -11,8 +11,8 @@ final class EventsSteps {
 
   private EventsSteps() {}
 
-  /// The order changes nothing, so any outcome will do.
-  static void anOrderAtAnotherNodeJoinsThePast(ConsoleFixture console) {
+  /// The admin command changes nothing, so any outcome will do.
+  static void anAdminCommandAtAnotherNodeJoinsThePast(ConsoleFixture console) {
     console.awaitStable();
     Page page = console.open("#/events", ConsoleFixture.OPERATOR);
     Locator events = page.locator("events-page");
@@ -23,14 +23,14 @@ final class EventsSteps {
         .baseUri(console.cluster().endpoints(2))
         .urlEncodingEnabled(false)
         .post("/v1/cluster/members/node-3:recommission");
-    Locator order = events.locator("summary:has-text('node-3'):has-text('by admin')").first();
-    assertThat(order.locator(".badge")).hasText(Pattern.compile("done|refused|unknown"));
-    order.press("Enter");
+    Locator command = events.locator("summary:has-text('node-3'):has-text('by admin')").first();
+    assertThat(command.locator(".badge")).hasText(Pattern.compile("done|refused|unknown"));
+    command.press("Enter");
     assertThat(events.locator("[open] dl")).containsText("node-2");
     console.check(page, "events");
 
-    events.locator("button:has-text('Orders')").press("Enter");
+    events.locator("button:has-text('Admin commands')").press("Enter");
     assertThat(events).not().containsText("The cluster is stable");
-    assertThat(order).isVisible();
+    assertThat(command).isVisible();
   }
 }

@@ -106,7 +106,7 @@ public final class ExampleViews {
               new StatsView.Sample(4_000, 0, 0, 0, null, null)),
           List.of("node-b"));
 
-  /// One order.
+  /// One admin command.
   public static final TimelineView TIMELINE =
       new TimelineView(
           List.of(
@@ -115,10 +115,10 @@ public final class ExampleViews {
                   "node-a",
                   new TimelineEntry(
                       FakeFacade.MILLIS,
-                      "order",
+                      "admin-command",
                       TimelineEntry.Severity.INFO,
                       "It was accepted.",
-                      Map.of("order", "replication", "by", "ann", "outcome", "done")))),
+                      Map.of("command", "replication", "by", "ann", "outcome", "done")))),
           7,
           List.of());
 

@@ -179,11 +179,11 @@ class ProxiesAndBrowsersTest extends ApiTest {
 
   /// The header says that a proxy passes on what another machine has sent.
   @Test
-  void ordersOfOtherMachinesNeedAToken() {
+  void adminCommandsOfOtherMachinesNeedAToken() {
     request().header("X-Forwarded-For", "10.0.0.1").put("/v1/kv/k").then().statusCode(204);
-    String order = "/v1/cluster/members/node-b:decommission";
+    String path = "/v1/cluster/members/node-b:decommission";
     assertProblem(
-        request().header("X-Forwarded-For", "10.0.0.1").post(order).then(),
+        request().header("X-Forwarded-For", "10.0.0.1").post(path).then(),
         401,
         "unauthenticated",
         "none");

@@ -125,9 +125,9 @@ class LocalRunTest {
   @Test
   void evenTheLastNodeReturnsWithItsLogAndEndsWithTheCluster() throws Exception {
     ready(folder);
-    assertOrder("kill", "node-1", 0, "node-1 was killed");
+    assertAction("kill", "node-1", 0, "node-1 was killed");
     assertEquals(0, processes());
-    assertOrder("start", "node-1", 0, "node-1 is ready");
+    assertAction("start", "node-1", 0, "node-1 is ready");
     assertEquals(1, processes());
     assertEquals("stand-in node-1\n".repeat(2), Files.readString(folder.resolve("node-1.log")));
     stop();
@@ -135,16 +135,17 @@ class LocalRunTest {
   }
 
   @Test
-  void aRefusedOrderNamesItsCause() throws IOException {
-    assertOrder("kill", "node-1", 3, "found no running cluster of yours in " + folder);
+  void aRefusedAdminCommandNamesItsCause() throws IOException {
+    assertAction("kill", "node-1", 3, "found no running cluster of yours in " + folder);
     LocalPlan plan = ready(folder);
-    assertOrder("kill", "node-9", 1, "no node is named 'node-9'; the nodes are node-1");
-    assertOrder("start", "node-1", 1, "node-1 is already running");
-    assertOrder("kill", "node-1", 0, "node-1 was killed");
-    assertOrder("kill", "node-1", 1, "node-1 is not running");
+    assertAction("kill", "node-9", 1, "no node is named 'node-9'; the nodes are node-1");
+    assertAction("start", "node-1", 1, "node-1 is already running");
+    assertAction("kill", "node-1", 0, "node-1 was killed");
+    assertAction("kill", "node-1", 1, "node-1 is not running");
     for (int port : List.of(plan.httpPort(), plan.respPort())) {
       try (var _ = new ServerSocket(port, 0, InetAddress.getLoopbackAddress())) {
-        assertOrder("start", "node-1", 1, "port " + port + " of node-1 is used by another program");
+        assertAction(
+            "start", "node-1", 1, "port " + port + " of node-1 is used by another program");
       }
     }
     assertEquals(2, other.run("local", "--data=" + folder, "kill", "node-0"));
@@ -152,12 +153,12 @@ class LocalRunTest {
   }
 
   @Test
-  void anOrderNeedsTheSecretThatOnlyTheUserCanRead() throws IOException {
+  void aCommandNeedsTheSecretThatOnlyTheUserCanRead() throws IOException {
     ready(folder);
     var forged = new ClusterFile("", ClusterFile.read(folder).orElseThrow().port(), "guessed");
     assertThrows(
         CommandFailedException.class,
-        () -> ControlPort.send(forged, ControlPort.Order.KILL, "node-1"));
+        () -> ControlPort.send(forged, ControlPort.Action.KILL, "node-1"));
     assertEquals(1, processes());
     assertEquals(
         PosixFilePermissions.fromString("rw-------"),
@@ -174,7 +175,7 @@ class LocalRunTest {
     stop();
     assertTrue(Files.exists(link().resolve(ClusterFile.NAME)));
     assertEquals(Optional.empty(), ClusterFile.read(link()));
-    assertOrder("kill", "node-1", 3, "found no running cluster");
+    assertAction("kill", "node-1", 3, "found no running cluster");
     LocalPlan third = ready(second.folder());
     assertEquals(third.endpoints(), ClusterFile.read(link()).orElseThrow().endpoints());
   }
@@ -184,10 +185,10 @@ class LocalRunTest {
     Files.createFile(link().getParent());
     ready(folder);
     assertTrue(captured.err().contains("other commands need --data"), captured.err());
-    assertOrder("kill", "node-1", 0, "node-1 was killed");
+    assertAction("kill", "node-1", 0, "node-1 was killed");
   }
 
-  private void assertOrder(String verb, String node, int code, String message) {
+  private void assertAction(String verb, String node, int code, String message) {
     assertEquals(code, other.run("local", verb, node, "--data=" + folder), other.err());
     String said = code == 0 ? other.out() : other.err();
     assertTrue(said.contains(message), said);

@@ -28,7 +28,7 @@ final class OperatorTest {
     var network = network(4);
     network.site(4).command(new Command.Decommission(1, "node-2"));
     network.run(10_000);
-    assertTrue(network.site(4).events.contains(new Event.OrderAnswered(1, Optional.empty())));
+    assertTrue(network.site(4).events.contains(new Event.CommandAnswered(1, Optional.empty())));
     var map = map(network.site(1));
     assertEquals(MemberStatus.LEAVING, map.member(network.site(2).id).orElseThrow().status());
     assertTrue(map.replicaSets().stream().noneMatch(s -> s.contains(network.site(2).id)));
@@ -42,24 +42,24 @@ final class OperatorTest {
     network.run(10_000);
     network.site(3).command(new Command.Recommission(1, "node-2"));
     network.run(10_000);
-    assertTrue(network.site(3).events.contains(new Event.OrderAnswered(1, Optional.empty())));
+    assertTrue(network.site(3).events.contains(new Event.CommandAnswered(1, Optional.empty())));
     var map = map(network.site(1));
     assertEquals(MemberStatus.ACTIVE, map.member(network.site(2).id).orElseThrow().status());
     assertTrue(map.replicaSets().stream().anyMatch(s -> s.contains(network.site(2).id)));
   }
 
-  /// The nodes that the operator asked repeat both orders until a map fulfils them.
+  /// The nodes that the operator asked repeat both admin commands until a map fulfils them.
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
-  void anOrderThatWasTakenBackAtOnceIsNotCarriedOut(int askedLast) {
+  void anAdminCommandThatWasTakenBackAtOnceIsNotCarriedOut(int askedLast) {
     var network = network(4);
     network.site(4).command(new Command.Decommission(1, "node-2"));
     network.site(askedLast).command(new Command.Recommission(2, "node-2"));
     network.run(10_000);
     assertTrue(
-        network.site(askedLast).events.contains(new Event.OrderAnswered(2, Optional.empty())));
-    var refusal = "another order about 'node-2' came later";
-    assertTrue(network.site(4).events.contains(new Event.OrderAnswered(1, Optional.of(refusal))));
+        network.site(askedLast).events.contains(new Event.CommandAnswered(2, Optional.empty())));
+    var refusal = "another command about 'node-2' came later";
+    assertTrue(network.site(4).events.contains(new Event.CommandAnswered(1, Optional.of(refusal))));
     var member = map(network.site(1)).member(network.site(2).id).orElseThrow();
     assertEquals(MemberStatus.ACTIVE, member.status());
   }
@@ -85,7 +85,7 @@ final class OperatorTest {
     network.site(2).command(new Command.Decommission(7, "node-1"));
     network.run(2_000);
     var refusal = "without 'node-1' 2 members would be left to keep 3 replicas";
-    assertTrue(network.site(2).events.contains(new Event.OrderAnswered(7, Optional.of(refusal))));
+    assertTrue(network.site(2).events.contains(new Event.CommandAnswered(7, Optional.of(refusal))));
   }
 
   @Test
@@ -94,12 +94,12 @@ final class OperatorTest {
     network.site(2).command(new Command.Decommission(7, "node-9"));
     network.run(2_000);
     var refusal = "no member is called 'node-9'";
-    assertTrue(network.site(2).events.contains(new Event.OrderAnswered(7, Optional.of(refusal))));
+    assertTrue(network.site(2).events.contains(new Event.CommandAnswered(7, Optional.of(refusal))));
   }
 
-  /// The node that the operator asked repeats the order until a map says so.
+  /// The node that the operator asked repeats the admin command until a map says so.
   @Test
-  void anOrderOutlivesTheStewardThatTookIt() {
+  void anAdminCommandOutlivesTheStewardThatTookIt() {
     var network = network(5);
     var steward = steward(network);
     var asked = others(network, steward).getLast();
@@ -107,14 +107,14 @@ final class OperatorTest {
     network.run(2);
     steward.crash();
     network.run(10_000);
-    assertTrue(asked.events.contains(new Event.OrderAnswered(1, Optional.empty())));
+    assertTrue(asked.events.contains(new Event.CommandAnswered(1, Optional.empty())));
     assertEquals(
         MemberStatus.LEAVING, map(asked).member(network.site(2).id).orElseThrow().status());
   }
 
   /// Nobody wants it any more when the council has its majority again.
   @Test
-  void anOrderThatWasGivenUpIsNotCarriedOutLater() {
+  void anAdminCommandThatWasGivenUpIsNotCarriedOutLater() {
     var network = network(4);
     var steward = steward(network);
     var council = map(steward).council();
@@ -125,7 +125,7 @@ final class OperatorTest {
     steward.command(new Command.Decommission(1, name));
     network.run(40_000);
     var refusal = "the steward did not confirm it within 30 s";
-    assertTrue(steward.events.contains(new Event.OrderAnswered(1, Optional.of(refusal))));
+    assertTrue(steward.events.contains(new Event.CommandAnswered(1, Optional.of(refusal))));
     voters.forEach(Site::start);
     network.run(20_000);
     var member = map(steward).member(outside.getFirst().id).orElseThrow();
@@ -141,15 +141,15 @@ final class OperatorTest {
     asked.command(new Command.GiveUp(1, name(network, dead.getFirst())));
     network.run(1_000);
     var refusal = "'" + name(network, dead.getFirst()) + "' is not dead";
-    assertTrue(asked.events.contains(new Event.OrderAnswered(1, Optional.of(refusal))));
+    assertTrue(asked.events.contains(new Event.CommandAnswered(1, Optional.of(refusal))));
     dead.forEach(Site::crash);
     network.run(60_000);
     assertTrue(map(asked).replicaSets().stream().anyMatch(s -> isWaiting(s, dead)));
     asked.command(new Command.GiveUp(2, name(network, dead.getFirst())));
     asked.command(new Command.GiveUp(3, name(network, dead.getLast())));
     network.run(30_000);
-    assertTrue(asked.events.contains(new Event.OrderAnswered(2, Optional.empty())));
-    assertTrue(asked.events.contains(new Event.OrderAnswered(3, Optional.empty())));
+    assertTrue(asked.events.contains(new Event.CommandAnswered(2, Optional.empty())));
+    assertTrue(asked.events.contains(new Event.CommandAnswered(3, Optional.empty())));
     assertTrue(map(asked).replicaSets().stream().noneMatch(s -> isWaiting(s, dead)));
   }
 
@@ -171,7 +171,7 @@ final class OperatorTest {
   }
 
   @Test
-  void withoutAStewardAnOrderIsGivenUp() {
+  void withoutAStewardAnAdminCommandIsGivenUp() {
     var network = network(3);
     network.site(2).crash();
     network.site(3).crash();
@@ -180,7 +180,7 @@ final class OperatorTest {
     network.site(1).command(new Command.Decommission(8, "node-3"));
     network.run(40_000);
     var answers =
-        network.site(1).events.stream().filter(Event.OrderAnswered.class::isInstance).toList();
+        network.site(1).events.stream().filter(Event.CommandAnswered.class::isInstance).toList();
     assertEquals(2, answers.size());
   }
 
@@ -196,7 +196,7 @@ final class OperatorTest {
     survivor.command(new Command.ForceCouncil(5, ids(network, 2, 3)));
     network.run(60_000);
     assertTrue(survivor.events.contains(new Event.CouncilForced(1_001, List.of(survivor.id))));
-    assertTrue(survivor.events.contains(new Event.OrderAnswered(5, Optional.empty())));
+    assertTrue(survivor.events.contains(new Event.CommandAnswered(5, Optional.empty())));
     assertTrue(survivor.machine.orElseThrow().mayVote(network.now()));
     var map = map(survivor);
     assertTrue(map.replicaSets().stream().allMatch(s -> s.old().equals(List.of(survivor.id))));
@@ -238,7 +238,7 @@ final class OperatorTest {
     network.run(Command.ForceCouncil.SILENCE.toMillis() + 1_000);
     network.site(1).command(new Command.ForceCouncil(5, ids(network, 2, 3)));
     network.run(1_000);
-    assertTrue(network.site(1).events.contains(new Event.OrderAnswered(5, Optional.empty())));
+    assertTrue(network.site(1).events.contains(new Event.CommandAnswered(5, Optional.empty())));
     assertEquals(1_001, map(network.site(1)).epoch());
   }
 
@@ -266,7 +266,7 @@ final class OperatorTest {
     long epoch = site.machine.orElseThrow().epoch();
     site.events.clear();
     site.command(new Command.ForceCouncil(9, givenUp));
-    assertEquals(List.of(new Event.OrderAnswered(9, Optional.of(message))), site.events);
+    assertEquals(List.of(new Event.CommandAnswered(9, Optional.of(message))), site.events);
     assertEquals(epoch, site.machine.orElseThrow().epoch());
   }
 

@@ -206,7 +206,9 @@ class ReportExchangeTest {
 
   private void note(String message) {
     b.ownEntries()
-        .add("n2", new TimelineEntry(1, "order", TimelineEntry.Severity.INFO, message, Map.of()));
+        .add(
+            "n2",
+            new TimelineEntry(1, "admin-command", TimelineEntry.Severity.INFO, message, Map.of()));
   }
 
   /// A round whose report is not delivered.

@@ -162,9 +162,9 @@ class CleanRestartTest {
     fill(1, 4, Rule.ALL);
     isLoaded = true;
     load(2 * KEYS, Duration.ofMillis(5));
-    cluster.world.apply(new Fault.Order(3, MemberStatus.LEAVING));
+    cluster.world.apply(new Fault.ChangeStatus(3, MemberStatus.LEAVING));
     awaitStable();
-    cluster.world.apply(new Fault.Order(3, MemberStatus.ACTIVE));
+    cluster.world.apply(new Fault.ChangeStatus(3, MemberStatus.ACTIVE));
     awaitStable();
     load(1, Duration.ofNanos(100_000));
     scans.clear();

@@ -41,8 +41,8 @@ class PartialSplitsTest {
 
     Host leaver = council.getLast();
     int asked = council.get(1).number();
-    var order = new Command.Decommission(1, leaver.name());
-    cluster.world.tell(cluster.world.host(asked), new Notice.Commanded(order));
+    var command = new Command.Decommission(1, leaver.name());
+    cluster.world.tell(cluster.world.host(asked), new Notice.Commanded(command));
     cluster.run(Duration.ofSeconds(40));
 
     ClusterMap map = map(cluster, asked);

@@ -28,13 +28,14 @@ class RecordedCommandsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 30, 90, 1_800})
-  void anOrderIsCarriedOutOnce(int secondsLater) {
+  void anAdminCommandIsCarriedOutOnce(int secondsLater) {
     cluster.run(Duration.ofSeconds(30));
     String name = cluster.node(0).map().orElseThrow().member(member).orElseThrow().name();
-    order(new Command.Decommission(1, name), MemberStatus.LEAVING);
+    submit(new Command.Decommission(1, name), MemberStatus.LEAVING);
     var recorded =
-        recording.packets(each -> each.message() instanceof Message.OfMap(MapMessage.Order _));
-    order(new Command.Recommission(2, name), MemberStatus.ACTIVE);
+        recording.packets(
+            each -> each.message() instanceof Message.OfMap(MapMessage.ChangeStatus _));
+    submit(new Command.Recommission(2, name), MemberStatus.ACTIVE);
     cluster.run(Duration.ofSeconds(secondsLater));
 
     recorded.forEach(packet -> recording.repeat(packet.fromElsewhere()));
@@ -43,7 +44,7 @@ class RecordedCommandsTest {
     assertEquals(MemberStatus.ACTIVE, status());
   }
 
-  private void order(Command command, MemberStatus wanted) {
+  private void submit(Command command, MemberStatus wanted) {
     cluster.world.tell(cluster.world.host(1), new Notice.Commanded(command));
     cluster.await(A_WHILE, wanted.name(), () -> status() == wanted);
     cluster.run(Duration.ofSeconds(2));

@@ -138,7 +138,7 @@ class RecordedTrafficTest {
     var question = new Command.PrepareStop(number, cluster.world.host(host).name());
     cluster.world.tell(cluster.world.host(0), new Notice.Commanded(question));
     cluster.run(Duration.ofMillis(100));
-    var yes = new Event.OrderAnswered(number, Optional.empty());
+    var yes = new Event.CommandAnswered(number, Optional.empty());
     return cluster.said.stream().anyMatch(said -> said.event().equals(yes));
   }
 
@@ -200,7 +200,7 @@ class RecordedTrafficTest {
         || event instanceof Event.ClockSkewed;
   }
 
-  /// Writes with and without a condition, the death of a member, and an order.
+  /// Writes with and without a condition, the death of a member, and an admin command.
   private void doWhatIsUndoneLater() {
     for (int host = 0; host < NODES; host++) {
       for (Key key : List.of(CHANGED, DELETED)) {
@@ -212,11 +212,11 @@ class RecordedTrafficTest {
     cluster.await(A_WHILE, "a death", () -> cluster.removals(_ -> true) > 0);
     cluster.world.apply(new Fault.Restart(2));
     cluster.run(A_WHILE);
-    order(MemberStatus.LEAVING);
+    submit(MemberStatus.LEAVING);
   }
 
   private void undo() {
-    order(MemberStatus.ACTIVE);
+    submit(MemberStatus.ACTIVE);
     write(0, Cluster.put(CHANGED, "last", new Condition.Always()));
     write(0, Cluster.delete(DELETED));
     cluster.run(A_WHILE);
@@ -226,9 +226,9 @@ class RecordedTrafficTest {
     assertInstanceOf(Outcome.Done.class, cluster.ask(host, operation));
   }
 
-  private void order(MemberStatus wanted) {
+  private void submit(MemberStatus wanted) {
     NodeId member = cluster.world.host(3).id();
-    cluster.world.apply(new Fault.Order(3, wanted));
+    cluster.world.apply(new Fault.ChangeStatus(3, wanted));
     cluster.await(
         A_WHILE, wanted.name(), () -> map().member(member).orElseThrow().status() == wanted);
     cluster.run(Duration.ofSeconds(2));

@@ -159,7 +159,7 @@ class SafeStopTest {
   }
 
   /// Asks a node whether another may be stopped; empty if no answer comes.
-  private Optional<Event.OrderAnswered> answer(Cluster cluster, int asked, int stopping) {
+  private Optional<Event.CommandAnswered> answer(Cluster cluster, int asked, int stopping) {
     long number = ++commands;
     String name = name(cluster, stopping);
     var command = new Command.PrepareStop(number, name);
@@ -167,8 +167,8 @@ class SafeStopTest {
     cluster.run(Duration.ofMillis(700));
     return cluster.said.stream()
         .map(Cluster.Said::event)
-        .filter(Event.OrderAnswered.class::isInstance)
-        .map(Event.OrderAnswered.class::cast)
+        .filter(Event.CommandAnswered.class::isInstance)
+        .map(Event.CommandAnswered.class::cast)
         .filter(answer -> answer.number() == number)
         .findFirst();
   }

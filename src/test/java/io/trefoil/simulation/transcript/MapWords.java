@@ -47,7 +47,8 @@ record MapWords(Names names) {
               + (m.droppable().isEmpty() ? "" : ", may drop " + m.droppable());
       case MapMessage.Outdated m ->
           "Outdated" + (m.isDispensable() ? ", and the others can do without it" : "");
-      case MapMessage.Order m -> "Order " + m.number() + ": " + m.name() + " " + m.status();
+      case MapMessage.ChangeStatus m ->
+          "ChangeStatus " + m.number() + ": " + m.name() + " " + m.status();
       case MapMessage.Answered m -> "Answered " + m.number() + m.refusal().orElse("");
       case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.replicas();
       case MapMessage.MayStop m -> "MayStop " + m.number() + ": " + m.name();

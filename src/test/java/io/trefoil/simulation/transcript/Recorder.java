@@ -102,7 +102,7 @@ final class Recorder implements Observer {
       case Event.MapAdopted _,
           Event.LeaseHeld _,
           Event.LeaseLost _,
-          Event.OrderAnswered _,
+          Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
           Event.DiskOutdated _,

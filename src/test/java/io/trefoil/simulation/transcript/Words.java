@@ -50,7 +50,7 @@ final class Words {
       case Event.OtherVersionKept e -> "has kept version " + e.version() + " of " + e.key();
       case Event.CopyFinished e -> "has copied partition " + e.partition();
       case Event.ReplicaDamaged e -> "lost a part of partition " + e.partition();
-      case Event.OrderAnswered _,
+      case Event.CommandAnswered _,
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,

@@ -31,7 +31,8 @@ class NodeReportCodecTest {
   }
 
   private static TimelineEntry entry(long millis, String message) {
-    return new TimelineEntry(millis, "order", TimelineEntry.Severity.INFO, message, Map.of());
+    return new TimelineEntry(
+        millis, "admin-command", TimelineEntry.Severity.INFO, message, Map.of());
   }
 
   private static void assertRejected(

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class FailoverTest extends StandIns {
-  private static final HttpCall ORDER = HttpCall.post("/v1/cluster/replication", "{}");
+  private static final HttpCall ADMIN_COMMAND = HttpCall.post("/v1/cluster/replication", "{}");
 
   @Test
   void allRepetitionsOfAWriteHaveOneIdempotencyKey() {
@@ -94,7 +94,7 @@ class FailoverTest extends StandIns {
   @Test
   void aWriteWithoutAnIdempotencyKeyIsRepeatedOnlyIfItWasNotDone() {
     StandIn node = node(NO_QUORUM, Reply.BROKEN, Reply.done(""));
-    assertThrows(UnknownOutcomeException.class, () -> client(node).send(ORDER));
+    assertThrows(UnknownOutcomeException.class, () -> client(node).send(ADMIN_COMMAND));
     assertEquals(2, node.seen.size());
   }
 
@@ -115,7 +115,7 @@ class FailoverTest extends StandIns {
   void whatCannotBeRepeatedAvoidsAFrozenNode() {
     StandIn frozen = node();
     frozen.isFrozen = true;
-    assertEquals(200, client(frozen, node(Reply.done(""))).send(ORDER).status());
+    assertEquals(200, client(frozen, node(Reply.done(""))).send(ADMIN_COMMAND).status());
     assertEquals(List.of(), frozen.seen);
   }
 
@@ -142,7 +142,7 @@ class FailoverTest extends StandIns {
           };
       far[i] = node;
     }
-    assertEquals(200, client(far).send(ORDER).status());
+    assertEquals(200, client(far).send(ADMIN_COMMAND).status());
   }
 
   @Test
@@ -232,7 +232,7 @@ class FailoverTest extends StandIns {
                 .timeout(retryTimeout.plusMillis(200)));
     StandIn.await(
         () ->
-            store.transport().send(ORDER) instanceof Answer.Failed failed
+            store.transport().send(ADMIN_COMMAND) instanceof Answer.Failed failed
                 && failed.problem().outcome() == OutcomeKind.UNKNOWN);
   }
 }

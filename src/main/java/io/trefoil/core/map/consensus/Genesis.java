@@ -7,6 +7,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Decided;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccepted;
@@ -15,7 +16,6 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
-import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
@@ -189,7 +189,7 @@ public final class Genesis {
           OfCouncil _,
           Report _,
           ReportAnswer _,
-          Order _,
+          ChangeStatus _,
           Replicate _,
           MayStop _,
           Survey _,

@@ -10,7 +10,7 @@ import io.trefoil.core.map.planner.LivenessSnapshot;
 import io.trefoil.core.map.planner.LivenessTracker;
 import io.trefoil.core.map.planner.MapPlanner;
 import io.trefoil.core.map.planner.MapPlanner.Absences;
-import io.trefoil.core.map.planner.PendingOrders;
+import io.trefoil.core.map.planner.PendingAdminCommands;
 import io.trefoil.core.map.planner.PlannerInput;
 import io.trefoil.core.map.planner.ReplicaReports;
 import io.trefoil.core.map.planner.ReplicationAudit;
@@ -19,9 +19,9 @@ import io.trefoil.core.map.planner.TargetSets;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
-import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
@@ -72,7 +72,7 @@ public final class Council {
   private final TargetSets targets = new TargetSets();
   private final ReplicaReports reports = new ReplicaReports();
   private final LivenessTracker livenessTracker = new LivenessTracker();
-  private final PendingOrders pendingOrders = new PendingOrders();
+  private final PendingAdminCommands pendingCommands = new PendingAdminCommands();
   private final StopReservations reservations = new StopReservations();
   private final AnsweredCommands answeredCommands = new AnsweredCommands();
   private final Nonce nonce;
@@ -105,14 +105,14 @@ public final class Council {
   /// @param silent the members that have not reported for the length of a lease
   /// @param outdated the nodes that came back with an earlier copy of their disk
   /// @param reports how often the nodes' reports have changed
-  /// @param orders the operator's orders, by member name
+  /// @param commands the admin commands, by member name
   private record AuditInput(
       ClusterMap map,
       List<MapMember> alive,
       Set<NodeId> silent,
       List<NodeId> outdated,
       long reports,
-      Map<String, MemberStatus> orders,
+      Map<String, MemberStatus> commands,
       int replication) {}
 
   public Council(
@@ -147,7 +147,7 @@ public final class Council {
       paxos.begin(next);
       grants.inForce(next, turn.nanos());
       reports.retain(next);
-      pendingOrders.inForce(next);
+      pendingCommands.inForce(next);
     } else {
       map = Optional.empty();
       paxos.end();
@@ -178,7 +178,7 @@ public final class Council {
     }
     reports.forgetSilent(map.get(), lease, turn.nanos());
     grants.forgetLapsed(turn.nanos());
-    pendingOrders.forgetOld(turn.nanos());
+    pendingCommands.forgetOld(turn.nanos());
     snapshot = livenessTracker.observe(map.get(), view, turn.now());
     audit(map.get(), turn.nanos());
     boolean blind = late || view.isIsolated();
@@ -271,21 +271,21 @@ public final class Council {
         turn);
   }
 
-  public void ordered(Peer from, Order order, MapTurn turn) {
+  public void adminCommand(Peer from, ChangeStatus command, MapTurn turn) {
     answer(
         from,
-        order.number(),
-        order.nonce(),
-        () -> pendingOrders.heard(from.id(), order, map.get(), snapshot, turn.nanos()),
+        command.number(),
+        command.nonce(),
+        () -> pendingCommands.heard(from.id(), command, map.get(), snapshot, turn.nanos()),
         turn);
   }
 
-  public void ordered(Peer from, Replicate order, MapTurn turn) {
+  public void adminCommand(Peer from, Replicate command, MapTurn turn) {
     answer(
         from,
-        order.number(),
-        order.nonce(),
-        () -> pendingOrders.heard(from.id(), order, map.get(), snapshot, turn.nanos()),
+        command.number(),
+        command.nonce(),
+        () -> pendingCommands.heard(from.id(), command, map.get(), snapshot, turn.nanos()),
         turn);
   }
 
@@ -390,8 +390,8 @@ public final class Council {
         reports,
         nodes -> grants.areSilent(nodes, nanos),
         stores::isOutdated,
-        pendingOrders.byName(),
-        pendingOrders.replication(inForce));
+        pendingCommands.byName(),
+        pendingCommands.replication(inForce));
   }
 
   private void audit(ClusterMap inForce, long nanos) {
@@ -405,8 +405,8 @@ public final class Council {
                 silent,
                 stores.outdated(),
                 reports.changes(),
-                new TreeMap<>(pendingOrders.byName()),
-                pendingOrders.replication(inForce)));
+                new TreeMap<>(pendingCommands.byName()),
+                pendingCommands.replication(inForce)));
     if (!now.equals(lastAudit)) {
       lastAudit = now;
       var wanted = targets.of(inForce, inForce.members());

@@ -140,8 +140,9 @@ public final class CouncilClient {
   /// Sends a report if one is due, and announces a lease that has ended. Forgets the state of all
   /// replicas if the steward has not repeated it for the length of a lease.
   ///
-  /// @param hasOrders whether an order waits for the steward, which may have a new nonce
-  public void round(boolean hasOrders, MapTurn turn) {
+  /// @param hasAdminCommands whether an admin command waits for the steward, which may have a new
+  ///   nonce
+  public void round(boolean hasAdminCommands, MapTurn turn) {
     if (map.isEmpty()) {
       return;
     }
@@ -155,7 +156,7 @@ public final class CouncilClient {
                 .filter(report -> report.nonces().equals(noncesOf(map.get().council())))
                 .isPresent()
             && mayVote(turn.now());
-    boolean busy = hasOrders || moving || !replicaReport.isFullyReplicated() || !unchanged;
+    boolean busy = hasAdminCommands || moving || !replicaReport.isFullyReplicated() || !unchanged;
     if (busy || turn.nanos() - sent.lastEntry().getValue().at.nanos() >= pause.toNanos()) {
       report(map.get(), replicaReport, turn);
     }

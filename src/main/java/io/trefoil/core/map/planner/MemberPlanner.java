@@ -96,16 +96,16 @@ final class MemberPlanner {
 
   private MemberStatus status(MapMember member, Members members, PlannerInput input) {
     var snapshot = input.snapshot();
-    var order = input.orders().getOrDefault(member.name(), member.status());
-    if (order == MemberStatus.LOST && snapshot.isAwayFor(member.id(), Duration.ZERO)) {
+    var wanted = input.commands().getOrDefault(member.name(), member.status());
+    if (wanted == MemberStatus.LOST && snapshot.isAwayFor(member.id(), Duration.ZERO)) {
       return MemberStatus.LOST;
     }
     return switch (member.status()) {
       case ACTIVE ->
           snapshot.isAwayFor(member.id(), evictionDelay)
               ? MemberStatus.EVICTED
-              : order == MemberStatus.LOST ? member.status() : order;
-      case LEAVING -> order == MemberStatus.LOST ? member.status() : order;
+              : wanted == MemberStatus.LOST ? member.status() : wanted;
+      case LEAVING -> wanted == MemberStatus.LOST ? member.status() : wanted;
       case EVICTED, LOST ->
           snapshot.isAlive(member.id()) && !isReplaced(member, members) && mayJoin(member, input)
               ? MemberStatus.ACTIVE

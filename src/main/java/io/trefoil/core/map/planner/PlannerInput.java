@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// @param silent whether the given voters certainly hold no lease, so that a partition may go on
 ///   without them
 /// @param outdated whether a node came back with an earlier copy of its disk, and cannot vote
-/// @param orders the operator's orders, by member name
+/// @param commands the admin commands, by member name
 /// @param replication the number of replicas that the operator wants
 public record PlannerInput(
     ClusterMap map,
@@ -23,5 +23,5 @@ public record PlannerInput(
     ReplicaReports reports,
     Predicate<Collection<NodeId>> silent,
     Predicate<NodeId> outdated,
-    Map<String, MemberStatus> orders,
+    Map<String, MemberStatus> commands,
     int replication) {}

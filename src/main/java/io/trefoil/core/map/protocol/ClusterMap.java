@@ -92,12 +92,12 @@ public record ClusterMap(
     int high = members.size() - 1;
     while (low <= high) {
       int middle = (low + high) >>> 1;
-      int order = members.get(middle).id().compareTo(id);
-      if (order == 0) {
+      int command = members.get(middle).id().compareTo(id);
+      if (command == 0) {
         return Optional.of(members.get(middle));
       }
-      low = order < 0 ? middle + 1 : low;
-      high = order < 0 ? high : middle - 1;
+      low = command < 0 ? middle + 1 : low;
+      high = command < 0 ? high : middle - 1;
     }
     return Optional.empty();
   }

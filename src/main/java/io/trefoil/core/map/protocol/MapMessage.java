@@ -164,19 +164,20 @@ public sealed interface MapMessage {
   /// @param status [MemberStatus#LEAVING], [MemberStatus#ACTIVE] or [MemberStatus#LOST]
   /// @param nonce the steward's nonce from its last [ReportAnswer] to the sender; 0 if there was
   ///   none. It shows that the sender is a node that gets its answers
-  record Order(long number, String name, MemberStatus status, long nonce) implements MapMessage {}
+  record ChangeStatus(long number, String name, MemberStatus status, long nonce)
+      implements MapMessage {}
 
   /// To the steward, for an operator: keep so many replicas of each key.
   ///
   /// @param number counts the sender's commands
-  /// @param nonce as in [Order]
+  /// @param nonce as in [ChangeStatus]
   record Replicate(long number, int replicas, long nonce) implements MapMessage {}
 
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
   /// @param number counts the sender's commands
   /// @param name the member's name
-  /// @param nonce as in [Order]
+  /// @param nonce as in [ChangeStatus]
   /// @param isDryRun whether a yes reserves nothing
   record MayStop(long number, String name, long nonce, boolean isDryRun) implements MapMessage {}
 
@@ -202,8 +203,8 @@ public sealed interface MapMessage {
       List<PartitionCondition> conditions)
       implements MapMessage {}
 
-  /// Answers [Order], [Replicate] and [MayStop].
+  /// Answers [ChangeStatus], [Replicate] and [MayStop].
   ///
-  /// @param refusal the message of a refusal; empty when a map has fulfilled the order
+  /// @param refusal the message of a refusal; empty when a map has fulfilled the admin command
   record Answered(long number, Optional<String> refusal) implements MapMessage {}
 }

@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Decided;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccepted;
@@ -17,7 +18,6 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
-import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
@@ -65,9 +65,9 @@ public final class MapCodec {
               MapProto.Outdated.newBuilder()
                   .setStart(outdated.start())
                   .setDispensable(outdated.isDispensable()));
-      case Order order -> wire.setOrder(encode(order));
+      case ChangeStatus command -> wire.setChangeStatus(encode(command));
       case Answered answered -> wire.setAnswered(encode(answered));
-      case Replicate order -> wire.setReplicate(SurveyCodec.encode(order));
+      case Replicate command -> wire.setReplicate(SurveyCodec.encode(command));
       case MayStop question -> wire.setMayStop(SurveyCodec.encode(question));
       case Survey question -> wire.setSurvey(SurveyCodec.encode(question));
       case Surveyed surveyed -> wire.setSurveyed(SurveyCodec.encode(surveyed));
@@ -98,7 +98,7 @@ public final class MapCodec {
       case REPORT_ANSWER -> ReportCodec.decode(wire.getReportAnswer());
       case OUTDATED ->
           new Outdated(wire.getOutdated().getStart(), wire.getOutdated().getDispensable());
-      case ORDER -> decode(wire.getOrder());
+      case CHANGE_STATUS -> decode(wire.getChangeStatus());
       case ANSWERED -> decode(wire.getAnswered());
       case REPLICATE -> SurveyCodec.decode(wire.getReplicate());
       case MAY_STOP -> SurveyCodec.decode(wire.getMayStop());
@@ -256,18 +256,18 @@ public final class MapCodec {
     return new GenesisAccepted(decode(wire.getBallot()), ModelCodec.node(wire.getBy()));
   }
 
-  private static MapProto.Order encode(Order order) {
-    return MapProto.Order.newBuilder()
-        .setNumber(order.number())
-        .setName(order.name())
-        .setStatus(encode(order.status()))
-        .setLost(order.status() == MemberStatus.LOST)
-        .setNonce(order.nonce())
+  private static MapProto.ChangeStatus encode(ChangeStatus command) {
+    return MapProto.ChangeStatus.newBuilder()
+        .setNumber(command.number())
+        .setName(command.name())
+        .setStatus(encode(command.status()))
+        .setLost(command.status() == MemberStatus.LOST)
+        .setNonce(command.nonce())
         .build();
   }
 
-  private static Order decode(MapProto.Order wire) throws UndecodableException {
-    return new Order(
+  private static ChangeStatus decode(MapProto.ChangeStatus wire) throws UndecodableException {
+    return new ChangeStatus(
         wire.getNumber(),
         ModelCodec.name(wire.getName()),
         wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()),

@@ -21,11 +21,11 @@ final class SurveyCodec {
 
   private SurveyCodec() {}
 
-  static MapProto.Replicate encode(Replicate order) {
+  static MapProto.Replicate encode(Replicate command) {
     return MapProto.Replicate.newBuilder()
-        .setNumber(order.number())
-        .setReplicas(order.replicas())
-        .setNonce(order.nonce())
+        .setNumber(command.number())
+        .setReplicas(command.replicas())
+        .setNonce(command.nonce())
         .build();
   }
 

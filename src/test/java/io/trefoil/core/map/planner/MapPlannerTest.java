@@ -42,7 +42,7 @@ final class MapPlannerTest {
   private static final Duration SHORT = Duration.ofSeconds(6);
 
   private final ReplicaReports reports = new ReplicaReports();
-  private final TreeMap<String, MemberStatus> orders = new TreeMap<>();
+  private final TreeMap<String, MemberStatus> commands = new TreeMap<>();
   private final Set<NodeId> outdated = new TreeSet<>();
   private final Neighbourhood seen = new Neighbourhood();
   private MapPolicy policy = MapPolicy.DEFAULT;
@@ -214,7 +214,7 @@ final class MapPlannerTest {
   @Test
   void aLeaverIsDroppedOnlyWhenItHoldsNothingAndIsOff() {
     found(4);
-    orders.put("node-2", MemberStatus.LEAVING);
+    commands.put("node-2", MemberStatus.LEAVING);
     step();
     assertEquals(MemberStatus.LEAVING, status(2));
     assertTrue(map.replicaSets().stream().anyMatch(set -> set.old().contains(id(2))));
@@ -375,7 +375,7 @@ final class MapPlannerTest {
     settle();
 
     there(member(2));
-    orders.put("node-2", MemberStatus.LEAVING);
+    commands.put("node-2", MemberStatus.LEAVING);
     surplus(2);
     step();
     assertTrue(map.replicaSet(0).target().contains(id(2)));
@@ -542,7 +542,7 @@ final class MapPlannerTest {
   void theOnlySeatIsForAMemberThatIsThere() {
     found(3);
     dead(1, Duration.ofSeconds(1));
-    orders.put("node-3", MemberStatus.LEAVING);
+    commands.put("node-3", MemberStatus.LEAVING);
     step();
     settle();
     assertFalse(map.council().equals(List.of(id(1))));
@@ -554,8 +554,8 @@ final class MapPlannerTest {
   void anOutdatedMemberIsNotLeftAloneOnTheCouncil() {
     found(3);
     outdated.add(id(1));
-    orders.put("node-2", MemberStatus.LEAVING);
-    orders.put("node-3", MemberStatus.LEAVING);
+    commands.put("node-2", MemberStatus.LEAVING);
+    commands.put("node-3", MemberStatus.LEAVING);
     step();
     settle();
     assertEquals(List.of(id(1), id(2), id(3)), map.council());
@@ -803,7 +803,7 @@ final class MapPlannerTest {
                 .forced(2, List.of(id(1)), List.of(id(1)), List.of(id(2), id(3))));
     dead(3, LONG);
     dead(4, LONG);
-    orders.put("node-2", MemberStatus.LEAVING);
+    commands.put("node-2", MemberStatus.LEAVING);
     surplus(2);
     step();
     assertTrue(
@@ -818,7 +818,7 @@ final class MapPlannerTest {
     dead(3, LONG);
     damaged(1, map.epoch());
     surplus(2);
-    orders.put("node-2", MemberStatus.LEAVING);
+    commands.put("node-2", MemberStatus.LEAVING);
     step();
     assertEquals(List.of(id(2)), map.replicaSet(0).old());
     settle();
@@ -901,7 +901,7 @@ final class MapPlannerTest {
         reports,
         _ -> silent,
         outdated::contains,
-        Map.copyOf(orders),
+        Map.copyOf(commands),
         map.replication());
   }
 

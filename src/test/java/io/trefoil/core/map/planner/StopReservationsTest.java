@@ -219,7 +219,7 @@ final class StopReservationsTest {
     four.site(4).events.clear();
     four.site(4).command(new Command.PrepareStop(9, "node-2"));
     four.run(1_000);
-    assertTrue(four.site(4).events.contains(new Event.OrderAnswered(9, Optional.empty())));
+    assertTrue(four.site(4).events.contains(new Event.CommandAnswered(9, Optional.empty())));
   }
 
   @Test
@@ -269,8 +269,8 @@ final class StopReservationsTest {
     asked.command(new Command.PrepareStop(++commands, name, isDryRun));
     network.run(1_000);
     return asked.events.stream()
-        .filter(Event.OrderAnswered.class::isInstance)
-        .map(Event.OrderAnswered.class::cast)
+        .filter(Event.CommandAnswered.class::isInstance)
+        .map(Event.CommandAnswered.class::cast)
         .findFirst()
         .orElseThrow()
         .refusal();

@@ -4,7 +4,7 @@ import io.trefoil.api.http.PercentCoding;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.Timeout;
-import io.trefoil.runtime.view.GivenOrder;
+import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.service.problem.JsonFormat;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// An operator's order about a member: `/v1/cluster/members/{name}:{verb}?timeout=`.
+/// An admin command about a member: `/v1/cluster/members/{name}:{verb}?timeout=`.
 ///
 /// @param name the member's name, decoded
 /// @param verb what to do with the member
 /// @param timeoutMillis how long to wait until it is done
 /// @param isDryRun whether it only asks if a stop would be safe
-record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun) {
+record MemberCommand(String name, Verb verb, long timeoutMillis, boolean isDryRun) {
 
   private static final String TIMEOUT = "timeout";
   private static final String DRY_RUN = "dry-run";
   static final long DEFAULT_MILLIS = 8_000;
 
-  /// The possible orders.
+  /// The possible admin commands.
   enum Verb {
     /// Move its replicas to other members, then remove it.
     DECOMMISSION,
@@ -40,8 +40,8 @@ record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun)
 
   /// Reads a request target.
   ///
-  /// @throws ProblemException if it is not an order, or its timeout is malformed
-  static MemberOrder parse(RequestTarget target) {
+  /// @throws ProblemException if it is not an admin command, or its timeout is malformed
+  static MemberCommand parse(RequestTarget target) {
     String rest = target.path().substring(OperatorResource.MEMBERS.length());
     int colon = rest.lastIndexOf(':');
     if (colon < 2 || rest.indexOf('/', 1) > 0) {
@@ -55,12 +55,12 @@ record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun)
             .orElseThrow(() -> noSuchPath(target));
     List<String> known = verb == Verb.PREPARE_STOP ? List.of(TIMEOUT, DRY_RUN) : List.of(TIMEOUT);
     var query = QueryParameters.parse(target.query(), known);
-    return new MemberOrder(
+    return new MemberCommand(
         decode(rest.substring(1, colon)), verb, timeout(query), query.flag(DRY_RUN));
   }
 
-  /// This order as the timeline shows it.
-  GivenOrder givenBy(String client) {
+  /// This admin command as the timeline shows it.
+  AdminCommand givenBy(String client) {
     String wish =
         switch (verb) {
           case DECOMMISSION -> "decommission ";
@@ -68,7 +68,7 @@ record MemberOrder(String name, Verb verb, long timeoutMillis, boolean isDryRun)
           case GIVE_UP -> "give up ";
           case PREPARE_STOP -> "prepare a stop of ";
         };
-    return new GivenOrder(JsonFormat.label(verb), Optional.of(name), wish + name, client);
+    return new AdminCommand(JsonFormat.label(verb), Optional.of(name), wish + name, client);
   }
 
   private static String decode(String text) {

@@ -7,15 +7,15 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.regex.Pattern;
 
-/// What the orders about members must do.
-final class OrderSteps {
+/// What the admin commands about members must do.
+final class AdminCommandSteps {
 
-  private OrderSteps() {}
+  private AdminCommandSteps() {}
 
-  static void aReaderIsOfferedNoOrders(ConsoleFixture console) {
+  static void aReaderIsOfferedNoAdminCommands(ConsoleFixture console) {
     Page page = console.open("#/", ConsoleFixture.READER);
     assertThat(page.locator("tbody .member-name")).hasCount(4);
-    assertThat(page.locator("member-orders button")).hasCount(0);
+    assertThat(page.locator("member-commands button")).hasCount(0);
   }
 
   /// Takes node-4 out of the cluster for good.
@@ -26,7 +26,7 @@ final class OrderSteps {
 
     propose(page, "Decommission");
     assertThat(dialog.locator("dd").first()).hasText(field(console, "replicas"));
-    console.check(page, "order-effect");
+    console.check(page, "command-effect");
     close(page);
     assertThat(page.getByLabel("Decommission node-4")).isFocused();
     assertEquals("active", field(console, "status"));
@@ -54,10 +54,11 @@ final class OrderSteps {
     assertThat(dialog.locator(".danger")).hasCount(0);
   }
 
-  /// Opens an order about node-4, waits until it is possible, and returns the button to confirm it.
-  private static Locator propose(Page page, String order) {
-    page.getByLabel(order + " node-4").press("Enter");
-    Locator confirm = page.locator("dialog button").getByText(order);
+  /// Opens an admin command about node-4, waits until it is possible, and returns the button to
+  /// confirm it.
+  private static Locator propose(Page page, String command) {
+    page.getByLabel(command + " node-4").press("Enter");
+    Locator confirm = page.locator("dialog button").getByText(command);
     Locator again = page.getByText("Check again");
     page.waitForCondition(
         () -> {

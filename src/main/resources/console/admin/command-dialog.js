@@ -4,17 +4,17 @@ import { closeDialog, dialog } from "../shared/dialog.js";
 import { loading, notice, prose } from "../shared/parts.js";
 import { may, session } from "../shared/session.js";
 import { View } from "../shared/view.js";
-import { send } from "./orders.js";
+import { send } from "./commands.js";
 
 /**
- * Shows an order's effect, asks for a confirmation, and follows the outcome.
+ * Shows a command's effect, asks for a confirmation, and follows the outcome.
  * The dialog belongs to the document, so it outlasts the member's row in a table.
  */
-export function propose(order, member) {
-  document.body.append(Object.assign(new OrderDialog(), { order, member }));
+export function propose(command, member) {
+  document.body.append(Object.assign(new CommandDialog(), { command, member }));
 }
 
-class OrderDialog extends View {
+class CommandDialog extends View {
   static properties = {
     /** Empty at first; then the `effect` (and `sending`), a `failure`, or `takenAt` in ms. */
     step: { state: true },
@@ -49,22 +49,22 @@ class OrderDialog extends View {
           ${sending || failure || takenAt ? "Close" : "Cancel"}</button
         >${this.#action()}
       </div>`;
-    return dialog(`${this.order.title}: ${this.member.name}`, content, () => this.remove());
+    return dialog(`${this.command.title}: ${this.member.name}`, content, () => this.remove());
   }
 
   #body() {
     const { effect, failure, takenAt } = this.step;
     if (!takenAt) return failure ?? effect ?? loading("the effect");
     if (cluster.error)
-      return notice("warning", "The order was taken. Now the node does not say how it goes on.");
-    return this.order.outcome(this.member, this.#current, (Date.now() - takenAt) / 1000);
+      return notice("warning", "The command was taken. Now the node does not say how it goes on.");
+    return this.command.outcome(this.member, this.#current, (Date.now() - takenAt) / 1000);
   }
 
   #action() {
     const { effect, sending, failure } = this.step;
     if (failure) return html`<button @click=${this.#foresee}>Check again</button>`;
     if (sending) return html`<span class="muted" role="status">Waiting for the cluster…</span>`;
-    const { grave, title } = this.order;
+    const { grave, title } = this.command;
     return (
       effect &&
       html`<button class=${grave ? "danger" : "primary"} @click=${this.#confirm}>${title}</button>`
@@ -75,7 +75,7 @@ class OrderDialog extends View {
     this.step = {};
     this.member = this.#current ?? this.member;
     try {
-      this.step = { effect: await this.order.foresee(this.member) };
+      this.step = { effect: await this.command.foresee(this.member) };
     } catch (error) {
       this.#fail("warning", "This is not possible now.", error);
     }
@@ -84,7 +84,7 @@ class OrderDialog extends View {
   async #confirm() {
     this.step = { ...this.step, sending: true };
     try {
-      await send(this.order, this.member, { timeout: "25s" });
+      await send(this.command, this.member, { timeout: "25s" });
       const takenAt = Date.now();
       await cluster.refresh();
       this.step = { takenAt };
@@ -92,7 +92,7 @@ class OrderDialog extends View {
       const unknown = !error.kind || error.kind === "steward-silent";
       this.#fail(
         "critical",
-        unknown ? "The order may or may not have been taken." : "The order was refused.",
+        unknown ? "The command may or may not have been taken." : "The command was refused.",
         error,
       );
     }
@@ -109,4 +109,4 @@ class OrderDialog extends View {
   }
 }
 
-customElements.define("order-dialog", OrderDialog);
+customElements.define("command-dialog", CommandDialog);

@@ -3,7 +3,7 @@ package io.trefoil.core.map.planner;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
-import io.trefoil.core.map.protocol.MapMessage.Order;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -16,16 +16,16 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The operator's orders, kept by the steward until a map fulfils them. The node that the operator
-/// asked repeats an order until then, also to another steward. When it gives up, the operator is
-/// told so, and the steward forgets the order.
+/// The admin commands, kept by the steward until a map fulfils them. The node that the operator
+/// asked repeats a command until then, also to another steward. When it gives up, the operator is
+/// told so, and the steward forgets the command.
 ///
-/// Of different orders about a member, or about the number of replicas, the last one counts. The
-/// others are refused when they are repeated: an operator who takes an order back must not see it
+/// Of different commands about a member, or about the number of replicas, the last one counts. The
+/// others are refused when they are repeated: an operator who takes a command back must not see it
 /// carried out later.
-public final class PendingOrders {
+public final class PendingAdminCommands {
 
-  /// An order that was not repeated for this long is forgotten: ten repetitions were due.
+  /// A command that was not repeated for this long is forgotten: ten repetitions were due.
   static final Duration MEMORY = Duration.ofSeconds(5);
 
   /// More are not kept. A further one is not heard until another is forgotten. Its node repeats it.
@@ -37,12 +37,12 @@ public final class PendingOrders {
   private final Map<Given, Heard> heard = new LinkedHashMap<>();
   private OptionalInt replicas = OptionalInt.empty();
 
-  /// @param by the node that repeats the order
+  /// @param by the node that repeats the command
   private record Given(NodeId by, long number) {}
 
-  /// @param subject what the order is about, as a refusal names it
+  /// @param subject what the command is about, as a refusal names it
   /// @param wanted what shall become of that
-  /// @param isReplaced whether another order about the subject has come since
+  /// @param isReplaced whether another command about the subject has come since
   private record Heard(String subject, String wanted, long nanos, boolean isReplaced) {
 
     Heard before(Heard later) {
@@ -61,7 +61,7 @@ public final class PendingOrders {
     return byName;
   }
 
-  /// Forgets the orders that are not repeated any more.
+  /// Forgets the commands that are not repeated any more.
   public void forgetOld(long nanos) {
     heard.values().removeIf(known -> nanos - known.nanos > MEMORY.toNanos());
     var subjects = heard.values().stream().map(Heard::subject).toList();
@@ -71,62 +71,63 @@ public final class PendingOrders {
     }
   }
 
-  /// Takes an order, for the first time or again.
+  /// Takes a command, for the first time or again.
   ///
   /// @param by the node that the operator asked
-  /// @return the answer, if there is one already: the order is fulfilled, or refused
+  /// @return the answer, if there is one already: the command is fulfilled, or refused
   public Optional<Answered> heard(
-      NodeId by, Order order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
-    var given = new Given(by, order.number());
+      NodeId by, ChangeStatus command, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
+    var given = new Given(by, command.number());
     boolean isNew = !heard.containsKey(given);
     if (isNew && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
-    boolean isFulfilled = isFulfilled(order, map, isNew);
+    boolean isFulfilled = isFulfilled(command, map, isNew);
     var refusal =
-        replacement(given).or(() -> isFulfilled ? Optional.empty() : refusal(order, map, snapshot));
+        replacement(given)
+            .or(() -> isFulfilled ? Optional.empty() : refusal(command, map, snapshot));
     if (refusal.isPresent()) {
-      return Optional.of(new Answered(order.number(), refusal));
+      return Optional.of(new Answered(command.number(), refusal));
     }
-    remember(given, new Heard(quoted(order.name()), order.status().name(), nanos, false));
+    remember(given, new Heard(quoted(command.name()), command.status().name(), nanos, false));
     if (isFulfilled) {
-      byName.remove(order.name());
-      return Optional.of(new Answered(order.number(), Optional.empty()));
+      byName.remove(command.name());
+      return Optional.of(new Answered(command.number(), Optional.empty()));
     }
-    byName.put(order.name(), order.status());
+    byName.put(command.name(), command.status());
     return Optional.empty();
   }
 
-  /// The same for an order about the number of replicas.
+  /// The same for a command about the number of replicas.
   public Optional<Answered> heard(
-      NodeId by, Replicate order, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
-    var given = new Given(by, order.number());
+      NodeId by, Replicate command, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
+    var given = new Given(by, command.number());
     boolean isNew = !heard.containsKey(given);
     if (isNew && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
-    boolean isFulfilled = order.replicas() == map.replication();
+    boolean isFulfilled = command.replicas() == map.replication();
     var refusal =
         replacement(given)
-            .or(() -> refusal(order.replicas(), map))
+            .or(() -> refusal(command.replicas(), map))
             .or(() -> isNew && !isFulfilled ? tooManyAway(map, snapshot) : Optional.empty());
     if (refusal.isPresent()) {
-      return Optional.of(new Answered(order.number(), refusal));
+      return Optional.of(new Answered(command.number(), refusal));
     }
-    remember(given, new Heard(REPLICAS, Integer.toString(order.replicas()), nanos, false));
-    replicas = isFulfilled ? OptionalInt.empty() : OptionalInt.of(order.replicas());
-    return Optional.of(new Answered(order.number(), Optional.empty())).filter(_ -> isFulfilled);
+    remember(given, new Heard(REPLICAS, Integer.toString(command.replicas()), nanos, false));
+    replicas = isFulfilled ? OptionalInt.empty() : OptionalInt.of(command.replicas());
+    return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
   }
 
   private Optional<String> replacement(Given given) {
     return Optional.ofNullable(heard.get(given))
         .filter(Heard::isReplaced)
-        .map(known -> "another order about " + known.subject + " came later");
+        .map(known -> "another command about " + known.subject + " came later");
   }
 
-  private void remember(Given given, Heard order) {
-    if (heard.put(given, order) == null) {
-      heard.replaceAll((_, known) -> known.before(order));
+  private void remember(Given given, Heard command) {
+    if (heard.put(given, command) == null) {
+      heard.replaceAll((_, known) -> known.before(command));
     }
   }
 
@@ -147,20 +148,20 @@ public final class PendingOrders {
   }
 
   /// A member that was given up may have left the map at once, because it held nothing.
-  private static boolean isFulfilled(Order order, ClusterMap map, boolean isNew) {
-    var members = named(order.name(), map);
-    return order.status() == MemberStatus.LOST
+  private static boolean isFulfilled(ChangeStatus command, ClusterMap map, boolean isNew) {
+    var members = named(command.name(), map);
+    return command.status() == MemberStatus.LOST
         ? members.stream().allMatch(m -> m.status() == MemberStatus.LOST)
             && !(members.isEmpty() && isNew)
-        : members.stream().anyMatch(m -> m.status() == order.status());
+        : members.stream().anyMatch(m -> m.status() == command.status());
   }
 
   private static List<MapMember> named(String name, ClusterMap map) {
     return map.members().stream().filter(member -> member.name().equals(name)).toList();
   }
 
-  /// A map came into force. Orders that it fulfils are removed. So are orders that it no longer
-  /// allows, because another steward's orders may have been carried out.
+  /// A map came into force. Commands that it fulfils are removed. So are commands that it no longer
+  /// allows, because another steward's commands may have been carried out.
   public void inForce(ClusterMap map) {
     if (replication(map) == map.replication() || refusal(replication(map), map).isPresent()) {
       replicas = OptionalInt.empty();
@@ -174,14 +175,15 @@ public final class PendingOrders {
     }
   }
 
-  private Optional<String> refusal(Order order, ClusterMap map, LivenessSnapshot snapshot) {
-    var members = named(order.name(), map);
-    if (order.status() == MemberStatus.LOST) {
-      return refusalToGiveUp(order.name(), members, snapshot);
+  private Optional<String> refusal(
+      ChangeStatus command, ClusterMap map, LivenessSnapshot snapshot) {
+    var members = named(command.name(), map);
+    if (command.status() == MemberStatus.LOST) {
+      return refusalToGiveUp(command.name(), members, snapshot);
     }
     return members.stream().allMatch(m -> m.status().isGone())
-        ? unknown(order.name())
-        : refusal(order.name(), order.status(), map);
+        ? unknown(command.name())
+        : refusal(command.name(), command.status(), map);
   }
 
   private static Optional<String> refusalToGiveUp(

@@ -1,14 +1,14 @@
 /**
- * The orders that the console gives about a member.
+ * The admin commands that the console gives about a member.
  *
- * @typedef {object} Order
+ * @typedef {object} AdminCommand
  * @property {string} verb as in the API
  * @property {string} title on its buttons
  * @property {boolean} [grave] whether its confirmation is drawn as a warning
  * @property {(member) => Promise} foresee gives a template of its effect, and changes nothing;
- *   throws an ApiError if the order would be refused
+ *   throws an ApiError if the command would be refused
  * @property {(before, now, seconds: number) => unknown} outcome gives a template from the member
- *   as it was, as it is (undefined once it has left), and the time since the order was taken
+ *   as it was, as it is (undefined once it has left), and the time since the command was taken
  */
 
 import { html } from "lit";
@@ -21,11 +21,11 @@ import { notice } from "../shared/parts.js";
 
 const PERMISSION_SECONDS = 30;
 
-/** Sends an order. Throws an ApiError if it is refused or not answered. */
+/** Sends a command. Throws an ApiError if it is refused or not answered. */
 export const send = ({ verb }, { name }, query) =>
   requestJson(`v1/cluster/members/${encodeURIComponent(name)}:${verb}`, { method: "POST", query });
 
-/** @type {Order} */
+/** @type {AdminCommand} */
 export const DECOMMISSION = {
   verb: "decommission",
   title: "Decommission",
@@ -34,7 +34,7 @@ export const DECOMMISSION = {
   async foresee({ name }) {
     return html`<p>
         The other members take over all replicas of ${name}, while keys are served as before. You can
-        take the order back until the node has stopped.
+        take the command back until the node has stopped.
       </p>
       ${effect(await loadPreview({ leave: name }))}`;
   },
@@ -42,7 +42,7 @@ export const DECOMMISSION = {
   outcome({ name, replicas }, now) {
     if (!now) return notice("ok", `${name} has left the cluster.`);
     if (now.status === "active")
-      return notice("info", `The order was taken, but ${name} is listed as active.`);
+      return notice("info", `The command was taken, but ${name} is listed as active.`);
     if (now.replicas === 0)
       return notice("ok", `${name} holds no replicas any more. Stop its process, and it leaves.`);
     const total = Math.max(replicas, now.replicas);
@@ -54,7 +54,7 @@ export const DECOMMISSION = {
   },
 };
 
-/** @type {Order} */
+/** @type {AdminCommand} */
 export const RECOMMISSION = {
   verb: "recommission",
   title: "Recommission",
@@ -77,7 +77,7 @@ export const RECOMMISSION = {
     notice("ok", `${name} is active again, and holds ${plural(now?.replicas, "partition")} now.`),
 };
 
-/** @type {Order} */
+/** @type {AdminCommand} */
 export const PREPARE_STOP = {
   verb: "prepare-stop",
   title: "Prepare stop",
@@ -88,7 +88,7 @@ export const PREPARE_STOP = {
       ({ id, state }) => id !== member.id && state === "alive",
     );
     return html`<p>
-        The cluster can do without ${member.name} for a restart. This order reserves its turn for
+        The cluster can do without ${member.name} for a restart. This command reserves its turn for
         ${PERMISSION_SECONDS} seconds, so that no other member that is needed gets one. It does not
         stop the node.
       </p>

@@ -1,13 +1,13 @@
 import { html } from "lit";
 import { may, session } from "../shared/session.js";
 import { View } from "../shared/view.js";
-import { propose } from "./order-dialog.js";
-import { DECOMMISSION, PREPARE_STOP, RECOMMISSION } from "./orders.js";
+import { propose } from "./command-dialog.js";
+import { DECOMMISSION, PREPARE_STOP, RECOMMISSION } from "./commands.js";
 
 const BY_STATUS = { active: DECOMMISSION, leaving: RECOMMISSION };
 
-/** Buttons for the orders that suit a `member` of `/v1/cluster`. Only an operator gets them. */
-class MemberOrders extends View {
+/** Buttons for the admin commands that suit a `member` of `/v1/cluster`. Only an operator gets them. */
+class MemberCommands extends View {
   static properties = { member: { attribute: false } };
 
   constructor() {
@@ -24,16 +24,16 @@ class MemberOrders extends View {
     ];
   }
 
-  #button(order) {
+  #button(command) {
     return html`<button
       class="quiet small"
       aria-haspopup="dialog"
-      aria-label="${order.title} ${this.member.name}"
-      @click=${() => propose(order, this.member)}
+      aria-label="${command.title} ${this.member.name}"
+      @click=${() => propose(command, this.member)}
     >
-      ${order.title}
+      ${command.title}
     </button>`;
   }
 }
 
-customElements.define("member-orders", MemberOrders);
+customElements.define("member-commands", MemberCommands);

@@ -2,10 +2,10 @@ package io.trefoil.runtime.observe;
 
 /// The audit log, which records every admin command and its outcome. `application.properties` gives
 /// it a console handler of its own, so the levels of the ordinary log do not apply to it.
-public final class OrdersLog {
+public final class AuditLog {
 
   /// The log category. It has its own [LogQueue], so a flood of other lines cannot crowd it out.
-  public static final String CATEGORY = "io.trefoil.orders";
+  public static final String CATEGORY = "io.trefoil.audit";
 
-  private OrdersLog() {}
+  private AuditLog() {}
 }

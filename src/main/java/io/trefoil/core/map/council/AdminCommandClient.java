@@ -6,8 +6,8 @@ import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
+import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
-import io.trefoil.core.map.protocol.MapMessage.Order;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 
 /// The commands that an operator gave to this node. Each one is sent to the steward again until
 /// there is an answer.
-public final class OrderClient {
+public final class AdminCommandClient {
 
   /// After this time the operator is told that there was no answer.
   static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -31,14 +31,14 @@ public final class OrderClient {
   private final TreeMap<Long, Given> open = new TreeMap<>();
 
   /// @param nonces the nonce that a council member gave to this node; 0 for none
-  public OrderClient(Outbox outbox, ToLongFunction<NodeId> nonces) {
+  public AdminCommandClient(Outbox outbox, ToLongFunction<NodeId> nonces) {
     this.outbox = outbox;
     this.nonces = nonces;
   }
 
   private record Given(Command.OfSteward command, long sinceNanos) {}
 
-  /// Whether an order is not answered yet.
+  /// Whether a command is not answered yet.
   public boolean isWaiting() {
     return !open.isEmpty();
   }
@@ -52,11 +52,11 @@ public final class OrderClient {
     long nonce = nonces.applyAsLong(steward);
     return switch (command) {
       case Command.Decommission(long number, var name) ->
-          new Order(number, name, MemberStatus.LEAVING, nonce);
+          new ChangeStatus(number, name, MemberStatus.LEAVING, nonce);
       case Command.Recommission(long number, var name) ->
-          new Order(number, name, MemberStatus.ACTIVE, nonce);
+          new ChangeStatus(number, name, MemberStatus.ACTIVE, nonce);
       case Command.GiveUp(long number, var name) ->
-          new Order(number, name, MemberStatus.LOST, nonce);
+          new ChangeStatus(number, name, MemberStatus.LOST, nonce);
       case Command.SetReplication(long number, int replicas) ->
           new Replicate(number, replicas, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->
@@ -80,7 +80,7 @@ public final class OrderClient {
 
   public void answered(Answered answer, MapTurn turn) {
     if (open.remove(answer.number()) != null) {
-      turn.announce(new Event.OrderAnswered(answer.number(), answer.refusal()));
+      turn.announce(new Event.CommandAnswered(answer.number(), answer.refusal()));
     }
   }
 
