@@ -29,7 +29,7 @@
   for: 5m
   labels: {severity: warning}
   annotations:
-    summary: "{{ $labels.pod }} has had no lease for five minutes: it does not vote."
+    summary: "{{ $labels.pod }} has had no lease for five minutes: it does not serve its replicas."
     runbook_url: "@RUNBOOKS@/TrefoilLeaseLost.md"
 - alert: TrefoilDiskFilling
   expr: trefoil_disk_used_ratio{job="@JOB@",namespace="@NAMESPACE@"} > 0.8

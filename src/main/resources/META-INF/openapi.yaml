@@ -541,7 +541,7 @@ paths:
     get:
       operationId: getRing
       tags: [Cluster]
-      summary: List the voters and the health of each partition
+      summary: List the replicas and the health of each partition
       description: |
         According to the cluster map of the answering node. Each node is listed once in `members`; the
         other fields name a node by its position in that list, from 0.
@@ -567,7 +567,7 @@ paths:
                     status: active
                     replicas: 2
                     share: 1.0
-                voters: [[0], [0]]
+                replicas: [[0], [0]]
                 moving: {}
                 conditions: [fullyReplicated, unverified, underReplicated, unavailable]
                 health: [0, 0]
@@ -854,7 +854,7 @@ paths:
       summary: Continue without the council's majority
       description: |
         The last resort when a majority of the council is permanently lost. Map changes that only the lost
-        members had accepted are lost, and so are writes that only evicted voters had. The request is
+        members had accepted are lost, and so are writes that only evicted members had. The request is
         refused unless that majority is dead, or has not answered for 10 s, and the request names exactly
         the lost members. Do this once, at one node that has run for 10 s and reaches all remaining
         members. Every node logs, announces and counts it, and the cluster map records it.
@@ -1583,7 +1583,7 @@ components:
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus replica.'}
         council:
-          description: Ids of the members that vote on changes of the cluster map.
+          description: Ids of the members that decide on changes of the cluster map.
           type: array
           items: {type: string}
         steward: {type: [string, 'null'], description: Id of the member that proposes changes.}
@@ -1609,18 +1609,18 @@ components:
           format: int64
         damaged:
           description: |
-            Partitions of which the answering node's replica is damaged. It does not vote for them.
+            Partitions of which the answering node's replica is damaged. It does not serve them.
           type: array
           items: {type: integer}
         outdated:
           description: |
-            Names of the members that came back with an earlier copy of their disk. They do not
-            vote, and begin anew as soon as the others can do without them.
+            Names of the members that came back with an earlier copy of their disk. They serve no data,
+            and start with an empty disk as soon as the others can do without them.
           type: array
           items: {type: string}
         awaited:
           description: |
-            Names of the members that partitions went on without when most of their voters were
+            Names of the members that partitions went on without when most of their replicas were
             away. What only the disks of these members hold is brought in when they return.
           type: array
           items: {type: string}
@@ -1806,9 +1806,9 @@ components:
               prefix: {type: string, description: The keys that the role is for; empty for all.}
         expires: {type: [string, 'null'], description: When the token ends (RFC 3339); null if it names no end.}
     Ring:
-      description: The voters of each partition.
+      description: The replicas of each partition.
       type: object
-      required: [epoch, partitions, replication, members, voters, moving, conditions, health]
+      required: [epoch, partitions, replication, members, replicas, moving, conditions, health]
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
         partitions: {type: integer, description: How many there are.}
@@ -1817,13 +1817,13 @@ components:
           description: In order of id.
           type: array
           items: {$ref: '#/components/schemas/RingMember'}
-        voters:
+        replicas:
           description: |
-            For each partition, by its number: the positions of its voters in `members`, in ring order.
+            For each partition, by its number: the positions of the members that store it in `members`, in ring order.
           type: array
           items: {type: array, items: {type: integer}}
         moving:
-          description: For each partition that is moving, by its number, the positions of its new voters.
+          description: For each partition that is moving, by its number, the positions of the members that will store it.
           type: object
           additionalProperties: {type: array, items: {type: integer}}
         conditions:
@@ -1888,7 +1888,7 @@ components:
       required: [epoch, partitions, newReplicas, total, bytes, keys, moves, peakToMean, members]
       properties:
         epoch: {type: integer, format: int64, description: The version of the cluster map that this is computed from.}
-        partitions: {type: integer, description: How many partitions would get a new voter.}
+        partitions: {type: integer, description: How many partitions would get a new replica.}
         newReplicas: {type: integer, description: How many replicas would be made.}
         total: {type: integer, description: How many replicas there would be in all.}
         bytes:
@@ -1900,7 +1900,7 @@ components:
           type: [integer, 'null']
           format: int64
         moves:
-          description: The partitions that would get a new voter, in their order.
+          description: The partitions that would get a new replica, in their order.
           type: array
           items:
             type: object

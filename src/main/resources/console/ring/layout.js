@@ -2,7 +2,7 @@
  * Turns thousands of partitions into arcs that the eye can follow.
  *
  * Neighbours on the ring have different owners, so in ring order every member is spread
- * like dust. Sorted by their voters, the same partitions form a few wide arcs: one for each
+ * like dust. Sorted by their owners, the same partitions form a few wide arcs: one for each
  * owner of the first replica, divided by the owner of the second, and so on. Places are in turns,
  * from 0 to 1.
  */
@@ -27,8 +27,8 @@ const SPOKES = 256;
  */
 export function arrange(ring, preview, byPosition) {
   const { members, receivers } = preview ? plannedMoves(ring, preview) : realMoves(ring);
-  const depth = ring.voters.reduce((most, voters) => Math.max(most, voters.length), 1);
-  const order = ring.voters.map((_, partition) => partition);
+  const depth = ring.replicas.reduce((most, set) => Math.max(most, set.length), 1);
+  const order = ring.replicas.map((_, partition) => partition);
   if (!byPosition) {
     const groups = groupNumbers(ring, depth);
     order.sort(
@@ -42,16 +42,16 @@ export function arrange(ring, preview, byPosition) {
     health: order.map((partition) => ring.health[partition]),
     receivers: order.map((partition) => receivers[partition]),
     replicas: Array.from({ length: depth }, (_, replica) =>
-      order.map((partition) => ring.voters[partition][replica] ?? NOTHING),
+      order.map((partition) => ring.replicas[partition][replica] ?? NOTHING),
     ),
   };
 }
 
-function realMoves({ members, voters, moving }) {
+function realMoves({ members, replicas, moving }) {
   const receiver = (now, partition) => moving[partition]?.find((next) => !now.includes(next));
   return {
     members,
-    receivers: voters.map((now, partition) => receiver(now, partition) ?? NOTHING),
+    receivers: replicas.map((now, partition) => receiver(now, partition) ?? NOTHING),
   };
 }
 
@@ -59,19 +59,19 @@ function plannedMoves(ring, preview) {
   const names = new Set(ring.members.map(({ name }) => name));
   const members = [...ring.members, ...preview.members.filter(({ name }) => !names.has(name))];
   const indexes = new Map(members.map(({ name }, index) => [name, index]));
-  const receivers = ring.voters.map(() => NOTHING);
+  const receivers = ring.replicas.map(() => NOTHING);
   for (const { partition, from, to } of preview.moves) {
     receivers[partition] = indexes.get(to.find((name) => !from.includes(name))) ?? NOTHING;
   }
   return { members, receivers };
 }
 
-/** Voters are the digits. They count on from the first one, so that all sectors look alike. */
-function groupNumbers({ members, voters }, depth) {
+/** Members are the digits. They count on from the first one, so that all sectors look alike. */
+function groupNumbers({ members, replicas }, depth) {
   const sorted = members.toSorted((a, b) => byName(a.name, b.name));
   const ranks = members.map((member) => sorted.indexOf(member));
   const base = members.length;
-  return voters.map((set) => {
+  return replicas.map((set) => {
     const first = ranks[set[0]];
     let number = first;
     for (let replica = 1; replica < depth; replica++) {

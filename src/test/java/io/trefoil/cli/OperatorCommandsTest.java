@@ -23,7 +23,7 @@ class OperatorCommandsTest {
           "replicas":1,"share":0.3333},
          {"name":"node-1","id":"a1","zone":"","weight":1,"status":"active",
           "replicas":2,"share":0.6667}],
-       "voters":[[0,1],[1]],"moving":{"1":[0]}}
+       "replicas":[[0,1],[1]],"moving":{"1":[0]}}
       """;
 
   private static final String PREVIEW =

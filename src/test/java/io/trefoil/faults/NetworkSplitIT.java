@@ -246,9 +246,9 @@ class NetworkSplitIT {
   private static List<Integer> partitionsWithMajorityIn(List<Integer> nodes) {
     JsonNode ring = observer.ring(1);
     List<Integer> found = new ArrayList<>();
-    for (int partition = 0; partition < ring.path("voters").size(); partition++) {
+    for (int partition = 0; partition < ring.path("replicas").size(); partition++) {
       long voters =
-          ring.path("voters")
+          ring.path("replicas")
               .path(partition)
               .valueStream()
               .map(place -> ring.path("members").path(place.asInt()).path("name").asText())

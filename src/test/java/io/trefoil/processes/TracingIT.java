@@ -64,7 +64,7 @@ class TracingIT {
     Span operation = child(hex(server.getSpanId().toByteArray()));
     assertEquals("trefoil write", operation.getName());
     Span question = child(hex(operation.getSpanId().toByteArray()));
-    assertEquals("voter submit", question.getName());
+    assertEquals("replica submit", question.getName());
     assertTrue(spans.stream().noneMatch(span -> span.getName().contains("/q/")), spans::toString);
   }
 

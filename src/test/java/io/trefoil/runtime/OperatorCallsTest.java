@@ -120,7 +120,7 @@ class OperatorCallsTest {
                   cluster.get(cluster.facade("b").explain(key)).replicas().stream()
                       .allMatch(r -> r.complete().equals(Optional.of(true))));
       RingView ring = cluster.get(cluster.facade("b").ring());
-      assertEquals(64, ring.voters().size());
+      assertEquals(64, ring.replicas().size());
       assertEquals(List.of(64, 64, 64), ring.members().stream().map(s -> s.replicas()).toList());
 
       Change joining = new Change.Join("d", "", 1);

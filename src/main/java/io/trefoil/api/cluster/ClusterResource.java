@@ -62,7 +62,7 @@ public class ClusterResource {
     return node.cluster();
   }
 
-  /// Returns the voters and the health of each partition, as a [RingView].
+  /// Returns the replicas and the health of each partition, as a [RingView].
   @GET
   @Path("ring")
   @Produces(MediaType.APPLICATION_JSON)

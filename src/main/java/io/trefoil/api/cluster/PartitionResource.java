@@ -49,7 +49,7 @@ public class PartitionResource {
   /// @param next the value of `after` for the next page; empty if this is the last page
   public record Page(int partition, int partitions, List<Key> keys, Optional<Key> next) {}
 
-  /// Returns one page of keys, as a quorum of the partition's voters knows them.
+  /// Returns one page of keys, as a quorum of the partition's replicas knows them.
   @GET
   @Path("{partition}/keys")
   public Uni<Page> keys(@PathParam("partition") String partition, @Context RoutingContext http) {

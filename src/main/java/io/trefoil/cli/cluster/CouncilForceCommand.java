@@ -30,7 +30,7 @@ public final class CouncilForceCommand extends ResultCommand {
       List.of(
           "this makes one node continue with a cluster map that no other member has accepted.",
           "Map changes that only the members given up had accepted are lost. Where they were",
-          "the majority of a partition's voters, writes that only they had are lost once they are",
+          "the majority of a partition's replicas, writes that only they had are lost once they are",
           "evicted, unless trefoil.recovery.on-majority-loss is 'wait'.",
           "They must never run as a second cluster: stop them permanently before you do this.",
           "Do this once, for the whole cluster, at one node that reaches all remaining members.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     header = "Show each member's share of the ring.",
     description =
         "Shows how evenly the data is spread, and how many partitions are moving. --json also lists"
-            + " the voters of each partition.",
+            + " the replicas of each partition.",
     footer = {"  trefoil ring", "  trefoil ring --json"})
 public final class RingCommand extends ResultCommand {
 

@@ -264,7 +264,7 @@ public final class NodeVerticle extends AbstractVerticle {
         }
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
-                "%s came back with an earlier copy of its disk. It does not vote, and begins anew"
+                "%s came back with an earlier copy of its disk. It serves no data, and begins anew"
                     + " with an empty disk as soon as the others can do without it.",
                 nameOf(id));
         case Event.IdentityVoid _ ->
@@ -312,8 +312,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private static void warnOfDamage(List<Integer> partitions) {
     if (!partitions.isEmpty()) {
       LOG.errorf(
-          "This node's replica of partitions %s is damaged. It does not vote for them.",
-          partitions);
+          "This node's replica of partitions %s is damaged. It does not serve them.", partitions);
     }
   }
 

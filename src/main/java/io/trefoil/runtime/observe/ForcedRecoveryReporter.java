@@ -87,7 +87,7 @@ public final class ForcedRecoveryReporter implements NodeListener {
       partitions.increment(lost);
       LOG.warnf(
           "Forced recovery: since cluster map %d, %d partitions continue with the rest of their"
-              + " voters. Writes that only the evicted voters had are missing until these return"
+              + " replicas. Writes that only the evicted nodes had are missing until these return"
               + " with their disks.",
           now.epoch(), lost);
     }

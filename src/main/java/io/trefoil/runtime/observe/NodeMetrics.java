@@ -120,10 +120,10 @@ public final class NodeMetrics implements NodeListener {
             .description("Number of writes that became durable together")
             .register(registry);
     gauge("trefoil.map.epoch", "Epoch of the cluster map in force", epoch);
-    gauge("trefoil.lease", "1 if this node has a lease, so that it may vote", lease);
+    gauge("trefoil.lease", "1 if this node has a lease, so that it may serve its replicas", lease);
     gauge(
         "trefoil.partitions.damaged",
-        "Partitions whose replica on this node is damaged, so that it does not vote for them",
+        "Partitions whose replica on this node is damaged, so that it does not serve them",
         damaged);
     gauge(
         "trefoil.stable",
@@ -131,7 +131,7 @@ public final class NodeMetrics implements NodeListener {
         stable);
     gauge(
         "trefoil.pending.keys",
-        "Keys written here that are not yet known to be on all voters",
+        "Keys written here that are not yet known to be on all replicas",
         pending);
     for (String state : PARTITION_STATES) {
       partitions.put(state, new AtomicLong());

@@ -26,7 +26,7 @@ public final class OperationTracing implements NodeListener {
   private static final AttributeKey<String> OUTCOME = AttributeKey.stringKey("trefoil.outcome");
   private static final AttributeKey<String> KEY = AttributeKey.stringKey("trefoil.key");
   private static final AttributeKey<String> NODE = AttributeKey.stringKey("trefoil.node");
-  private static final AttributeKey<String> VOTER = AttributeKey.stringKey("trefoil.voter");
+  private static final AttributeKey<String> REPLICA = AttributeKey.stringKey("trefoil.replica");
   private static final AttributeKey<Long> ROUND = AttributeKey.longKey("trefoil.round");
   private static final AttributeKey<Boolean> GRANTED = AttributeKey.booleanKey("trefoil.granted");
 
@@ -132,10 +132,10 @@ public final class OperationTracing implements NodeListener {
 
   private Span ask(OpenTrace trace, int round, NodeId voter, Event.Question question) {
     return tracer
-        .spanBuilder("voter " + question.name().toLowerCase(Locale.ROOT))
+        .spanBuilder("replica " + question.name().toLowerCase(Locale.ROOT))
         .setParent(trace.context)
         .setSpanKind(SpanKind.CLIENT)
-        .setAttribute(VOTER, names.apply(voter))
+        .setAttribute(REPLICA, names.apply(voter))
         .setAttribute(ROUND, (long) round)
         .startSpan();
   }

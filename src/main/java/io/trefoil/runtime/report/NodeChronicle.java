@@ -37,8 +37,8 @@ final class NodeChronicle {
         Severity.ERROR, " is cut off: too few of its peers answer.", " reaches its peers again."),
     LEASE(
         Severity.WARNING,
-        " does not vote: most of the council does not answer it.",
-        " votes again."),
+        " has lost its lease and does not serve its replicas: most of the council does not answer it.",
+        " has its lease again."),
     CLOCK(
         Severity.WARNING, "'s clock differs from those of the others.", "'s clock is right again."),
     DISK(Severity.ERROR, "'s disk is full; it takes no new values.", "'s disk has space again.");

@@ -64,10 +64,10 @@ public interface TrefoilSettings {
   @WithDefault("30s")
   Duration evictionDelay();
 
-  /// How long a node keeps voting without contact to a majority of the council. A node reports four
-  /// times in a lease. A survivor continues alone after 1.1 leases at the earliest. With a shorter
-  /// lease an isolated node stops voting sooner, but three lost reports in a row also stop a
-  /// healthy one.
+  /// How long a node keeps serving its replicas without contact to a majority of the council. A
+  /// node reports four times in a lease. A survivor continues alone after 1.1 leases at the
+  /// earliest. With a shorter lease an isolated node stops serving sooner, but three lost reports
+  /// in a row also stop a healthy one.
   @Bounds(min = "1s", max = "60s")
   @WithDefault("10s")
   Duration lease();
@@ -89,7 +89,7 @@ public interface TrefoilSettings {
   OptionalInt healthPort();
 
   /// How long a write with an `Idempotency-Key` may be repeated. No `Trefoil-Timeout` may be
-  /// longer. The voters of the key keep each outcome in their storage for two and a half times as
+  /// longer. The replicas of the key keep each outcome in their storage for two and a half times as
   /// long.
   @Bounds(min = "1s", max = "1h")
   @WithDefault("60s")
@@ -265,7 +265,7 @@ public interface TrefoilSettings {
     Engine engine();
 
     /// When writes are synced to disk. `always`: before they are acknowledged. `interval`: every
-    /// `storage.sync-interval`. Then acknowledged writes are lost if a majority of their voters
+    /// `storage.sync-interval`. Then acknowledged writes are lost if most nodes that store them
     /// lose power. The end of a process alone loses nothing.
     @WithDefault("always")
     Sync sync();
@@ -327,24 +327,24 @@ public interface TrefoilSettings {
   /// Recovery after the loss of a majority.
   interface Recovery {
 
-    /// What happens when most voters of a partition are evicted. `survivor`: after
+    /// What happens when most nodes that store a partition are evicted. `survivor`: after
     /// `recovery.survivor-after` the partition continues with the rest and is marked as forced;
-    /// writes that only the evicted voters had are missing until these return with their disks.
-    /// `wait`: it stays unavailable until enough voters return.
+    /// writes that only the evicted nodes had are missing until these return with their disks.
+    /// `wait`: it stays unavailable until enough of its nodes return.
     @WithDefault("survivor")
     MajorityLoss onMajorityLoss();
 
-    /// How long most voters of a partition must be dead before the rest continues without them. If
-    /// they return before, nothing is lost. A new node with the name of a dead one ends the wait at
-    /// once, and so does `trefoil decommission NAME --lost`. Otherwise it lasts for
+    /// How long most nodes that store a partition must be dead before the rest continues without
+    /// them. If they return before, nothing is lost. A new node with the name of a dead one ends
+    /// the wait at once, and so does `trefoil decommission NAME --lost`. Otherwise it lasts for
     /// `eviction-delay` at least.
     @Bounds(min = "0s", max = "24h")
     @WithDefault("10m")
     Duration survivorAfter();
 
-    /// Lets nodes vote whose disk is an earlier copy. Only for one start of all nodes, after all
-    /// their disks were restored from copies. At any other time it brings deleted keys back and
-    /// loses writes.
+    /// Lets nodes serve data although their disk is an earlier copy. Only for one start of all
+    /// nodes, after all their disks were restored from copies. At any other time it brings deleted
+    /// keys back and loses writes.
     @WithDefault("false")
     boolean acceptOldDisks();
   }

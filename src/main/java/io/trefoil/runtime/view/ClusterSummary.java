@@ -120,14 +120,14 @@ public record ClusterSummary(String level, String message, String reason, String
     if (!view.outdated().isEmpty()) {
       return warning(
           are(view.outdated()) + " outdated",
-          "A member that comes back with an earlier copy of its disk does not vote.",
+          "A member came back with an earlier copy of its disk, so it serves no data.",
           "Wait until it ends, and follow the last lines of its log.");
     }
     return view.damaged().isEmpty()
         ? Optional.empty()
         : warning(
             "This node has damaged replicas",
-            "It does not vote for these partitions until it has copied them anew.",
+            "It does not serve these partitions until it has copied them again from other nodes.",
             "Check its disk.");
   }
 

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 /// @param outage the keys that wait, and what ends the wait; empty if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 for never
 /// @param damaged the partitions whose replica on the asked node is damaged, so that it does not
-///   vote for them
+///   serve them
 /// @param outdated the names of the members that came back with an earlier copy of their disk, and
 ///   do not vote
 /// @param awaited the names of the members that forced partitions went on without. What only their
@@ -69,7 +69,7 @@ public record ClusterView(
   /// @param fullyReplicated partitions whose replicas are in their place, complete and equal
   /// @param unverified partitions with enough replicas, which have not all been compared yet or are
   ///   not all in their place; also those of which the asked node knows nothing
-  /// @param moving partitions whose voters are being replaced
+  /// @param moving partitions whose replicas move to other members
   /// @param underReplicated partitions with fewer complete replicas than wanted, but with a
   ///   majority
   /// @param unavailable partitions without a live majority
@@ -138,8 +138,7 @@ public record ClusterView(
   /// @param peer `host:port` where peers reach it
   /// @param zone its failure domain; empty if none was named
   /// @param version the highest protocol version it speaks; 0 if unknown
-  /// @param replicas how many partitions need a replica on it: it votes for them, or they wait for
-  ///   it
+  /// @param replicas how many partitions need a replica on it: it serves them, or they wait for it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
   /// @param bytes about how many bytes these keys and values take; empty while unknown
   /// @param diskUsePercent how full its disk is, without the reserve; at 100 it takes no new

@@ -22,8 +22,9 @@ import java.util.function.Function;
 /// @param key the key
 /// @param ringPosition its place on the ring, 16 hexadecimal digits
 /// @param partition its partition; empty while no map is known
-/// @param epoch the map epoch in which the partition's voters last changed; 0 while no map is known
-/// @param replicas its voters in ring order; none while no map is known
+/// @param epoch the map epoch in which the partition's replicas last changed; 0 while no map is
+///   known
+/// @param replicas its replicas in ring order; none while no map is known
 public record KeyView(
     Key key, String ringPosition, Optional<Integer> partition, long epoch, List<Replica> replicas) {
 
@@ -59,7 +60,7 @@ public record KeyView(
     return new KeyView(key, ringPosition, Optional.of(partition), set.epoch(), replicas);
   }
 
-  /// One voter of the key.
+  /// One replica of the key.
   ///
   /// @param id its identity
   /// @param name the operator's name for it
@@ -68,8 +69,8 @@ public record KeyView(
   /// @param accepted the ballot that it accepted last; empty if there is none or it did not answer
   /// @param version the version of the record that it holds; empty if it holds none or did not
   ///   answer
-  /// @param complete whether its replica of the partition is complete, by its latest report to the
-  ///   council; empty while unknown
+  /// @param complete whether it is complete, by its latest report to the council; empty while
+  ///   unknown
   /// @param deleted whether it holds the tombstone of a deleted key
   public record Replica(
       NodeId id,

@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
 /// What a change of members would move, for `POST /v1/cluster:preview`.
 ///
 /// @param epoch the epoch of the map that this was computed from
-/// @param partitions how many partitions would get a new voter
+/// @param partitions how many partitions would get a new replica
 /// @param newReplicas how many replicas would be made
 /// @param total how many replicas there would be afterwards
 /// @param bytes about how many bytes would be copied; empty while the nodes' usage is unknown
@@ -29,7 +29,7 @@ import java.util.function.ToLongFunction;
 /// @param refusal why the admin command would be refused, as part of a message; empty if it would
 ///   not. The API reports a refusal as a problem, so it is not in the JSON
 /// @param keys about how many keys would be copied; empty like `bytes`
-/// @param moves the partitions that would get a new voter, in their order
+/// @param moves the partitions that would get a new replica, in their order
 public record PreviewView(
     long epoch,
     int partitions,

@@ -17,13 +17,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// The voters of each partition in one cluster map, for `GET /v1/cluster/ring`.
+/// The replicas of each partition in one cluster map, for `GET /v1/cluster/ring`.
 ///
 /// @param epoch the map's epoch; 0 while no map is known, and then all else is empty
 /// @param replication how many replicas each key should have
 /// @param members in order of node id
-/// @param voters for each partition its voters in ring order, as indexes into `members`
-/// @param moving for each moving partition its future voters, as indexes into `members`
+/// @param replicas for each partition the members that store it, in ring order, as indexes into
+///   `members`
+/// @param moving for each moving partition the members that will store it, as indexes into
+///   `members`
 /// @param health the condition of each partition; in JSON, an index into [#conditions]
 @RegisterForReflection(registerFullHierarchy = true)
 @JsonPropertyOrder({
@@ -31,7 +33,7 @@ import java.util.stream.IntStream;
   "partitions",
   "replication",
   "members",
-  "voters",
+  "replicas",
   "moving",
   "conditions"
 })
@@ -39,7 +41,7 @@ public record RingView(
     long epoch,
     int replication,
     List<Share> members,
-    List<List<Integer>> voters,
+    List<List<Integer>> replicas,
     Map<Integer, List<Integer>> moving,
     List<PartitionCondition> health) {
 
@@ -49,7 +51,7 @@ public record RingView(
   /// How many partitions there are.
   @JsonProperty
   public int partitions() {
-    return voters.size();
+    return replicas.size();
   }
 
   /// The names of the [PartitionCondition]s, from best to worst.
@@ -83,17 +85,17 @@ public record RingView(
   /// @param reported what the council says. If it is empty, only the voters that are alive count
   public RingView withHealth(List<PartitionCondition> reported, Predicate<NodeId> isAlive) {
     List<PartitionCondition> conditions =
-        reported.size() == voters.size()
+        reported.size() == replicas.size()
             ? reported
-            : IntStream.range(0, voters.size())
+            : IntStream.range(0, replicas.size())
                 .mapToObj(partition -> estimate(partition, isAlive))
                 .toList();
-    return new RingView(epoch, replication, members, voters, moving, conditions);
+    return new RingView(epoch, replication, members, replicas, moving, conditions);
   }
 
   private PartitionCondition estimate(int partition, Predicate<NodeId> isAlive) {
-    List<NodeId> now = ids(voters.get(partition));
-    List<NodeId> next = ids(moving.getOrDefault(partition, voters.get(partition)));
+    List<NodeId> now = ids(replicas.get(partition));
+    List<NodeId> next = ids(moving.getOrDefault(partition, replicas.get(partition)));
     if (!PartitionCounts.hasQuorum(now, isAlive) || !PartitionCounts.hasQuorum(next, isAlive)) {
       return PartitionCondition.UNAVAILABLE;
     }
@@ -134,7 +136,7 @@ public record RingView(
   /// @param zone its failure domain; empty if none was named
   /// @param weight its share relative to others
   /// @param status its place in the cluster map
-  /// @param replicas how many partitions it votes for, or will vote for
+  /// @param replicas how many partitions it stores, or will store
   /// @param share its part of all replicas, from 0 to 1, rounded to four decimal places
   public record Share(
       String name,

@@ -230,7 +230,7 @@ class OperatorResourceTest extends ApiTest {
         .body("members.name", contains("node-a", "node-b"))
         .body("members.status", contains("active", "leaving"))
         .body("members.share", contains(0.6667f, 0.3333f))
-        .body("voters", contains(List.of(0, 1), List.of(1)))
+        .body("replicas", contains(List.of(0, 1), List.of(1)))
         .body("moving.'1'", contains(0));
   }
 

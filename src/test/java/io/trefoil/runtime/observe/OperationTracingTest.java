@@ -67,11 +67,11 @@ class OperationTracingTest {
       // On a busy machine more than one is asked.
       assertEquals(
           1,
-          named("voter submit").stream()
+          named("replica submit").stream()
               .map(span -> span.getAttributes().get(AttributeKey.booleanKey("trefoil.granted")))
               .filter(Boolean.TRUE::equals)
               .count());
-      for (SpanData question : named("voter submit")) {
+      for (SpanData question : named("replica submit")) {
         assertEquals(whole.getSpanId(), question.getParentSpanId());
         assertEquals(whole.getTraceId(), question.getTraceId());
         assertEquals(SpanKind.CLIENT, question.getKind());
@@ -89,7 +89,7 @@ class OperationTracingTest {
       cluster.ask("a", READ.operation());
 
       await().until(() -> !named("trefoil read").isEmpty());
-      assertTrue(voters("voter read").size() >= 2, () -> spans.getFinishedSpanItems().toString());
+      assertTrue(voters("replica read").size() >= 2, () -> spans.getFinishedSpanItems().toString());
     }
   }
 
@@ -108,19 +108,19 @@ class OperationTracingTest {
     ask(1, ALDER);
     ask(1, BIRCH);
     ask(1, BIRCH);
-    assertEquals(List.of(), named("voter read"));
+    assertEquals(List.of(), named("replica read"));
     operationTracing.announced(new Event.VoterAnswered(1, 1, ALDER, false));
-    assertEquals(Set.of("a"), voters("voter read"));
+    assertEquals(Set.of("a"), voters("replica read"));
     operationTracing.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
 
     SpanData lost =
-        named("voter read").stream()
-            .filter(s -> text(s, "trefoil.voter").equals("b"))
+        named("replica read").stream()
+            .filter(s -> text(s, "trefoil.replica").equals("b"))
             .findAny()
             .get();
     assertEquals(StatusCode.ERROR, lost.getStatus().getStatusCode());
     assertEquals("asked again", lost.getEvents().getFirst().getName());
-    assertEquals(2, named("voter read").size());
+    assertEquals(2, named("replica read").size());
   }
 
   @Test
@@ -149,7 +149,7 @@ class OperationTracingTest {
   }
 
   private Set<String> voters(String name) {
-    return named(name).stream().map(s -> text(s, "trefoil.voter")).collect(Collectors.toSet());
+    return named(name).stream().map(s -> text(s, "trefoil.replica")).collect(Collectors.toSet());
   }
 
   private static String text(SpanData span, String attribute) {
