@@ -11,25 +11,56 @@ import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.RoundTrip;
+import io.trefoil.core.register.quorum.Tally;
 import java.util.Collection;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
-/// Asks the voters to accept a proposal. Once a quorum has, the round is over, and the other voters
-/// are asked for a while longer. If all have it, they are told so.
+/// Phase 2 of a [PaxosRound]: asks the voters to accept a proposal.
+///
+/// The proposal is chosen when a quorum has accepted it, and the round ends there. The acceptance
+/// then *lingers*: it goes on asking the slower voters for a while. If all voters accept, they are
+/// told that the ballot is settled, which saves a repair of the key later.
 final class Acceptance extends RoundTrip {
 
-  private final KeyQueue queue;
-  private final Proposer proposer;
+  /// Exactly one of the two is called.
+  ///
+  /// @param chosen a quorum has accepted
+  /// @param failed refusals leave no quorum, the voters have changed, or the deadline has passed
+  record Listener(
+      BiConsumer<Acceptance, RegisterTurn> chosen, BiConsumer<Tally, RegisterTurn> failed) {}
+
+  private final ProposerContext context;
+  private final Term term;
   private final Proposal proposal;
 
-  /// Null once the proposal is chosen, so that the round's values are not kept.
-  private PaxosRound round;
+  /// Null once the proposal is chosen, so that lingering does not keep the batches in memory.
+  private Listener listener;
 
-  Acceptance(KeyQueue queue, PaxosRound round, Topic topic, Proposal proposal) {
-    super(queue.proposer.context.trips(), topic);
-    this.queue = queue;
-    this.proposer = queue.proposer;
-    this.round = round;
+  private BooleanSupplier mayLinger = () -> false;
+  private Runnable lingered = () -> {};
+
+  Acceptance(
+      ProposerContext context, Topic topic, Term term, Proposal proposal, Listener listener) {
+    super(context.trips(), topic);
+    this.context = context;
+    this.term = term;
     this.proposal = proposal;
+    this.listener = listener;
+  }
+
+  /// How many voters have accepted so far.
+  int acknowledgements() {
+    return tally.granted().size();
+  }
+
+  /// Allows a chosen proposal to linger.
+  ///
+  /// @param mayContinue is asked at every answer and every timeout
+  /// @param ended runs once, when the voters are no longer asked
+  void lingerWhile(BooleanSupplier mayContinue, Runnable ended) {
+    mayLinger = mayContinue;
+    lingered = ended;
   }
 
   @Override
@@ -44,49 +75,58 @@ final class Acceptance extends RoundTrip {
 
   @Override
   protected void advance(boolean late, RegisterTurn turn) {
-    if (tally.isRefused() && tally.highestBid().withStep(0).above(queue.proposed)) {
-      proposer.endTerm(topic.key());
+    // A voter also refuses this step if a later step of ours has overtaken it. Only a ballot from
+    // a newer prepare shows that the term is over.
+    if (tally.isRefused() && tally.highestBid().withStep(0).above(term.lastProposed())) {
+      term.end();
     }
-    if (round != null && tally.isQuorum()) {
-      chosen(turn);
+    if (!isChosen() && tally.isQuorum()) {
+      choose(turn);
     }
-    if (round == null ? hasLingeredEnough(late) : tally.isLost() || late && tally.isRefused()) {
+    if (isChosen() ? hasLingeredEnough(late) : tally.isLost() || late && tally.isRefused()) {
       close(turn);
       expired(turn);
     }
   }
 
-  private void chosen(RegisterTurn turn) {
-    proposer.lingering.take(bytes());
-    if (!proposer.context.rules().contains(Rule.COLLECT_WHAT_ALL_HOLD)) {
-      settle(Holders.ALL, tally.voters().all(), turn);
-    }
-    PaxosRound won = round;
-    round = null;
-    won.chosen(proposal, tally.granted().size(), turn);
+  private boolean isChosen() {
+    return listener == null;
   }
 
-  /// A proposal is not repeated once a later one is under way.
+  private void choose(RegisterTurn turn) {
+    if (!context.rules().contains(Rule.COLLECT_WHAT_ALL_HOLD)) {
+      settle(Holders.ALL, tally.voters().all(), turn);
+    }
+    Listener round = listener;
+    listener = null;
+    round.chosen().accept(this, turn);
+  }
+
+  /// A proposal is not sent again once a later one is under way, because the later one replaces it.
   private boolean hasLingeredEnough(boolean late) {
     return trips.live().haveAnswered(tally)
         || tally.isRefused()
-        || proposer.lingering.isUsedUp()
-        || late && queue.proposed.above(proposal.ballot());
+        || !mayLinger.getAsBoolean()
+        || late && term.lastProposed().above(proposal.ballot());
   }
 
+  /// The ballot belongs to the epoch of the old voters, so the new ones cannot accept it.
   @Override
   protected void votersChanged(RegisterTurn turn) {
     close(turn);
     expired(turn);
   }
 
+  /// Voters remove a tombstone once they are told that all voters hold it. If one voter had missed
+  /// the tombstone, its old value would then come back. So we say "all" only if every voter has
+  /// accepted ([Rule#COLLECT_WHAT_ALL_HOLD]). "A quorum" only lets listings skip the deleted key.
   @Override
   protected void expired(RegisterTurn turn) {
-    if (round != null) {
-      round.failed(tally, turn);
+    if (!isChosen()) {
+      listener.failed().accept(tally, turn);
       return;
     }
-    proposer.lingering.giveBack(bytes());
+    lingered.run();
     if (tally.isUnanimous()) {
       settle(Holders.ALL, tally.voters().all(), turn);
     } else if (proposal.record().value().isEmpty()) {
@@ -94,12 +134,8 @@ final class Acceptance extends RoundTrip {
     }
   }
 
-  private int bytes() {
-    return Submission.BYTES + proposal.record().valueBytes() + proposal.dedupState().bytes();
-  }
-
   private void settle(Holders holders, Collection<NodeId> voters, RegisterTurn turn) {
     var settled = new Settled(topic.key(), topic.partition(), proposal.ballot());
-    proposer.context.settler().add(holders, voters, settled, turn);
+    context.settler().add(holders, voters, settled, turn);
   }
 }

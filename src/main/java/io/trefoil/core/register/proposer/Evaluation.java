@@ -1,13 +1,11 @@
 package io.trefoil.core.register.proposer;
 
-import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
@@ -23,172 +21,98 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
-import io.trefoil.core.register.quorum.RoundTrips;
-import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
-/// Computes the proposal of a round from the state that it builds on. It sends and stores nothing.
+/// Computes the next state of a key from its current state, for one [PaxosRound]. It sends and
+/// stores nothing. Call either [#applyBatches] or [#repair], once, and then read the results.
 ///
-/// That state need not be chosen. Record and dedup state are accepted together, so a change that is
-/// part of the record has its receipt and its outcome in the dedup state. No answer is sent before
-/// the proposal is chosen, and with it all that it builds on.
+/// The current state need not be chosen: it may be a proposal that only one voter accepted before
+/// its proposer died. That is safe for two reasons. The record and the dedup state are accepted
+/// together, so every change that is part of the record also has its receipt and its outcome there.
+/// And no client is answered before the next state is chosen, which includes all that it builds on.
 final class Evaluation {
 
-  /// With so many results in a dedup state, a batch ends after its first change. So it fits a
-  /// packet.
-  private static final int MAX_RESULTS = 8_192;
-
-  private final Key key;
-  private final ReplicaSet voters;
-  private final RoundTrips trips;
-  private final Retention retention;
-  private final Set<Rule> rules;
+  private final ProposerContext context;
+  private final RoundWork work;
+  private final Register current;
   private final CallRunner calls;
   private final Now now;
   private final long wallMillis;
-  private final Ballot start;
-  private final List<Receipt> receipts;
-  private final Map<Long, StoredOutcome> outcomes = new LinkedHashMap<>();
-  private final Map<Long, StoredOutcome> inTable = new LinkedHashMap<>();
+  private final ReplicaSet voters;
 
-  private final List<Submission> postponed = new ArrayList<>();
+  // The next state, as far as it has been computed.
+  private final Receipts receipts;
+  private final IdempotentOutcomes outcomes;
   private Ballot ballot;
   private Record record;
-  private long horizonMillis;
-  private long tableUntilMillis;
-  private int room;
-  private int replyRoom = DedupState.MAX_REPLY_BYTES;
 
-  /// Where nothing was ever written, the record is a tombstone that is older than all writes: it
-  /// must not replace a value that a returning voter still has.
+  private final List<Submission> postponed = new ArrayList<>(0);
+  private ResultSpace space;
+  private Proposal proposal;
+
+  /// A key that was never written starts as a tombstone whose version is older than every write.
+  /// With a newer version it would replace a value that a returning voter still has.
   ///
-  /// @param base the state; its promise is the ballot that the steps follow
-  Evaluation(
-      Key key,
-      Register base,
-      ReplicaSet voters,
-      ProposerContext context,
-      CallRunner calls,
-      Now now) {
+  /// @param current its promise is the ballot whose steps the writes take
+  Evaluation(ProposerContext context, RoundWork work, Register current, CallRunner calls, Now now) {
+    this.context = context;
+    this.work = work;
+    this.current = current;
     this.calls = calls;
-    this.key = key;
-    this.voters = voters;
-    this.trips = context.trips();
-    this.retention = context.retention();
-    this.rules = context.rules();
     this.now = now;
     this.wallMillis = context.clock().wallMillis(now);
-    this.start = base.promised();
-    this.ballot = start;
-    this.record = base.record().orElseGet(() -> Record.tombstone(Version.NONE));
-    this.receipts =
-        new ArrayList<>(
-            rules.contains(Rule.KEEP_RECEIPTS) ? base.dedupState().receipts() : List.of());
-    this.horizonMillis = base.dedupState().horizonMillis();
-    this.room = MAX_RESULTS - base.dedupState().size();
-    keepOutcomes(base.dedupState());
+    this.voters = context.trips().voters(work.topic().partition());
+    this.ballot = current.promised();
+    this.record = current.record().orElseGet(() -> Record.tombstone(Version.NONE));
+    this.receipts = new Receipts(current.dedupState(), context.rules());
+    this.outcomes = new IdempotentOutcomes(work.key(), context, now);
+    outcomes.keep(current.dedupState());
   }
 
-  /// What is kept only out of doubt gets a new time. Otherwise the voters would doubt, too, and
-  /// could pass their doubt back and forth for ever.
-  private void keepOutcomes(DedupState dedupState) {
-    for (StoredOutcome each : dedupState.outcomes()) {
-      if (!retention.isOver(key, each.untilMillis(), now)) {
-        keep(each.untilMillis() > wallMillis ? each : retention.renewed(each, now), outcomes);
-      }
-    }
-    long until = dedupState.tableUntilMillis();
-    if (!retention.isOver(key, until, now)) {
-      tableUntilMillis =
-          Math.max(tableUntilMillis, until > wallMillis ? until : retention.endMillis(wallMillis));
-    }
-  }
-
-  /// An Idempotency-Key may be used again after its time. Then the later outcome counts.
-  private static void keep(StoredOutcome outcome, Map<Long, StoredOutcome> kept) {
-    kept.merge(
-        outcome.idempotency(),
-        outcome,
-        (one, other) -> other.untilMillis() > one.untilMillis() ? other : one);
-  }
-
-  /// Applies batches, one after the other.
+  /// Applies the round's batches, one after the other.
   ///
-  /// A value that has expired becomes a tombstone before anybody is told that it is absent.
-  /// Otherwise a node with a slower clock could still find or renew it.
+  /// An expired value becomes a tombstone before anybody is told that the key is absent. Otherwise
+  /// a node with a slower clock could still find the value afterwards, or extend its life.
   ///
-  /// @param recalled what the idempotency table has for their Idempotency-Keys. A row counts as
-  ///   long as a voter keeps it
-  /// @param inIdempotencyTable outcomes that may leave the dedup state
-  Proposal apply(
-      List<Submission> submissions,
-      List<StoredOutcome> recalled,
-      List<StoredOutcome> inIdempotencyTable) {
+  /// @param releases for each coordinator, the batch number below which it needs no replies
+  /// @param recalled what the idempotency table holds for the Idempotency-Keys of the batches
+  void applyBatches(Map<NodeId, Long> releases, List<StoredOutcome> recalled) {
     record = record.isExpiredAt(wallMillis) ? record.expired() : record;
-    recalled.forEach(each -> keep(each, inTable));
-    dropOldReceipts();
-    submissions.forEach(each -> release(each.coordinator().id(), each.batch().number()));
-    receipts.forEach(each -> replyRoom -= ChangeResult.replyBytes(each.results()));
-    submissions.forEach(this::apply);
-    for (StoredOutcome each : inIdempotencyTable) {
-      outcomes.remove(each.idempotency(), each);
-      tableUntilMillis = Math.max(tableUntilMillis, retention.renewed(each, now).untilMillis());
+    outcomes.recall(recalled);
+    receipts.dropExpired(wallMillis);
+    releases.forEach(receipts::release);
+    for (Submission each : work.batches()) {
+      receipts.release(each.coordinator().id(), each.batch().number());
     }
-    return proposal(false);
-  }
-
-  /// A coordinator has gone on to this batch, so it needs no earlier replies.
-  void release(NodeId coordinator, long batch) {
-    receipts.replaceAll(
-        each ->
-            each.coordinator().equals(coordinator)
-                    && each.batch() < batch
-                    && Receipt.areLarge(each.results())
-                ? each.releasedBy(batch)
-                : each);
-  }
-
-  /// The batches whose first change needs more work or room than this round has. They get neither a
-  /// receipt nor an answer.
-  List<Submission> postponed() {
-    return postponed;
-  }
-
-  private void dropOldReceipts() {
-    for (Iterator<Receipt> all = receipts.iterator(); all.hasNext(); ) {
-      long until = all.next().untilMillis();
-      if (until < wallMillis - HybridClock.MAX_AHEAD_MILLIS) {
-        horizonMillis = Math.max(horizonMillis, until);
-        all.remove();
+    space = new ResultSpace(current.dedupState().size(), receipts.replyBytes());
+    for (Submission each : work.batches()) {
+      if (each.batch().hasChanges() && receipts.isNew(each)) {
+        apply(each);
       }
     }
+    outcomes.drop(work.offloaded());
+    finish();
   }
 
-  /// A batch is applied only if it is later than its coordinator's receipt (!), and if its own
-  /// receipt cannot have been dropped (!). So a wrong clock never makes it happen twice.
+  /// Applies the changes of a batch in their order, and stops at the first one that cannot be
+  /// applied now. The receipt shows where we stopped, and the coordinator puts the remaining
+  /// changes into its next batch. The first change always has room, so that every batch advances.
   private void apply(Submission submission) {
     Submit batch = submission.batch();
-    Optional<Receipt> last = receiptOf(submission);
-    if (!batch.hasChanges()
-        || last.filter(receipt -> receipt.batch() >= batch.number()).isPresent()
-        || batch.untilMillis() <= horizonMillis && rules.contains(Rule.RESPECT_HORIZON)) {
-      return;
-    }
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
     List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
-      if (room-- <= 0 && !results.isEmpty() || trips.lacksTimeFor(request, now)) {
+      if (!space.takeResult() && !results.isEmpty() || context.trips().lacksTimeFor(request, now)) {
         break;
       }
-      Optional<Supplier<ChangeResult>> change = plan(request, batch);
+      Optional<ChangeResult> replayed = outcomes.replay(request);
+      Optional<Supplier<ChangeResult>> change =
+          replayed.isPresent() ? Optional.of(replayed::get) : plan(request);
       if (change.isEmpty() && results.isEmpty()) {
         postponed.add(submission);
         return;
@@ -196,75 +120,41 @@ final class Evaluation {
       if (change.isEmpty() || !submission.gate().admits(results.size(), now)) {
         break;
       }
+      ChangeResult result = change.get().get();
+      if (replayed.isEmpty()) {
+        outcomes.remember(request, result, batch.sentMillis());
+      }
+      space.takeReply(result.replyBytes());
+      results.add(result);
       kinds.add(request.operation().kind());
-      results.add(change.get().get());
-      replyRoom -= results.getLast().replyBytes();
     }
-    long until = Math.max(batch.untilMillis(), last.map(Receipt::untilMillis).orElse(0L));
-    last.ifPresent(receipts::remove);
-    receipts.add(
-        new Receipt(
-            submission.coordinator().id(),
-            batch.number(),
-            until,
-            List.copyOf(results),
-            List.copyOf(kinds)));
+    receipts.add(submission, results, kinds);
   }
 
-  /// What a change will do, once it is admitted; empty if it has to wait for a later round.
-  private Optional<Supplier<ChangeResult>> plan(Request request, Submit batch) {
-    long idempotency = request.idempotency();
-    if (idempotency == 0) {
-      return plan(request);
-    }
-    long fingerprint = Fingerprint.of(request);
-    StoredOutcome before = outcomes.getOrDefault(idempotency, inTable.get(idempotency));
-    if (before != null) {
-      return Optional.of(
-          () ->
-              before.fingerprint() == fingerprint
-                  ? before.result()
-                  : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED));
-    }
-    long until = retention.endMillis(Math.max(wallMillis, batch.sentMillis()));
-    return plan(request)
-        .map(
-            change ->
-                () -> remember(new StoredOutcome(idempotency, fingerprint, until, change.get())));
-  }
-
-  private ChangeResult remember(StoredOutcome outcome) {
-    ChangeResult result = outcome.result();
-    boolean isFinal = !(result instanceof ChangeResult.Invalid(var cause) && cause.isTransient());
-    if (result instanceof ChangeResult.Written
-        || isFinal && rules.contains(Rule.REMEMBER_REFUSALS)) {
-      outcomes.put(outcome.idempotency(), outcome);
-    }
-    return result;
-  }
-
+  /// Works out a change without applying it yet. The two steps are separate because a change counts
+  /// as "may have been applied" once it has passed its [Submission.Gate], and a change that we
+  /// postpone should still be able to fail with "not done".
+  ///
+  /// @return the action that applies the change; empty if the change is a program that needs more
+  ///   time, or more room for its reply, than this round has left
   private Optional<Supplier<ChangeResult>> plan(Request request) {
     var change = (Operation.Change) request.operation();
-    Optional<Record> current = visible();
-    if (!change.condition().holdsFor(current, wallMillis)) {
-      return Optional.of(() -> new ChangeResult.Refused(current.map(Record::version)));
+    Optional<Record> visible = visibleRecord();
+    if (!change.condition().holdsFor(visible, wallMillis)) {
+      return Optional.of(() -> new ChangeResult.Refused(visible.map(Record::version)));
     }
     long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
-    int mostReplyBytes =
+    int maxReplyBytes =
         request.idempotency() == 0 ? Operation.Call.MAX_BYTES : DedupState.SHORT_REPLY_BYTES;
     return switch (change) {
       case Operation.BuiltIn builtIn ->
-          Optional.of(() -> update(builtIn.apply(current, expiresAtMillis)));
+          Optional.of(() -> update(builtIn.apply(visible, expiresAtMillis)));
       case Operation.Call call ->
           calls
-              .run(call, current, mostReplyBytes)
-              .filter(this::hasRoomFor)
-              .map(made -> () -> update(made));
+              .run(call, visible, maxReplyBytes)
+              .filter(update -> space.fitsReply(update.replyBytes()))
+              .map(update -> () -> update(update));
     };
-  }
-
-  private boolean hasRoomFor(Operation.Update update) {
-    return update.replyBytes() <= Math.max(DedupState.SHORT_REPLY_BYTES, replyRoom);
   }
 
   private ChangeResult update(Operation.Update update) {
@@ -278,16 +168,23 @@ final class Evaluation {
     };
   }
 
-  /// Each write takes a step, which is its version. While the partition waits for a voter, a record
-  /// says what its writer knew of the key when the wait began.
+  /// Replaces the record. Each write takes the next step of the ballot, which becomes its version.
   ///
-  /// The time of a version is its fencing token, so it rises whatever the clock says (!). The
-  /// horizon stands for versions that were removed.
+  /// The time of a version is the write's fencing token, so it must rise even if our clock is
+  /// behind that of the previous proposer. We take a step that is large enough to pass the previous
+  /// version, and also the horizon, which stands in for versions whose tombstones were removed
+  /// ([Rule#RAISE_FENCING_TOKENS]).
+  ///
+  /// After a forced recovery the partition waits for an absent voter, which may hold writes that we
+  /// never saw. Until it returns, each record carries its *base*: the version that the key had when
+  /// the wait began. The base later shows whether the writer knew the absent voter's value.
+  ///
+  /// @param known the record that the writer has seen
   private void write(Optional<Value> value, long expiresAtMillis, Record known) {
     ballot = ballot.next(wallMillis);
-    if (rules.contains(Rule.RAISE_FENCING_TOKENS)) {
+    if (context.rules().contains(Rule.RAISE_FENCING_TOKENS)) {
       HybridTimestamp last = record.version().ballot().time().max(known.version().ballot().time());
-      ballot = ballot.after(last.max(HybridTimestamp.ofMillis(horizonMillis)));
+      ballot = ballot.after(last.max(HybridTimestamp.ofMillis(receipts.horizonMillis())));
     }
     Optional<Version> base =
         voters.absent().isEmpty()
@@ -296,68 +193,86 @@ final class Evaluation {
     record = new Record(new Version(ballot), value, value.isPresent() ? expiresAtMillis : 0, base);
   }
 
-  /// Proposes the state again. An expired value stays: voters follow a repair even if its clock is
-  /// wrong.
+  /// Proposes the current state again, merged with the register of a returning voter if the repair
+  /// has one: that register's outcomes are kept, and its record is written again if it is newer.
   ///
-  /// @param restored of a voter that has returned. Its outcomes are kept, and its record is written
-  ///   again if it is newer
-  Proposal repair(Register restored) {
-    keepOutcomes(restored.dedupState());
+  /// A repair leaves an expired current value as it is. Voters grant a repair's ballot without
+  /// checking its time, so a repairing node with a wrong clock could delete the value early.
+  void repair() {
+    Register restored = work.restored().orElseThrow();
+    outcomes.keep(restored.dedupState());
     restored
         .record()
-        .filter(this::isNewer)
+        .filter(this::isNewerThanCurrent)
         .ifPresent(
             newer ->
                 write(
                     newer.value().filter(_ -> newer.visibleAt(wallMillis)),
                     newer.expiresAtMillis(),
                     newer));
-    return proposal(true);
+    finish();
   }
 
-  /// Every record that was written since the partition was forced counts as later. So does a
-  /// tombstone: it may have deleted the earlier record after that was written again.
-  private boolean isNewer(Record earlier) {
+  /// Whatever was written since the forced recovery wins over the returning voter's record,
+  /// whatever the versions say. That includes a tombstone: a client may have deleted the restored
+  /// record after an earlier repair wrote it.
+  private boolean isNewerThanCurrent(Record restored) {
     return record.version().ballot().epoch() < voters.forced()
-        && earlier.version().compareTo(record.version()) > 0;
+        && restored.version().compareTo(record.version()) > 0;
   }
 
-  private Proposal proposal(boolean isRepair) {
-    ballot = ballot.above(start) ? ballot : ballot.next(wallMillis);
+  /// A proposal needs a ballot of its own, so a round without a write takes one step, too.
+  private void finish() {
+    ballot = ballot.above(current.promised()) ? ballot : ballot.next(wallMillis);
     var dedupState =
         new DedupState(
-            List.copyOf(receipts), horizonMillis, List.copyOf(outcomes.values()), tableUntilMillis);
-    return new Proposal(ballot, record, dedupState, isRepair);
+            receipts.toList(),
+            receipts.horizonMillis(),
+            outcomes.toList(),
+            outcomes.tableUntilMillis());
+    proposal = new Proposal(ballot, record, dedupState, work.isRepair());
   }
 
-  /// What the coordinator of a batch is told once the proposal is chosen; empty if it has gone on
-  /// to a later batch. Its reads see the last record of the round.
+  /// The next state, with the ballot under which to propose it.
+  Proposal proposal() {
+    return proposal;
+  }
+
+  /// The batches whose first change has to wait for a later round. They get no receipt and no
+  /// answer.
+  List<Submission> postponed() {
+    return postponed;
+  }
+
+  /// Whether there is nobody to answer and nothing to store, so that the proposal can be dropped.
+  boolean hasNoEffect() {
+    return postponed.size() == work.batches().size()
+        && work.offloaded().isEmpty()
+        && proposal.dedupState().equals(current.dedupState());
+  }
+
+  /// The answer to a batch that was not postponed. It may be sent only when the proposal is chosen.
+  /// The reads of the batch see the last record of the round.
+  ///
+  /// @param acknowledgements how many voters have accepted the proposal
+  /// @return empty if the coordinator has gone on to a later batch, and expects no answer
   Optional<RegisterMessage> answer(Submission submission, int acknowledgements) {
     Submit batch = submission.batch();
     Optional<Receipt> receipt =
-        receiptOf(submission).filter(last -> last.batch() >= batch.number());
-    if (receipt.isEmpty() && batch.hasChanges()) {
-      return Optional.of(
-          new Declined(batch.number(), horizonMillis, submission.gate().unappliedMillis(now)));
+        receipts.lastOf(submission).filter(last -> last.batch() >= batch.number());
+    if (receipt.isEmpty() && batch.hasChanges()) { // The batch is not beyond the horizon.
+      long unappliedMillis = submission.gate().unappliedMillis(now);
+      return Optional.of(new Declined(batch.number(), receipts.horizonMillis(), unappliedMillis));
     }
     if (receipt.filter(last -> last.batch() > batch.number()).isPresent()) {
       return Optional.empty();
     }
     List<ChangeResult> results = receipt.map(Receipt::results).orElse(List.of());
-    Optional<Record> found = batch.hasReads() ? visible() : Optional.empty();
+    Optional<Record> found = batch.hasReads() ? visibleRecord() : Optional.empty();
     return Optional.of(new Applied(batch.number(), ballot, acknowledgements, results, found));
   }
 
-  private Optional<Receipt> receiptOf(Submission submission) {
-    for (Receipt receipt : receipts) {
-      if (receipt.coordinator().equals(submission.coordinator().id())) {
-        return Optional.of(receipt);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private Optional<Record> visible() {
+  private Optional<Record> visibleRecord() {
     return record.visibleAt(wallMillis) ? Optional.of(record) : Optional.empty();
   }
 }

@@ -1,22 +1,22 @@
 package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
-import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.RoundTrips;
+import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,269 +24,398 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/// The work on one key at its proposer. One round runs at a time, and takes all batches that wait.
-/// So more clients make larger rounds, not more rounds. A repair has a round of its own.
-final class KeyQueue {
+/// Schedules the work on one key at its proposer, and accounts for the memory that the work takes.
+///
+/// One round runs at a time, and takes all batches that are waiting when it starts. So more clients
+/// make the rounds larger, not more numerous. A batch stays in the queue until a chosen round has
+/// answered it, or until the deadline of its last client has passed.
+///
+/// A batch waits in these cases:
+/// 1. **A round is running.** The batch joins the next round.
+/// 2. **A repair goes first.** A repair has a round of its own. While both wait, repairs and
+///    batches take alternate rounds.
+/// 3. **The queue is backing off** for a few round trips at most, because a competing proposer has
+///    outbid it, or because the rounds of other keys hold all the memory for values.
+/// 4. **A round has postponed the batch**, because its first change is a program that needs more
+///    time than the [SlowLane] allows now, or has a reply for which the dedup state has no room. If
+///    all batches are postponed, the queue is blocked: no round runs for them until the slow lane
+///    grants this key a slot, another batch arrives, or a coordinator releases its replies.
+///
+/// What a round stores and answers is decided by [PaxosRound] and [Evaluation], not here.
+final class KeyQueue implements SlowLane.Waiter {
 
-  /// With more outcomes than this in a dedup state, they move to the idempotency table.
-  private static final int MAX_IN_DEDUP_STATE = 16;
-
-  /// A pause grows with each round that is lost in a row, up to so many round trips.
-  private static final int MAX_PAUSE = 4;
+  /// A backoff grows with each round that fails in a row, up to about so many round trips.
+  private static final int MAX_BACKOFF_TRIPS = 4;
 
   /// A coordinator waits for the slow lane as for a value of this size: half a second.
   private static final int SLOW_LANE_BYTES = 512 << 10;
 
-  /// A round that makes all voters hold the same.
+  /// What the queues of a node share.
   ///
-  /// @param restored a register to write again; [Register#EMPTY] for none
+  /// @param batchMemory for batches that have not been answered
+  /// @param valueMemory for the states on which running rounds build
+  /// @param lingeringMemory for chosen proposals that are still being sent to slower voters
+  /// @param emptied learns that a queue has no more work, and can be forgotten
+  record Shared(
+      Allowance batchMemory,
+      Allowance valueMemory,
+      Allowance lingeringMemory,
+      SlowLane slowLane,
+      Term.Ended endedTerms,
+      Consumer<Key> emptied) {}
+
+  /// A request to write the key again, so that all voters hold the same.
+  ///
+  /// @param restored the register of a returning voter to merge into the key, or [Register#EMPTY]
   record Repair(Register restored, Deadline deadline) {}
 
-  final Proposer proposer;
-  final Key key;
-  final int partition;
-
-  /// Outcomes of the dedup state that a quorum has in its idempotency table. The next round drops
-  /// them.
-  List<StoredOutcome> inIdempotencyTable = List.of();
-
-  /// What the next prepare must exceed.
-  Ballot bid = Ballot.ZERO;
-
-  /// How many rounds were lost in a row.
-  int losses;
-
-  /// The newest proposal.
-  Ballot proposed = Ballot.ZERO;
+  private enum State {
+    /// No round is running. The next one starts as soon as there is work that is not blocked.
+    READY,
+    /// A round is running.
+    RUNNING,
+    /// A round has failed, and the next one starts at [RegisterAlarm.PauseEnded].
+    BACKING_OFF,
+    /// The queue has run out of work, and the proposer has forgotten it.
+    RETIRED
+  }
 
   private final ProposerContext context;
+  private final Shared shared;
+  private final Key key;
+  private final int partition;
+  private final Term term;
+  private final SlowLane.Place lane;
+  private final OutcomeOffloader offloader;
 
-  /// The last batch of each coordinator. It stays here until it is answered.
+  /// The latest batch of each coordinator.
   private final Map<NodeId, Submission> batches = new LinkedHashMap<>(4);
 
-  /// The coordinators that have released their replies, and with which number.
+  /// For each coordinator, the batch number below which it no longer needs its stored replies.
   private Map<NodeId, Long> releases = new LinkedHashMap<>();
 
-  private final List<Proposer.Ending> endings = new ArrayList<>(0);
   private Optional<Repair> repair = Optional.empty();
-  private Optional<PaxosRound> round = Optional.empty();
-  private Outcome.Reason lastFailureReason = new Outcome.Reason.TimedOut();
-  private boolean wasRepair;
-  private boolean isPaused;
-  private boolean isStoringOutcomes;
+  private final List<Proposer.Ending> endings = new ArrayList<>(0);
 
-  /// Whether the last round could begin none of the batches. They wait for a turn, or for news.
-  private boolean isStuck;
+  private State state = State.READY;
 
-  private boolean hasTurn;
+  /// The running round; null in every other state.
+  private Attempt attempt;
 
-  KeyQueue(Proposer proposer, Key key, int partition) {
-    this.proposer = proposer;
-    this.context = proposer.context;
+  private boolean lastWasRepair;
+  private int failuresInARow;
+  private Outcome.Reason lastFailure = new Outcome.Reason.TimedOut();
+
+  KeyQueue(ProposerContext context, Shared shared, Key key, int partition) {
+    this.context = context;
+    this.shared = shared;
     this.key = key;
     this.partition = partition;
+    this.term = new Term(context, key, shared.endedTerms());
+    this.lane = shared.slowLane().placeFor(this);
+    this.offloader = new OutcomeOffloader(context, this::proceed);
   }
 
+  /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
+  /// that one. If the batch is here already, its coordinator is told to keep waiting.
   void add(Submission submission, RegisterTurn turn) {
     Submission before = batches.get(submission.coordinator().id());
-    if (before == null || before.batch().number() < submission.batch().number()) {
-      batches.put(submission.coordinator().id(), submission);
-      proposer.batches.take(submission.bytes() - (before == null ? 0 : before.bytes()));
-      isStuck = false;
-      next(turn);
-    } else {
-      int bytes =
-          Math.clamp(
-              round.map(PaxosRound::valueBytes).orElse(0),
-              isStuck || hasTurn ? SLOW_LANE_BYTES : 0,
-              Value.MAX_BYTES);
-      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), bytes));
-    }
-  }
-
-  /// To restore a register also writes the key again, so one repair serves for both.
-  void add(Repair next, RegisterTurn turn) {
-    if (next.restored.record().isPresent()
-        || repair.flatMap(known -> known.restored.record()).isEmpty()) {
-      repair = Optional.of(next);
-      next(turn);
-    }
-  }
-
-  /// @return false if there is no round to wait for
-  boolean await(Proposer.Ending ending) {
-    return (round.isPresent() || isPaused) && endings.add(ending);
-  }
-
-  void release(NodeId coordinator, long number, RegisterTurn turn) {
-    releases.merge(coordinator, number, Math::max);
-    isStuck = false;
-    next(turn);
-  }
-
-  /// Hands the releases to a round. If that is lost, the replies stay until their time is over.
-  Map<NodeId, Long> takeReleases() {
-    Map<NodeId, Long> taken = releases;
-    releases = new LinkedHashMap<>();
-    return taken;
-  }
-
-  /// The next round may run long programs.
-  ///
-  /// @return whether a client still waits for that
-  boolean giveTurn(RegisterTurn turn) {
-    boolean isWanted = !awaited(turn.now()).isEmpty();
-    hasTurn = isWanted;
-    isStuck = false;
-    next(turn);
-    return isWanted;
-  }
-
-  boolean mayRunLong() {
-    return hasTurn || proposer.slowLane.isOpen();
-  }
-
-  /// A round has run its programs. Batches that it had no work or no room for wait for a turn.
-  ///
-  /// @param postponed those batches
-  void evaluated(long longWork, List<Submission> postponed, RegisterTurn turn) {
-    if (hasTurn || longWork > 0) {
-      proposer.slowLane.spent(longWork, turn);
-    }
-    hasTurn = false;
-    if (!postponed.isEmpty()) {
-      isStuck = postponed.containsAll(batches.values());
-      lastFailureReason = new Outcome.Reason.Overloaded();
-      proposer.slowLane.join(this, turn);
-    }
-  }
-
-  Outcome.Reason failureReason() {
-    return round.flatMap(PaxosRound::failureReason).orElse(lastFailureReason);
-  }
-
-  private void next(RegisterTurn turn) {
-    if (round.isPresent() || isPaused) {
+    if (before != null && before.batch().number() >= submission.batch().number()) {
+      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), delayBytes()));
       return;
     }
-    repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline, turn.now()));
-    while (repair.isEmpty() && !endings.isEmpty()) {
-      endings.removeLast().ended(losses == 0, turn);
+    batches.put(submission.coordinator().id(), submission);
+    shared.batchMemory().take(submission.bytes() - (before == null ? 0 : before.bytes()));
+    lane.unblock();
+    proceed(turn);
+  }
+
+  private int delayBytes() {
+    return Math.clamp(
+        state == State.RUNNING ? attempt.valueBytes() : 0,
+        lane.isInLine() ? SLOW_LANE_BYTES : 0,
+        Value.MAX_BYTES);
+  }
+
+  /// Queues a repair. One repair waits at most. A repair that restores a record also writes the key
+  /// again, so a plain rewrite does not replace it.
+  void add(Repair next, RegisterTurn turn) {
+    if (next.restored().record().isPresent()
+        || repair.flatMap(known -> known.restored().record()).isEmpty()) {
+      repair = Optional.of(next);
+      proceed(turn);
     }
-    List<Submission> waiting = awaited(turn.now());
-    wasRepair = repair.isPresent() && (waiting.isEmpty() || isStuck || !wasRepair);
-    if (wasRepair) {
-      begin(List.of(), repair, repair.get().deadline, turn);
-    } else if (!waiting.isEmpty()) {
-      if (!isStuck) {
-        begin(waiting, Optional.empty(), lastDeadline(waiting), turn);
+  }
+
+  /// A coordinator no longer needs the replies to its batches below this number. The next round
+  /// removes them from the dedup state, which may make room for a postponed batch.
+  void release(NodeId coordinator, long number, RegisterTurn turn) {
+    releases.merge(coordinator, number, Math::max);
+    lane.unblock();
+    proceed(turn);
+  }
+
+  /// Calls `ending` when the present round is over and no repair waits.
+  ///
+  /// @return false if there is no round to wait for; then `ending` is never called
+  boolean await(Proposer.Ending ending) {
+    return state != State.READY && endings.add(ending);
+  }
+
+  /// Why the waiting batches have no answer yet, for a client whose time is over.
+  Outcome.Reason failureReason() {
+    return state == State.RUNNING ? attempt.failureReason.get() : lastFailure;
+  }
+
+  /// A round or a backoff is over.
+  void resume(RegisterTurn turn) {
+    state = State.READY;
+    attempt = null;
+    proceed(turn);
+  }
+
+  /// Also drops the batches whose clients have all given up.
+  @Override
+  public boolean hasClients(Now now) {
+    for (Submission each : List.copyOf(batches.values())) {
+      if (context.trips().isOver(each.deadline(), now)) {
+        remove(each);
       }
-    } else if (!(inIdempotencyTable.isEmpty() && releases.isEmpty()) && losses == 0) {
-      begin(List.of(), Optional.empty(), Proposer.ownDeadline(turn), turn);
-    } else if (!isStoringOutcomes) {
-      evaluated(0, List.of(), turn); // It gives back a turn that it has not used.
-      proposer.idle(key);
+    }
+    return !batches.isEmpty();
+  }
+
+  /// Starts the next round if the queue is ready for one, or retires the queue if it has no work.
+  @Override
+  public void proceed(RegisterTurn turn) {
+    if (state != State.READY) {
+      return;
+    }
+    repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline(), turn.now()));
+    while (repair.isEmpty() && !endings.isEmpty()) {
+      endings.removeLast().ended(failuresInARow == 0, turn);
+    }
+    if (state != State.READY) {
+      return; // An ending has given this key new work, which has called this method again.
+    }
+    boolean hasClients = hasClients(turn.now());
+    boolean canRunBatches = hasClients && !lane.isBlocked();
+    if (repair.isPresent() && !(canRunBatches && lastWasRepair)) {
+      begin(repairWork(repair.get()), turn);
+    } else if (canRunBatches) {
+      begin(batchWork(latestDeadline()), turn);
+    } else if (hasClients) {
+      return; // Blocked: see case 4 above.
+    } else if (failuresInARow == 0 && !(offloader.offloaded().isEmpty() && releases.isEmpty())) {
+      begin(batchWork(Proposer.backgroundDeadline(turn)), turn); // It only tidies the dedup state.
+    } else if (!offloader.isWriting()) {
+      state = State.RETIRED;
+      lane.leave(turn);
+      shared.emptied().accept(key);
     }
   }
 
-  /// The batches for which a client still waits. The others are dropped.
-  private List<Submission> awaited(Now now) {
-    List<Submission> awaited = new ArrayList<>(batches.values());
-    awaited.removeIf(each -> context.trips().isOver(each.deadline(), now) && remove(each));
-    return awaited;
+  private RoundWork repairWork(Repair next) {
+    return new RoundWork(
+        topic(next.deadline()),
+        QuorumCall.Audience.EVERYONE,
+        List.of(),
+        Optional.of(next.restored()),
+        List.of());
   }
 
-  private static Deadline lastDeadline(List<Submission> submissions) {
-    Deadline last = submissions.getFirst().deadline();
-    for (Submission each : submissions) {
-      last = last.max(each.deadline());
-    }
-    return last;
-  }
-
-  private boolean remove(Submission submission) {
-    boolean isRemoved = batches.remove(submission.coordinator().id(), submission);
-    proposer.batches.giveBack(isRemoved ? submission.bytes() : 0);
-    return isRemoved;
-  }
-
-  private void begin(
-      List<Submission> submissions, Optional<Repair> work, Deadline deadline, RegisterTurn turn) {
-    round = Optional.of(new PaxosRound(this, topic(deadline), submissions, work));
-    round.get().begin(turn);
+  /// Usually it is enough to ask the nearest quorum. After a failure we ask all live voters. We do
+  /// the same if this node is not the first voter, since it then probably proposes because the
+  /// first voter is silent.
+  private RoundWork batchWork(Deadline deadline) {
+    NodeId firstVoter = context.trips().voters(partition).all().getFirst();
+    boolean isCalm = failuresInARow == 0 && firstVoter.equals(context.self());
+    return new RoundWork(
+        topic(deadline),
+        isCalm ? QuorumCall.Audience.NEAREST : QuorumCall.Audience.LIVE,
+        List.copyOf(batches.values()),
+        Optional.empty(),
+        offloader.offloaded());
   }
 
   private RoundTrip.Topic topic(Deadline deadline) {
     return new RoundTrip.Topic(key, partition, deadline, OptionalLong.empty());
   }
 
-  /// The round has answered its batches, or made its repair.
-  void won(List<Submission> answered, Optional<Repair> made, RegisterTurn turn) {
-    answered.forEach(this::remove);
-    repair = repair.equals(made) ? Optional.empty() : repair;
-    losses = 0;
-    bid = Ballot.ZERO;
-    resume(turn);
+  private Deadline latestDeadline() {
+    Deadline latest = null;
+    for (Submission each : batches.values()) {
+      latest = latest == null ? each.deadline() : latest.max(each.deadline());
+    }
+    return latest;
   }
 
-  /// The round has not. Its work still waits.
+  private void remove(Submission submission) {
+    if (batches.remove(submission.coordinator().id(), submission)) {
+      shared.batchMemory().giveBack(submission.bytes());
+    }
+  }
+
+  private void begin(RoundWork work, RegisterTurn turn) {
+    state = State.RUNNING;
+    lastWasRepair = work.isRepair();
+    attempt = new Attempt(work, work.isRepair() ? repair : Optional.empty());
+    if (work.hasOnlyReads()) {
+      attempt.read(turn);
+    } else {
+      attempt.load(turn);
+    }
+  }
+
+  /// A round has failed, and its work stays in the queue.
   ///
-  /// @param yields whether to pause for about a round trip, so that another proposer can finish
-  void lost(Outcome.Reason reason, boolean yields, RegisterTurn turn) {
-    lastFailureReason = reason;
-    losses++;
-    if (!yields) {
+  /// @param backsOff whether to wait before the next round. The wait is random, so that two
+  ///   competing proposers do not outbid each other for ever
+  private void failed(Outcome.Reason reason, boolean backsOff, RegisterTurn turn) {
+    lastFailure = reason;
+    failuresInARow++;
+    if (!backsOff) {
       resume(turn);
       return;
     }
     RoundTrips trips = context.trips();
-    long trip = trips.answerTimes().shortestTimeoutNanos(trips.voters(partition).all());
-    long pause = trip / 2 + context.random().nextLong(trip * Math.min(losses, MAX_PAUSE));
-    round = Optional.empty();
-    isPaused = true;
-    turn.wake(new RegisterAlarm.PauseEnded(key), Duration.ofNanos(pause));
+    long tripNanos = trips.answerTimes().shortestTimeoutNanos(trips.voters(partition).all());
+    long spreadNanos = tripNanos * Math.min(failuresInARow, MAX_BACKOFF_TRIPS);
+    state = State.BACKING_OFF;
+    attempt = null;
+    turn.wake(
+        new RegisterAlarm.PauseEnded(key),
+        Duration.ofNanos(tripNanos / 2 + context.random().nextLong(spreadNanos)));
   }
 
-  void resume(RegisterTurn turn) {
-    round = Optional.empty();
-    isPaused = false;
-    next(turn);
-  }
+  /// One round as the queue sees it: the memory and the time that it gets, and what its result
+  /// means for the waiting work.
+  private final class Attempt {
+    private final RoundWork work;
+    private final Optional<Repair> attemptedRepair;
+    private Supplier<Outcome.Reason> failureReason = () -> lastFailure;
+    private Optional<PaxosRound> round = Optional.empty();
+    private long heldBytes;
+    private int storedBytes;
 
-  /// A dedup state is chosen, so its outcomes are facts. If they are many, a quorum stores them as
-  /// rows, while further rounds go on. Only then may they leave the dedup state (!).
-  ///
-  /// @param dropped the outcomes, already in the idempotency table, that the dedup state was made
-  ///   without
-  void chosen(DedupState dedupState, List<StoredOutcome> dropped, RegisterTurn turn) {
-    inIdempotencyTable = inIdempotencyTable == dropped ? List.of() : inIdempotencyTable;
-    List<StoredOutcome> outcomes = dedupState.outcomes();
-    if (outcomes.size() <= MAX_IN_DEDUP_STATE
-        || isStoringOutcomes
-        || !inIdempotencyTable.isEmpty()) {
-      return;
+    Attempt(RoundWork work, Optional<Repair> attemptedRepair) {
+      this.work = work;
+      this.attemptedRepair = attemptedRepair;
     }
-    isStoringOutcomes = true;
-    List<StoredOutcome> rows =
-        outcomes.stream().map(each -> context.retention().renewed(each, turn.now())).toList();
-    inIdempotencyTable =
-        context.rules().contains(Rule.STORE_OUTCOMES_BEFORE_DROPPING)
-            ? inIdempotencyTable
-            : outcomes;
-    new QuorumCall(
-            context.trips(),
-            topic(Proposer.ownDeadline(turn)),
-            QuorumCall.Audience.LIVE,
-            (id, location) -> new StoreOutcomes(id, location, rows),
-            (_, later) -> storingEnded(outcomes, later),
-            (_, later) -> storingEnded(List.of(), later))
-        .ask(turn);
-  }
 
-  private void storingEnded(List<StoredOutcome> stored, RegisterTurn turn) {
-    isStoringOutcomes = false;
-    inIdempotencyTable = stored;
-    next(turn);
+    /// The size of the largest value that the round is known to send or receive, in bytes.
+    int valueBytes() {
+      int proposedBytes = round.flatMap(PaxosRound::proposal).map(Proposal::payloadBytes).orElse(0);
+      return Math.max(storedBytes, proposedBytes);
+    }
+
+    void read(RegisterTurn turn) {
+      var read = new SharedRead(context.trips(), work, this::readEnded);
+      failureReason = read::failureReason;
+      read.ask(turn);
+    }
+
+    private void readEnded(SharedRead.Result result, RegisterTurn turn) {
+      switch (result) {
+        case ANSWERED -> succeeded(work.batches(), turn);
+        case UNDECIDED -> load(turn);
+        case UNANSWERED -> {
+          term.end();
+          failed(failureReason.get(), false, turn);
+        }
+      }
+    }
+
+    /// Loads the key from the own replica. Memory is checked before and after, because many keys
+    /// may be waiting for the disk at the same time.
+    void load(RegisterTurn turn) {
+      if (shared.valueMemory().isUsedUp()) {
+        failed(new Outcome.Reason.Overloaded(), true, turn);
+        return;
+      }
+      long epoch = context.trips().voters(partition).epoch();
+      context.replica().latest(new KeyLocation(key, partition, epoch), this::loaded, turn);
+    }
+
+    private void loaded(Register own, RegisterTurn turn) {
+      if (shared.valueMemory().isUsedUp()) {
+        failed(new Outcome.Reason.Overloaded(), true, turn);
+        return;
+      }
+      var paxos = new PaxosRound(context, term, work, this::evaluate, this::ended);
+      round = Optional.of(paxos);
+      failureReason = paxos::failureReason;
+      storedBytes = own.record().map(Record::valueBytes).orElse(0) + own.dedupState().replyBytes();
+      // In a prepare, every voter sends the state with its promise.
+      int states = paxos.maySkipPrepare(own) ? 1 : context.trips().voters(partition).all().size();
+      heldBytes = (long) own.memoryBytes() * states;
+      shared.valueMemory().take(heldBytes);
+      paxos.begin(own, turn);
+    }
+
+    /// The round's change function, with as much time for programs as the slow lane allows now.
+    private Evaluation evaluate(Register current, List<StoredOutcome> recalled, RegisterTurn turn) {
+      ReplicaSet voters = context.trips().voters(partition);
+      var calls = new CallRunner(context, voters, lane.mayRunLong(), turn.now());
+      var evaluation = new Evaluation(context, work, current, calls, turn.now());
+      if (work.isRepair()) {
+        evaluation.repair();
+        return evaluation;
+      }
+      // If the round fails, these releases are lost. The replies then stay until they expire.
+      evaluation.applyBatches(releases, recalled);
+      releases = new LinkedHashMap<>();
+      lane.spent(calls.longWork(), turn);
+      if (!evaluation.postponed().isEmpty()) {
+        lastFailure = new Outcome.Reason.Overloaded();
+        lane.join(evaluation.postponed().containsAll(batches.values()), turn);
+      }
+      return evaluation;
+    }
+
+    private void ended(PaxosRound.Result result, RegisterTurn turn) {
+      shared.valueMemory().giveBack(heldBytes);
+      switch (result) {
+        case PaxosRound.Result.Chosen(var evaluation, var acceptance) ->
+            chosen(evaluation, acceptance, turn);
+        // If only the first prepare was refused, there may be no competitor: our clock may just be
+        // behind that of the previous proposer. Then we retry at once, with a higher ballot.
+        case PaxosRound.Result.Outbid(var reason, boolean wasEvaluated) ->
+            failed(reason, wasEvaluated || failuresInARow > 0, turn);
+        case PaxosRound.Result.Unanswered(var reason) -> failed(reason, false, turn);
+        case PaxosRound.Result.Postponed() -> resume(turn);
+      }
+    }
+
+    private void chosen(Evaluation evaluation, Acceptance acceptance, RegisterTurn turn) {
+      Proposal proposal = evaluation.proposal();
+      Allowance memory = shared.lingeringMemory();
+      int bytes = Submission.BYTES + proposal.record().valueBytes() + proposal.dedupState().bytes();
+      memory.take(bytes);
+      acceptance.lingerWhile(() -> !memory.isUsedUp(), () -> memory.giveBack(bytes));
+
+      List<Submission> served = new ArrayList<>(work.batches());
+      served.removeAll(evaluation.postponed());
+      for (Submission each : served) {
+        evaluation
+            .answer(each, acceptance.acknowledgements())
+            .ifPresent(answer -> turn.send(each.coordinator(), answer));
+      }
+      offloader.chosen(work, proposal.dedupState(), turn);
+      succeeded(served, turn);
+    }
+
+    private void succeeded(List<Submission> answered, RegisterTurn turn) {
+      answered.forEach(KeyQueue.this::remove);
+      if (repair.equals(attemptedRepair)) {
+        repair = Optional.empty(); // Otherwise another repair was queued meanwhile.
+      }
+      failuresInARow = 0;
+      term.won();
+      resume(turn);
+    }
   }
 }

@@ -4,320 +4,259 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.OperationKind;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
-import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
-import io.trefoil.core.register.quorum.QuorumRead;
 import io.trefoil.core.register.quorum.RoundTrip;
-import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.register.quorum.Tally;
+import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.ring.ReplicaSet;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/// One attempt to change a key: find its state, apply the batches, and have the result accepted.
+/// One attempt to change a key, by CASPaxos (Rystsov, 2018):
+/// 1. **Prepare.** A quorum of voters promises to accept nothing below a new ballot. The state with
+///    the highest accepted ballot among their promises is the key's current state.
+/// 2. **Evaluate.** The [ChangeFunction] computes the next state from the current one.
+/// 3. **Accept.** When a quorum has accepted the next state, it is chosen.
 ///
-/// A prepare finds the state, and begins a *term*. The term's later rounds need no prepare, as in
-/// Multi-Paxos. They build on what this node's own replica holds, under a ballot with a higher
-/// step. No ballot of another term lies between two steps. So if a quorum accepts, nobody else has
-/// prepared since, and the state was the newest.
+/// A prepare begins a [Term]. As in Multi-Paxos, the later rounds of a term skip the prepare. They
+/// take the current state from this node's own replica, and raise only the step of the ballot. No
+/// ballot of another term lies between two steps. So if a quorum accepts a step, no other proposer
+/// has completed a prepare since the previous step, and the state was indeed the current one.
 ///
-/// That needs each step to build on the last one that was sent. So the own replica accepts a step
-/// before it is sent (!), and a term ends with the run of its node (!): a crash can lose that
-/// accept.
+/// A round makes one attempt, and reports one [Result]. Its [KeyQueue] decides when to try again.
 final class PaxosRound {
 
-  private final KeyQueue queue;
+  /// Computes the next state of a key. A round may call it twice, if it finds out that it has to
+  /// prepare after all. Only the last evaluation is proposed.
+  @FunctionalInterface
+  interface ChangeFunction {
+
+    /// @param state the current state. Its promise is the ballot whose steps the writes take
+    /// @param recalled what the idempotency table holds for the Idempotency-Keys of the round
+    Evaluation evaluate(Register state, List<StoredOutcome> recalled, RegisterTurn turn);
+  }
+
+  /// How a round ended.
+  sealed interface Result {
+
+    /// A quorum has accepted the evaluation's proposal. Only now may clients learn its results.
+    ///
+    /// @param acceptance still asks the voters that were slower than the quorum
+    record Chosen(Evaluation evaluation, Acceptance acceptance) implements Result {}
+
+    /// A voter refused the ballot, and no quorum granted it. The proposal may still be chosen
+    /// later, if another round finds it at one of the voters that did accept it.
+    ///
+    /// @param wasEvaluated false if the round ended before it had the current state
+    record Outbid(Outcome.Reason reason, boolean wasEvaluated) implements Result {}
+
+    /// No quorum answered before the deadline, or the voters changed. The proposal may still be
+    /// chosen later, too.
+    record Unanswered(Outcome.Reason reason) implements Result {}
+
+    /// Every batch has to wait for a later round, so nothing was proposed.
+    record Postponed() implements Result {}
+  }
+
   private final ProposerContext context;
-  private final RoundTrips trips;
-  private final RoundTrip.Topic topic;
-  private final List<Submission> submissions;
-  private final Optional<KeyQueue.Repair> repair;
-  private final List<StoredOutcome> inIdempotencyTable;
+  private final Term term;
+  private final RoundWork work;
+  private final ChangeFunction change;
+  private final BiConsumer<Result, RegisterTurn> ended;
 
-  private Optional<RoundTrip> trip = Optional.empty();
-  private long heldBytes;
-  private int valueBytes;
+  /// The newest state of the key that this round has seen.
+  private Register state = Register.EMPTY;
 
-  /// The state that the round builds on. Its promise is the ballot that the steps follow.
-  private Register base = Register.EMPTY;
+  private boolean wasEvaluated;
+  private Optional<Proposal> proposal = Optional.empty();
 
-  private Evaluation evaluation;
+  /// The question that is under way.
+  private RoundTrip trip;
 
+  /// @param ended takes the result, once
   PaxosRound(
-      KeyQueue queue,
-      RoundTrip.Topic topic,
-      List<Submission> submissions,
-      Optional<KeyQueue.Repair> repair) {
-    this.queue = queue;
-    this.context = queue.proposer.context;
-    this.trips = context.trips();
-    this.topic = topic;
-    this.submissions = submissions;
-    this.repair = repair;
-    this.inIdempotencyTable = queue.inIdempotencyTable;
+      ProposerContext context,
+      Term term,
+      RoundWork work,
+      ChangeFunction change,
+      BiConsumer<Result, RegisterTurn> ended) {
+    this.context = context;
+    this.term = term;
+    this.work = work;
+    this.change = change;
+    this.ended = ended;
   }
 
-  Optional<Outcome.Reason> failureReason() {
-    return trip.map(RoundTrip::failureReason);
-  }
-
-  /// The size of the largest value that it is known to move.
-  int valueBytes() {
-    return valueBytes;
-  }
-
-  void begin(RegisterTurn turn) {
-    if (hasOnlyReads()) {
-      ask(new SharedRead(), turn);
-    } else {
-      load(turn);
-    }
-  }
-
-  private boolean hasOnlyReads() {
-    for (Submission each : submissions) {
-      if (each.batch().hasChanges()) {
-        return false;
-      }
-    }
-    return !submissions.isEmpty();
-  }
-
-  private void load(RegisterTurn turn) {
-    if (hasMemory(turn)) {
-      context.replica().latest(location(), this::loaded, turn);
-    }
-  }
-
-  /// Ends the round if other rounds hold too many large values.
-  private boolean hasMemory(RegisterTurn turn) {
-    boolean isUsedUp = queue.proposer.values.isUsedUp();
-    if (isUsedUp) {
-      queue.lost(new Outcome.Reason.Overloaded(), true, turn);
-    }
-    return !isUsedUp;
-  }
-
-  private void loaded(Register own, RegisterTurn turn) {
-    if (!hasMemory(turn)) {
-      return;
-    }
-    base = own;
-    boolean continues = !queue.proposer.takeEndOfTerm(topic.key()) && mayContinue(own);
-    valueBytes = own.record().map(Record::valueBytes).orElse(0) + own.dedupState().replyBytes();
-    // Each promise brings the value.
-    heldBytes = (long) own.memoryBytes() * (continues ? 1 : voters().all().size());
-    queue.proposer.values.take(heldBytes);
-    if (continues) {
-      buildOn(own, turn);
+  /// Starts the round.
+  ///
+  /// @param own what this node's replica holds for the key
+  void begin(Register own, RegisterTurn turn) {
+    state = own;
+    boolean skipsPrepare = maySkipPrepare(own);
+    term.roundBegins();
+    if (skipsPrepare) {
+      recall(own, turn);
     } else {
       prepare(turn);
     }
   }
 
-  /// If no quorum is expected, a prepare fails before anything has an unknown outcome.
-  private boolean mayContinue(Register own) {
-    Ballot last = own.accepted();
-    return repair.isEmpty()
-        && last.equals(own.promised())
-        && last.epoch() == voters().epoch()
-        && last.node().equals(context.self())
-        && (context.clock().isOfThisRun(last) || !has(Rule.END_TERMS_AT_RESTART))
-        && trips.live().areQuorum(voters());
+  /// Whether the round would build on this state of the node's own replica. A repair always
+  /// prepares, because it has to get above every promise that any voter has made.
+  boolean maySkipPrepare(Register own) {
+    return !work.isRepair() && term.continuesFrom(own, voters());
   }
 
+  /// Phase 1: asks a quorum to promise a new ballot, and to report what it has accepted.
+  ///
+  /// Voters refuse a ballot whose time is far ahead of their clocks, unless the prepare says that
+  /// this is intended. It is when we have to beat such a ballot of another node.
   private void prepare(RegisterTurn turn) {
-    Ballot ballot = context.clock().draw(voters().epoch(), queue.bid, turn.now());
-    boolean mayBeAhead = repair.isPresent() || ballot.at().millis() > reachMillis(turn);
-    poll(
+    Ballot ballot = context.clock().draw(voters().epoch(), term.ballotToBeat(), turn.now());
+    boolean mayBeAhead = work.isRepair() || ballot.at().millis() > reachMillis(turn);
+    callQuorum(
         (id, location) -> new Prepare(id, location, ballot, mayBeAhead),
-        (promises, later) -> buildOn(promises.newestState(ballot), later),
+        (promises, later) -> recall(promises.newestState(ballot), later),
         turn);
   }
 
-  /// The idempotency table is asked after the state is known: whatever has left this dedup state is
-  /// there by now.
-  private void buildOn(Register state, RegisterTurn turn) {
-    context.retention().learn(topic.key(), base.dedupState(), state.dedupState(), turn.now());
-    base = state;
-    List<Long> wanted = keysToRecall(turn.now());
+  /// Looks up the round's Idempotency-Keys in the key's idempotency table, if it has one. Otherwise
+  /// a retry whose outcome has moved there would be applied again ([Rule#ASK_IDEMPOTENCY_TABLE]).
+  ///
+  /// The lookup must come after the current state is known. An outcome leaves the state only when a
+  /// quorum has it in the table, so whatever this state lacks is in the table by now.
+  private void recall(Register current, RegisterTurn turn) {
+    Retention retention = context.retention();
+    retention.learn(work.key(), state.dedupState(), current.dedupState(), turn.now());
+    state = current;
+    boolean hasTable =
+        !retention.isOver(work.key(), state.dedupState().tableUntilMillis(), turn.now());
+    List<Long> wanted =
+        hasTable && has(Rule.ASK_IDEMPOTENCY_TABLE) ? work.idempotencyKeys() : List.of();
     if (wanted.isEmpty()) {
       propose(List.of(), turn);
     } else {
-      poll(
+      callQuorum(
           (id, location) -> new Recall(id, location, wanted),
           (rows, later) -> propose(rows.recalled(), later),
           turn);
     }
   }
 
-  /// The Idempotency-Keys of this round, if the key has an idempotency table (!).
-  private List<Long> keysToRecall(Now now) {
-    if (context.retention().isOver(topic.key(), base.dedupState().tableUntilMillis(), now)
-        || !has(Rule.ASK_IDEMPOTENCY_TABLE)) {
-      return List.of();
-    }
-    return submissions.stream()
-        .flatMap(each -> each.batch().changes().stream())
-        .map(Request::idempotency)
-        .filter(idempotency -> idempotency != 0)
-        .toList();
-  }
-
+  /// Computes the next state, and proposes it. A round that has prepared always proposes, even an
+  /// unchanged state, because the term can continue only from an accepted ballot.
   private void propose(List<StoredOutcome> recalled, RegisterTurn turn) {
-    boolean continues = base.promised().equals(base.accepted());
-    if (continues && endsValue(turn.now())) {
+    boolean skippedPrepare = state.promised().equals(state.accepted());
+    if (skippedPrepare && mustPrepareToExpire(turn.now())) {
       prepare(turn);
       return;
     }
-    var calls = new CallRunner(context, voters(), queue.mayRunLong(), turn.now());
-    evaluation = new Evaluation(topic.key(), base, voters(), context, calls, turn.now());
-    Proposal proposal =
-        repair.isPresent()
-            ? evaluation.repair(repair.get().restored())
-            : apply(recalled, calls, turn);
-    if (continues && isInVain(proposal)) {
-      queue.proposer.values.giveBack(heldBytes);
-      queue.resume(turn);
-      return;
-    }
-    if (continues
-        && has(Rule.ACCEPT_OWN_STEP_FIRST)
-        && !context.replica().acceptNext(location(), base.accepted(), proposal, turn)) {
+    Evaluation evaluation = change.evaluate(state, recalled, turn);
+    wasEvaluated = true;
+    if (skippedPrepare && evaluation.hasNoEffect()) {
+      ended.accept(new Result.Postponed(), turn);
+    } else if (skippedPrepare && !acceptAtOwnReplica(evaluation.proposal(), turn)) {
       prepare(turn);
-      return;
+    } else {
+      accept(evaluation, turn);
     }
-    queue.proposed = proposal.ballot();
-    valueBytes = Math.max(valueBytes, proposal.payloadBytes());
-    ask(new Acceptance(queue, this, topic, proposal), turn);
   }
 
-  private Proposal apply(List<StoredOutcome> recalled, CallRunner calls, RegisterTurn turn) {
-    queue.takeReleases().forEach(evaluation::release);
-    Proposal proposal = evaluation.apply(submissions, recalled, inIdempotencyTable);
-    queue.evaluated(calls.longWork(), evaluation.postponed(), turn);
+  /// The value has expired by our clock, which may be wrong. Voters check the time of a prepare,
+  /// but not that of a later step. So we prepare: if our clock is far ahead, the voters refuse, and
+  /// the value is not deleted early ([Rule#PREPARE_BEFORE_EXPIRING]).
+  private boolean mustPrepareToExpire(Now now) {
+    long wallMillis = context.clock().wallMillis(now);
+    return has(Rule.PREPARE_BEFORE_EXPIRING)
+        && state.record().filter(record -> record.isExpiredAt(wallMillis)).isPresent();
+  }
+
+  /// The next step of the term will build on what our own replica holds. If that replica missed
+  /// this step while the other voters chose it, the next step would undo an acknowledged change. So
+  /// the own replica accepts a step before it is sent ([Rule#ACCEPT_OWN_STEP_FIRST]).
+  ///
+  /// @return false if the replica cannot accept it, usually because another proposer has prepared
+  private boolean acceptAtOwnReplica(Proposal next, RegisterTurn turn) {
+    var location = new KeyLocation(work.key(), work.topic().partition(), voters().epoch());
+    return !has(Rule.ACCEPT_OWN_STEP_FIRST)
+        || context.replica().acceptNext(location, state.accepted(), next, turn);
+  }
+
+  /// Phase 2: asks the voters to accept the next state.
+  private void accept(Evaluation evaluation, RegisterTurn turn) {
+    proposal = Optional.of(evaluation.proposal());
+    term.proposed(evaluation.proposal().ballot());
+    var listener =
+        new Acceptance.Listener(
+            (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
+            this::failed);
+    ask(new Acceptance(context, work.topic(), term, evaluation.proposal(), listener), turn);
+  }
+
+  /// No quorum granted a question. Ends the term, and notes which ballot the next one has to beat.
+  ///
+  /// A voter may have promised a ballot from a clock that is far ahead. We ignore such a ballot
+  /// while the other live voters are a quorum, so that one wrong clock does not drag all ballots of
+  /// the key into the future. A repair cannot ignore it, because a repair needs every voter.
+  private void failed(Tally tally, RegisterTurn turn) {
+    Ballot rival =
+        work.isRepair()
+            ? tally.highestBid()
+            : tally.bidToBeat(reachMillis(turn), context.trips().live());
+    term.outbidBy(rival, tally.isTooFarAhead());
+    ended.accept(
+        tally.isRefused()
+            ? new Result.Outbid(failureReason(), wasEvaluated)
+            : new Result.Unanswered(failureReason()),
+        turn);
+  }
+
+  /// Why the round has not been chosen so far, for a client whose time is over.
+  Outcome.Reason failureReason() {
+    return trip.failureReason();
+  }
+
+  /// What the voters were asked to accept; empty before phase 2.
+  Optional<Proposal> proposal() {
     return proposal;
   }
 
-  /// Whether there is nobody to answer, and nothing to store.
-  private boolean isInVain(Proposal proposal) {
-    return evaluation.postponed().size() == submissions.size()
-        && inIdempotencyTable.isEmpty()
-        && proposal.dedupState().equals(base.dedupState());
-  }
-
-  /// A value is ended only after a prepare: voters refuse that of a clock that is far ahead (!).
-  private boolean endsValue(Now now) {
-    return has(Rule.PREPARE_BEFORE_EXPIRING)
-        && base.record().filter(record -> record.isExpiredAt(trips.wallMillis(now))).isPresent();
-  }
-
-  void chosen(Proposal proposal, int acknowledgements, RegisterTurn turn) {
-    List<Submission> served = new ArrayList<>(submissions);
-    served.removeAll(evaluation.postponed());
-    for (Submission each : served) {
-      evaluation
-          .answer(each, acknowledgements)
-          .ifPresent(answer -> turn.send(each.coordinator(), answer));
-    }
-    queue.proposer.values.giveBack(heldBytes);
-    queue.chosen(proposal.dedupState(), repair.isPresent() ? List.of() : inIdempotencyTable, turn);
-    queue.won(served, repair, turn);
-  }
-
-  /// A ballot from a clock far ahead is ignored while the other live voters are a quorum: they
-  /// would refuse to follow. A repair does not ignore it: it needs every voter, and they follow a
-  /// repair.
-  ///
-  /// A first prepare that is refused may only have a slow clock, and is repeated at once.
-  void failed(Tally tally, RegisterTurn turn) {
-    Ballot bid =
-        repair.isPresent() ? tally.highestBid() : tally.bidToBeat(reachMillis(turn), trips.live());
-    queue.bid = tally.isTooFarAhead() ? bid : queue.bid.max(bid);
-    queue.proposer.values.giveBack(heldBytes);
-    queue.proposer.endTerm(topic.key());
-    boolean yields = tally.isRefused() && (queue.losses > 0 || evaluation != null);
-    queue.lost(failureReason().orElseThrow(), yields, turn);
-  }
-
-  /// If this node is not the first voter, that one may be silent. So it asks more than a quorum.
-  private void poll(
+  private void callQuorum(
       BiFunction<RoundId, KeyLocation, Ask> question,
       BiConsumer<Tally, RegisterTurn> granted,
       RegisterTurn turn) {
-    boolean isCalm = queue.losses == 0 && voters().all().getFirst().equals(context.self());
-    QuorumCall.Audience forClients =
-        isCalm ? QuorumCall.Audience.NEAREST : QuorumCall.Audience.LIVE;
-    QuorumCall.Audience audience = repair.isPresent() ? QuorumCall.Audience.EVERYONE : forClients;
-    ask(new QuorumCall(trips, topic, audience, question, granted, this::failed), turn);
+    ask(
+        new QuorumCall(
+            context.trips(), work.topic(), work.audience(), question, granted, this::failed),
+        turn);
   }
 
   private void ask(RoundTrip next, RegisterTurn turn) {
-    trip = Optional.of(next);
+    trip = next;
     next.ask(turn);
   }
 
-  /// Every replica follows ballots up to this time, in milliseconds since 1970.
+  /// The latest ballot time that voters with a correct clock grant, in milliseconds since 1970.
   private long reachMillis(RegisterTurn turn) {
-    return trips.wallMillis(turn.now()) + HybridClock.MAX_AHEAD_MILLIS;
+    return context.clock().wallMillis(turn.now()) + HybridClock.MAX_AHEAD_MILLIS;
   }
 
   private ReplicaSet voters() {
-    return trips.voters(topic.partition());
-  }
-
-  private KeyLocation location() {
-    return new KeyLocation(topic.key(), topic.partition(), voters().epoch());
+    return context.trips().voters(work.topic().partition());
   }
 
   private boolean has(Rule rule) {
     return context.rules().contains(rule);
-  }
-
-  /// Between two rounds of their proposer the voters usually agree, so reads need write nothing.
-  private final class SharedRead extends QuorumRead {
-    SharedRead() {
-      super(PaxosRound.this.trips, PaxosRound.this.topic, OperationKind.INSPECT);
-    }
-
-    @Override
-    protected void found(Optional<Record> record, RegisterTurn turn) {
-      for (Submission each : submissions) {
-        turn.send(
-            each.coordinator(),
-            new Applied(
-                each.batch().number(),
-                tally.highestAccepted(),
-                tally.granted().size(),
-                List.of(),
-                record));
-      }
-      queue.won(submissions, repair, turn);
-    }
-
-    @Override
-    protected void undecided(RegisterTurn turn) {
-      load(turn);
-    }
-
-    @Override
-    protected void expired(RegisterTurn turn) {
-      failed(tally, turn);
-    }
   }
 }

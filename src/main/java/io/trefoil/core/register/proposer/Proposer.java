@@ -11,6 +11,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
@@ -21,108 +22,117 @@ import io.trefoil.core.register.quorum.ReadAll;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.Tally;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SequencedSet;
 
-/// Changes keys, for coordinators and for repairs (docs/internals/protocols/registers.md). Each key
-/// with work has a [KeyQueue], which runs one [PaxosRound] at a time. All else is in the key's
-/// register, so a proposer may forget everything.
+/// The proposer role of a node: changes keys for coordinators and for repairs
+/// (docs/internals/protocols/registers.md).
+///
+/// This class is the entrance. It admits work, and hands it to the [KeyQueue] of its key, which
+/// exists only while the key has work. Everything that must last is in the key's register on the
+/// voters, so any node can take over from a proposer at any time.
 public final class Proposer {
 
-  private static final int MAX_OUTBID = 1_024;
+  /// Batches of further coordinators are served too, but never count as certainly unapplied.
   private static final int MAX_COORDINATORS = 20_000;
 
-  final ProposerContext context;
+  /// Learns that work on a key has ended, possibly within the call that began the work.
+  public interface Ending {
 
-  /// For batches that have no answer yet.
-  final Allowance batches;
-
-  /// For the values on which rounds build.
-  final Allowance values;
-
-  /// For values that are still sent to voters that are slower than a quorum.
-  final Allowance lingering;
-
-  final SlowLane slowLane = new SlowLane();
-
-  private final Map<Key, KeyQueue> queues = new LinkedHashMap<>();
-
-  /// The last keys of which some voter has refused this node's term. Their next round prepares.
-  private final SequencedSet<Key> outbid = new LinkedHashSet<>();
-
-  /// The batches that each other node has submitted in this run.
-  private final Map<NodeId, ReplayWindow> lastBatches = new LinkedHashMap<>();
-
-  private long startedMillis;
-
-  /// @param memoryBytes about how much memory it may take for batches, and as much for values
-  public Proposer(ProposerContext context, long memoryBytes) {
-    this.context = context;
-    this.batches = new Allowance(memoryBytes);
-    this.values = new Allowance(memoryBytes / 2);
-    this.lingering = new Allowance(memoryBytes / 2);
+    /// @param isDone false if the voters did not answer in time, or could not be asked
+    void ended(boolean isDone, RegisterTurn turn);
   }
 
-  /// The run begins.
+  private final ProposerContext context;
+  private final KeyQueue.Shared shared;
+  private final Map<Key, KeyQueue> queues = new LinkedHashMap<>();
+
+  /// The numbers of the last batches that each other node has submitted since this process started.
+  private final Map<NodeId, ReplayWindow> lastBatches = new LinkedHashMap<>();
+
+  /// When this process started, on the monotonic clock.
+  private long startedMillis;
+
+  /// @param memoryBytes about how much memory waiting batches may take. The values of running and
+  ///   lingering rounds may take as much again
+  public Proposer(ProposerContext context, long memoryBytes) {
+    this.context = context;
+    this.shared =
+        new KeyQueue.Shared(
+            new Allowance(memoryBytes),
+            new Allowance(memoryBytes / 2),
+            new Allowance(memoryBytes / 2),
+            new SlowLane(),
+            new Term.Ended(),
+            queues::remove);
+  }
+
+  /// Notes when the process started. Call this before anything else.
   public void started(Now now) {
     startedMillis = now.millis();
   }
 
-  /// Another node submits a batch.
+  /// Takes a batch from another node. It is answered with `Applied` when a round has been chosen.
+  /// It is answered with `Declined` at once if its first client has given up already, if the memory
+  /// for batches is used up, or if this node has no map or no lease.
   ///
-  /// @param waitedMillis how long the message may have waited while this process stood still. Just
-  ///   after such a pause, the clock may not show it yet
+  /// The time that the batch spent on its way is subtracted from its timeouts. Otherwise a batch
+  /// that lay in the socket of a frozen node would be applied long after its clients were told that
+  /// it failed ([Rule#STOP_AT_DEADLINE]).
+  ///
+  /// @param waitedMillis how long the message may have waited while this process was paused. Just
+  ///   after a pause, the cluster's time may not show that yet
   public void submitted(Peer from, Submit batch, long waitedMillis, RegisterTurn turn) {
     if (batch.isRelease()) {
       queueOf(batch.key()).ifPresent(queue -> queue.release(from.id(), batch.number(), turn));
       return;
     }
     Now arrival = turn.now();
-    long underWay = Math.max(0, context.clock().wallMillis(arrival) - batch.sentMillis());
-    long lost =
-        context.rules().contains(Rule.STOP_AT_DEADLINE) ? Math.max(underWay, waitedMillis) : 0;
-    long firstTimeout =
+    long transitMillis = Math.max(0, context.clock().wallMillis(arrival) - batch.sentMillis());
+    long elapsedMillis =
+        context.rules().contains(Rule.STOP_AT_DEADLINE) ? Math.max(transitMillis, waitedMillis) : 0;
+    long firstTimeoutMillis =
         batch.changes().isEmpty()
             ? batch.timeoutMillis()
             : batch.changes().getFirst().timeoutMillis();
     Optional<KeyQueue> queue =
-        lost < firstTimeout && !batches.isUsedUp() ? queueOf(batch.key()) : Optional.empty();
+        elapsedMillis < firstTimeoutMillis && !shared.batchMemory().isUsedUp()
+            ? queueOf(batch.key())
+            : Optional.empty();
     if (queue.isEmpty()) {
       turn.send(from, new Declined(batch.number(), 0, 0));
       return;
     }
-    var inTime = new RemoteGate(batch, arrival, lost, isFirstCopy(from.id(), batch));
-    Deadline deadline = Deadline.after(batch.timeoutMillis() - lost, arrival);
-    queue.get().add(new Submission(from, batch, deadline, inTime), turn);
+    var gate = new RemoteGate(batch, arrival, elapsedMillis, isFirstArrival(from.id(), batch));
+    Deadline deadline = Deadline.after(batch.timeoutMillis() - elapsedMillis, arrival);
+    queue.get().add(new Submission(from, batch, deadline, gate), turn);
   }
 
-  /// Whether no copy of a batch can have come before in this run.
-  private boolean isFirstCopy(NodeId coordinator, Submit batch) {
+  /// Whether it is certain that this process has not received the batch before.
+  private boolean isFirstArrival(NodeId coordinator, Submit batch) {
     return (lastBatches.size() < MAX_COORDINATORS || lastBatches.containsKey(coordinator))
         && lastBatches.computeIfAbsent(coordinator, _ -> new ReplayWindow()).add(batch.number());
   }
 
-  /// Admits the changes of another node's batch until their deadlines.
+  /// Admits each change of another node's batch until the change's own deadline.
   private final class RemoteGate implements Submission.Gate {
     private final Submit batch;
     private final Now arrival;
-    private final long lostMillis;
+    private final long elapsedMillis;
     private boolean isUnapplied;
 
-    RemoteGate(Submit batch, Now arrival, long lostMillis, boolean isFirstCopy) {
+    RemoteGate(Submit batch, Now arrival, long elapsedMillis, boolean isFirstArrival) {
       this.batch = batch;
       this.arrival = arrival;
-      this.lostMillis = lostMillis;
-      this.isUnapplied = isFirstCopy;
+      this.elapsedMillis = elapsedMillis;
+      this.isUnapplied = isFirstArrival;
     }
 
     @Override
     public boolean admits(int place, Now now) {
       isUnapplied = false;
-      long leftMillis = batch.changes().get(place).timeoutMillis() - lostMillis;
+      long leftMillis = batch.changes().get(place).timeoutMillis() - elapsedMillis;
       return !context.trips().isOver(Deadline.after(leftMillis, arrival), now);
     }
 
@@ -132,21 +142,23 @@ public final class Proposer {
     }
   }
 
-  /// This node submits a batch. The answer comes as a message, like that of another proposer.
+  /// Takes a batch from this node's own coordinator. The answer comes as a message, like that of
+  /// any other proposer. If this node has no map or no lease, there is no answer.
   public void submitOwn(Submit batch, Submission.Gate gate, RegisterTurn turn) {
-    // The batch outlasts its clients, so that they can be told what it waits for.
+    // The batch stays a little longer than its clients wait. So the queue still exists when they
+    // time out, and can tell them why.
     Deadline deadline = Deadline.after(batch.timeoutMillis() + 2, turn.now());
     var submission =
         new Submission(context.directory().peer(context.self()), batch, deadline, gate);
     queueOf(batch.key()).ifPresent(queue -> queue.add(submission, turn));
   }
 
-  /// What the work on a key waits for; empty if there is none here.
+  /// Why the work on a key has not finished; empty if this proposer has no work on the key.
   public Optional<Outcome.Reason> failureReason(Key key) {
     return Optional.ofNullable(queues.get(key)).map(KeyQueue::failureReason);
   }
 
-  /// Whether all voters of a partition are alive and have space.
+  /// Whether a [#repair] can succeed: all voters of the partition are alive and have disk space.
   public boolean canRepair(int partition) {
     return context
         .directory()
@@ -155,22 +167,16 @@ public final class Proposer {
         .isPresent();
   }
 
-  /// Learns that work on a key has ended, maybe within the call that began it.
-  public interface Ending {
-
-    /// @param isDone false if the voters did not answer in time, or could not be asked
-    void ended(boolean isDone, RegisterTurn turn);
-  }
-
-  /// Makes all voters of a key hold the same; see [#canRepair]. If they do already, they are told
-  /// so. If one does not answer, a later repair tries again.
+  /// Brings all voters of a key to the same state. It first asks them for their ballots. If they
+  /// agree, they are only told that the ballot is settled; if not, the key is written again. If a
+  /// voter does not answer, the repair fails, and the caller should try again later.
   public void repair(Key key, Ending then, RegisterTurn turn) {
     int partition = context.directory().partitionOf(key);
     if (!context.trips().mayAsk(partition)) {
       then.ended(false, turn);
       return;
     }
-    var topic = new RoundTrip.Topic(key, partition, ownDeadline(turn), OptionalLong.empty());
+    RoundTrip.Topic topic = backgroundTopic(key, partition, turn);
     new ReadAll(
             context.trips(),
             topic,
@@ -193,64 +199,61 @@ public final class Proposer {
     then.ended(tally.isAgreed(), turn);
   }
 
-  /// Tells when the present round of a key has ended, and no rewrite waits.
+  /// Calls `then` when the present round of a key is over and no rewrite waits. If the key has no
+  /// round, `then` is called at once, with a failure.
   public void await(Key key, Ending then, RegisterTurn turn) {
     if (!queues.containsKey(key) || !queues.get(key).await(then)) {
       then.ended(false, turn);
     }
   }
 
-  /// Writes the present record of a key again, under a ballot above all that was promised.
+  /// Writes the current state of a key again, under a ballot above every voter's promise. The
+  /// record keeps its version.
   public void rewrite(Key key, RegisterTurn turn) {
     restore(key, Register.EMPTY, turn);
   }
 
-  /// The same, but this node's newer record replaces an older one, unless the key was written since
-  /// its partition went on without this node. It may be called again while that is under way.
+  /// Like [#rewrite], for a voter that returns after its partition was recovered without it. The
+  /// voter's record replaces the current one if it is newer, unless the key was written after the
+  /// recovery. Calling this again while it is under way does no harm.
+  ///
+  /// @param newer what this node's replica holds for the key
   public void restore(Key key, Register newer, RegisterTurn turn) {
-    queueOf(key).ifPresent(queue -> queue.add(new KeyQueue.Repair(newer, ownDeadline(turn)), turn));
+    var repair = new KeyQueue.Repair(newer, backgroundDeadline(turn));
+    queueOf(key).ifPresent(queue -> queue.add(repair, turn));
   }
 
-  /// Has a round drop the receipts of a key whose time is over.
+  /// Runs a round that drops the expired receipts of a key.
   public void dropOldReceipts(Key key, RegisterTurn turn) {
     queueOf(key).ifPresent(queue -> queue.release(NodeId.NONE, 0, turn));
   }
 
-  /// The alarm of the [SlowLane].
+  /// Handles [RegisterAlarm.SlowLaneDue].
   public void slowLaneDue(RegisterTurn turn) {
-    slowLane.due(turn);
+    shared.slowLane().due(turn);
   }
 
-  /// The pause of a key is over.
+  /// Handles [RegisterAlarm.PauseEnded]: the backoff of a key is over.
   public void pauseEnded(Key key, RegisterTurn turn) {
     Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.resume(turn));
   }
 
   /// The deadline for work that no client waits for.
-  static Deadline ownDeadline(RegisterTurn turn) {
+  static Deadline backgroundDeadline(RegisterTurn turn) {
     return Deadline.after(Request.DEFAULT_TIMEOUT_MILLIS, turn.now());
   }
 
+  static RoundTrip.Topic backgroundTopic(Key key, int partition, RegisterTurn turn) {
+    return new RoundTrip.Topic(key, partition, backgroundDeadline(turn), OptionalLong.empty());
+  }
+
+  /// Empty if this node may not propose now, or if the key is a row of an idempotency table. Such
+  /// rows are written without Paxos.
   private Optional<KeyQueue> queueOf(Key key) {
     int partition = context.directory().partitionOf(key);
     return context.trips().mayAsk(partition) && !IdempotencyRow.isRow(key)
-        ? Optional.of(queues.computeIfAbsent(key, _ -> new KeyQueue(this, key, partition)))
+        ? Optional.of(
+            queues.computeIfAbsent(key, _ -> new KeyQueue(context, shared, key, partition)))
         : Optional.empty();
-  }
-
-  void idle(Key key) {
-    slowLane.leave(queues.remove(key));
-  }
-
-  void endTerm(Key key) {
-    outbid.addLast(key);
-    if (outbid.size() > MAX_OUTBID) {
-      outbid.removeFirst();
-    }
-  }
-
-  /// Whether [#endTerm] was called since the last time.
-  boolean takeEndOfTerm(Key key) {
-    return outbid.remove(key);
   }
 }

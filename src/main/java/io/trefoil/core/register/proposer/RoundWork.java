@@ -1,0 +1,54 @@
+package io.trefoil.core.register.proposer;
+
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.quorum.RoundTrip;
+import java.util.List;
+import java.util.Optional;
+
+/// What a [KeyQueue] gives one round to do. A round either applies batches, or makes a repair. A
+/// round with neither only removes what the key's dedup state no longer needs.
+///
+/// @param topic the key, and the deadline of the round
+/// @param audience which voters are asked to promise
+/// @param batches at most one of each coordinator
+/// @param restored present for a repair: the register of a returning voter that is to be merged
+///   into the key, or [Register#EMPTY]
+/// @param offloaded outcomes that a quorum has in the idempotency table, so that the round may drop
+///   them from the dedup state
+record RoundWork(
+    RoundTrip.Topic topic,
+    QuorumCall.Audience audience,
+    List<Submission> batches,
+    Optional<Register> restored,
+    List<StoredOutcome> offloaded) {
+
+  Key key() {
+    return topic.key();
+  }
+
+  boolean isRepair() {
+    return restored.isPresent();
+  }
+
+  /// Whether there are batches, and none of them changes the key.
+  boolean hasOnlyReads() {
+    for (Submission each : batches) {
+      if (each.batch().hasChanges()) {
+        return false;
+      }
+    }
+    return !batches.isEmpty();
+  }
+
+  /// The Idempotency-Keys of all changes that have one.
+  List<Long> idempotencyKeys() {
+    return batches.stream()
+        .flatMap(each -> each.batch().changes().stream())
+        .map(Request::idempotency)
+        .filter(idempotency -> idempotency != 0)
+        .toList();
+  }
+}
