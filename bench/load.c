@@ -338,7 +338,7 @@ int main(int size, char **words) {
   }
   double began = last_success = now();
   end = began + atof(text("seconds"));
-  // Awaits the last answers, so that their work does not fall into the next store's turn.
+  // Awaits the last answers, so that their work does not fall into the next store's trial.
   while (busy && now() < end + LAST_ANSWER_SECONDS) {
     struct epoll_event events[256];
     int ready = epoll_wait(poller, events, 256, 100);

@@ -75,7 +75,7 @@ def send(cluster, load, seconds=math.inf, during=None):
     return json.loads(output)
 
 
-def turn(cluster, load, seconds=math.inf, during=None):
+def trial(cluster, load, seconds=math.inf, during=None):
     """The figures of one call of send."""
     return measure(cluster, lambda: send(cluster, load, seconds, during))
 
@@ -83,17 +83,17 @@ def turn(cluster, load, seconds=math.inf, during=None):
 def warm_up(cluster, loads, seconds):
     """Shares the seconds among the loads. What is compiled already gets a sixth of the time."""
     for load in loads:
-        turn(cluster, load, seconds / len(loads) / (1 if cluster.java() else 6))
+        trial(cluster, load, seconds / len(loads) / (1 if cluster.java() else 6))
 
 
-def in_turns(players, play, rounds):
+def alternate(players, play, rounds):
     """Calls play for each player in each round. Returns a list with each player's figures, and ratios to the first.
 
-    The speed of a shared machine changes within minutes. Short turns give all players the same machine, so the median
+    The speed of a shared machine changes within minutes. Short trials give all players the same machine, so the median
     of the rounds' ratios is steadier than any rate.
     """
     first, *others = zip(*([play(player) for player in players] for _ in range(rounds)))
-    return [summary(first), *(summary(list(map(beside, turns, first))) for turns in others)]
+    return [summary(first), *(summary(list(map(beside, trials, first))) for trials in others)]
 
 
 def beside(figures, base):
@@ -102,8 +102,8 @@ def beside(figures, base):
                       for name in ("rate", "cpu_us") if name in figures and base.get(name)}
 
 
-def summary(turns):
-    columns = {name: [each[name] for each in turns if name in each] for figures in turns for name in figures}
+def summary(trials):
+    columns = {name: [each[name] for each in trials if name in each] for figures in trials for name in figures}
     figures = {name: {"failed": sum, "peak_mib": max}.get(name, median)(values) for name, values in columns.items()}
     if ratios := columns.get("rate_ratio"):
         figures |= {"lowest_ratio": min(ratios), "highest_ratio": max(ratios)}

@@ -4,7 +4,7 @@ import signal
 import time
 
 from clusters import Trefoil
-from load import Load, beside, send, turn, warm_up
+from load import Load, beside, send, trial, warm_up
 
 
 def heal(options):
@@ -45,7 +45,7 @@ def prepare(cluster, load, options):
     """Fills and warms a cluster, and returns its usual figures."""
     cluster.start_with(options.keys)
     warm_up(cluster, [load], options.warm_up * cluster.size / 3)
-    return turn(cluster, load, options.seconds * options.rounds)
+    return trial(cluster, load, options.seconds * options.rounds)
 
 
 def duration(function):
@@ -62,4 +62,4 @@ def timed(cluster, load, wait):
         took["seconds"] = duration(wait)
         time.sleep(max(0, 1 - took["seconds"]))
 
-    return turn(cluster, load, during=during) | took
+    return trial(cluster, load, during=during) | took

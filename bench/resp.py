@@ -7,7 +7,7 @@ import time
 from contextlib import ExitStack
 
 from clusters import PORTS, Trefoil, Valkey, program
-from load import Load, in_turns, measure, turn, warm_up
+from load import Load, alternate, measure, trial, warm_up
 from speed import loads
 
 # Each command, the cell that does the same over HTTP, and the length of its pipelines.
@@ -27,24 +27,24 @@ def redis(options):
             stack.enter_context(cluster).start()
             # Before any load: a heap that has grown would hide the connections.
             yield f"{options.connections:,} idle connections", cluster.name, idle(cluster, options.connections)
-            turn(cluster, Load(options.keys, fill=True, protocol="resp", nodes=1 if cluster is valkey else 3))
+            trial(cluster, Load(options.keys, fill=True, protocol="resp", nodes=1 if cluster is valkey else 3))
         for cluster in ours:
             warm_up(cluster, 2 * [load for pair in pairs.values() for load in pair], options.warm_up)
         for command, cell, _ in COMMANDS:
             def play(cluster):
                 return measure(cluster, lambda: redis_benchmark(cluster, command, pairs[cell][1], options.seconds))
 
-            for cluster, figures in zip(clusters, in_turns(clusters, play, options.rounds)):
+            for cluster, figures in zip(clusters, alternate(clusters, play, options.rounds)):
                 yield f"{command}, redis-benchmark", cluster.name, figures
         for command, cell, _ in COMMANDS:
             for cluster in ours:
-                base, port = in_turns(pairs[cell], lambda load: turn(cluster, load, options.seconds), options.rounds)
+                base, port = alternate(pairs[cell], lambda load: trial(cluster, load, options.seconds), options.rounds)
                 yield f"{cell} over HTTP", cluster.name, base
                 yield f"{command} (× {cell} over HTTP)", cluster.name, port
 
 
 def redis_benchmark(cluster, command, load, seconds):
-    """Runs Valkey's version of redis-benchmark at node 0. It ends at the first error: that turn has a rate of 0."""
+    """Runs Valkey's version of redis-benchmark at node 0. It ends at the first error: that trial has a rate of 0."""
     words = [program("valkey-benchmark"), "--csv", "-p", cluster.resp_port, "-t", command, "--duration", seconds,
              "-c", load.clients, "-r", load.keys, "-d", load.value_bytes, "-P", load.pipeline]
     result = subprocess.run(list(map(str, words)), capture_output=True, text=True, timeout=seconds + 120)

@@ -45,8 +45,8 @@ def parse():
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
         help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
     add("--keys", type=positive, default=100_000, help="the number of keys")
-    add("--rounds", type=positive, default=3, help="turns of each store for each row")
-    add("--seconds", type=positive, default=2, help="the length of a turn")
+    add("--rounds", type=positive, default=3, help="trials of each store for each row")
+    add("--seconds", type=positive, default=2, help="the length of a trial")
     add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
     add("--no-etcd", action="store_true", help="speed: ratios are to the first build")
@@ -64,7 +64,7 @@ def parse():
 def conditions(options):
     """What a reader must know about this run."""
     gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
-    facts = [f"{options.keys:,} keys", f"{options.rounds} turns of {options.seconds} s",
+    facts = [f"{options.keys:,} keys", f"{options.rounds} trials of {options.seconds} s",
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
     if other := {"speed": None if options.no_etcd else "etcd", "redis": "valkey-server"}.get(options.part):
         name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()

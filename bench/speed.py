@@ -3,7 +3,7 @@
 from contextlib import ExitStack
 
 from clusters import PORTS, Etcd, Trefoil
-from load import Load, in_turns, turn, warm_up
+from load import Load, alternate, trial, warm_up
 
 LARGE = Load(32, clients=16, value_bytes=1 << 20, prefix="large")
 
@@ -36,18 +36,18 @@ def speed(options):
     clusters += [Trefoil(name, options.port + PORTS * i, build) for i, (name, build) in enumerate(options.builds, 1)]
 
     def row(cell, play, rounds=1):
-        for cluster, figures in zip(clusters, in_turns(clusters, play, rounds)):
+        for cluster, figures in zip(clusters, alternate(clusters, play, rounds)):
             yield cell, cluster.name, figures
 
     def first_writes(cluster):
         cluster.start()
-        return turn(cluster, Load(options.keys, clients=32, fill=True))
+        return trial(cluster, Load(options.keys, clients=32, fill=True))
 
     def restarted(cluster):
         for each in clusters:  # Another one would still be comparing its replicas.
             each.stop()
         cluster.start()
-        return turn(cluster, Load(options.keys), 10)
+        return trial(cluster, Load(options.keys), 10)
 
     with ExitStack() as stack:
         for cluster in clusters:
@@ -60,10 +60,10 @@ def speed(options):
                 continue
             if load is LARGE:
                 for cluster in clusters:
-                    turn(cluster, load._replace(fill=True, clients=3))
-            # Where one request takes long, the beginning of a turn would weigh too much.
+                    trial(cluster, load._replace(fill=True, clients=3))
+            # Where one request takes long, the beginning of a trial would weigh too much.
             seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
-            yield from row(cell, lambda cluster: turn(cluster, load, seconds), options.rounds)
+            yield from row(cell, lambda cluster: trial(cluster, load, seconds), options.rounds)
         if "restarted" in options.cells:
             yield from row("restarted", restarted, options.rounds)
 
@@ -76,6 +76,6 @@ def growth(options):
             for cluster in few, many:
                 cluster.start_with(options.keys)
                 warm_up(cluster, [load], options.warm_up * cluster.size / 3)  # Each node compiles for itself.
-            three, nine = in_turns([few, many], lambda cluster: turn(cluster, load, options.seconds), options.rounds)
+            three, nine = alternate([few, many], lambda cluster: trial(cluster, load, options.seconds), options.rounds)
             yield "mixed-64, 3 nodes", name, three
             yield "mixed-64, 9 nodes (× 3 nodes)", name, nine

@@ -88,7 +88,7 @@ export const PREPARE_STOP = {
       ({ id, state }) => id !== member.id && state === "alive",
     );
     return html`<p>
-        The cluster can do without ${member.name} for a restart. This command reserves its turn for
+        The cluster can do without ${member.name} for a restart. This command reserves the stop for
         ${PERMISSION_SECONDS} seconds, so that no other member that is needed gets one. It does not
         stop the node.
       </p>

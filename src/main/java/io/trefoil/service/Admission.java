@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
 /// **Rate.** A client that is faster than `trefoil.limits.operations-per-second` waits, or is
 /// refused: the generic cell rate algorithm.
 ///
-/// **Turns.** The node works on `trefoil.limits.operations-at-once` operations. While more are
+/// **Slots.** The node works on `trefoil.limits.operations-at-once` operations. While more are
 /// asked for, clients take turns. So one with thousands of requests does not delay the others. A
 /// large value counts as many operations ([Demand]).
 ///
@@ -149,7 +149,7 @@ final class Admission {
 
     private final Demand demand;
     private final long endNanos;
-    private final UniEmitter<? super Optional<Work>> turn;
+    private final UniEmitter<? super Optional<Work>> slot;
 
     /// The event loop of their client.
     private final Context context = vertx.getOrCreateContext();
@@ -157,21 +157,21 @@ final class Admission {
     private volatile boolean isOver;
 
     /// @param endNanos the latest time to begin
-    /// @param turn is told when they may begin; empty if their time is over
-    Waiting(Demand demand, long endNanos, UniEmitter<? super Optional<Work>> turn) {
+    /// @param slot is told when they may begin; empty if their time is over
+    Waiting(Demand demand, long endNanos, UniEmitter<? super Optional<Work>> slot) {
       this.demand = demand;
       this.endNanos = endNanos;
-      this.turn = turn;
+      this.slot = slot;
     }
 
-    /// If the client leaves before it is told, its turn goes to the next one.
+    /// If the client leaves before it is told, its slot goes to the next one.
     void tell(Optional<Work> work) {
       context.runOnContext(
           _ -> {
             if (isOver) {
               work.ifPresent(Admission.this::end);
             } else {
-              turn.complete(work);
+              slot.complete(work);
             }
           });
     }
@@ -235,13 +235,13 @@ final class Admission {
             });
   }
 
-  /// Begins operations when it is the client's turn. They do not wait for so long that no time is
+  /// Begins operations when the client gets a slot. They do not wait for so long that no time is
   /// left for the transfer of their values: they would fail, and make the next ones late too.
   ///
   /// @param millis how long the client still waits
   /// @param start takes the milliseconds that are left
   /// @param tooLate the answer if nothing was begun in this time
-  <T> Uni<T> inTurn(
+  <T> Uni<T> withSlot(
       Client client, Demand demand, long millis, LongFunction<Uni<T>> start, T tooLate) {
     if (millis <= 0) {
       tooFast.count(client.name);
@@ -254,7 +254,7 @@ final class Admission {
     long end = System.nanoTime() + millis * NANOS_PER_MILLI;
     long latest = end - Math.min(demand.transferMillis(), millis / 2) * NANOS_PER_MILLI;
     return Uni.createFrom()
-        .<Optional<Work>>emitter(turn -> await(client, new Waiting(demand, latest, turn)))
+        .<Optional<Work>>emitter(slot -> await(client, new Waiting(demand, latest, slot)))
         .flatMap(
             work -> {
               long left = Math.max(1, (end - System.nanoTime()) / NANOS_PER_MILLI);
@@ -298,7 +298,7 @@ final class Admission {
   private synchronized void await(Client client, Waiting next) {
     client.waiting.add(next);
     waiting.add(client);
-    next.turn.onTermination(() -> remove(client, next));
+    next.slot.onTermination(() -> remove(client, next));
     beginNext();
     checkSoon();
   }

@@ -37,10 +37,11 @@ public class Computations {
     this.memory = memory;
   }
 
-  /// Does work in its client's turn, and goes on at the caller's event loop. Subscribe at once.
+  /// Does work when its client gets a slot, and goes on at the caller's event loop. Subscribe at
+  /// once.
   ///
   /// @param heldBytes the size of its input, which counts as an unread answer meanwhile
-  /// @param timeout if its turn comes later, it fails with a [ProblemException]
+  /// @param timeout if the slot comes later, it fails with a [ProblemException]
   /// @throws ProblemException if there is no memory for the input
   public <T> Uni<T> run(String client, long heldBytes, Duration timeout, Supplier<T> work) {
     Context context = vertx.getOrCreateContext();

@@ -56,7 +56,7 @@ public class KeyService {
   private static final Problem TIME_IS_OVER =
       Problem.of(
           ProblemKind.OVERLOADED,
-          "The time of the batch was over before this operation's turn. Nothing was done.");
+          "The time of the batch was over before this operation could start. Nothing was done.");
   private static final Duration MEMORY_TIMEOUT = Duration.ofSeconds(5);
 
   final NodeFacade node;
@@ -151,7 +151,8 @@ public class KeyService {
         client,
         count,
         waited ->
-            admission.inTurn(client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
+            admission.withSlot(
+                client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
   }
 
   /// One operation of a batch. Exactly one of its consumers is called.
@@ -351,14 +352,14 @@ public class KeyService {
         });
   }
 
-  /// Executes operations together, in one turn of the client.
+  /// Executes operations together, in one admission slot of the client.
   Uni<List<Outcome>> executeAll(Admission.Client client, List<Request> requests, long waited) {
     if (requests.isEmpty()) {
       return Uni.createFrom().item(List.of());
     }
     long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
     long bytes = requests.stream().mapToLong(each -> valueBytes(client, each)).sum();
-    return admission.inTurn(
+    return admission.withSlot(
         client,
         new Demand(requests.size(), bytes),
         millis - waited,

@@ -26,7 +26,7 @@ final class ReadMemory {
   /// By client, the next one first.
   private final SequencedMap<String, Queue<Share>> waiting = new LinkedHashMap<>();
 
-  /// @param timeout how long a request waits for its turn
+  /// @param timeout how long a request waits for memory
   ReadMemory(Budget budget, long largestValue, Duration timeout) {
     this.budget = budget;
     this.largestValue = largestValue;

@@ -8,9 +8,9 @@ import io.trefoil.wire.packet.PacketEncryptor;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Sends messages to one destination. Messages sent in one turn of the event loop are collected and
-/// leave together at its end, in as few datagrams as possible. Messages larger than a datagram use
-/// the stream, and so do those for which the [TokenBucket] has no token.
+/// Sends messages to one destination. Messages sent in one iteration of the event loop are
+/// collected and leave together at its end, in as few datagrams as possible. Messages larger than a
+/// datagram use the stream, and so do those for which the [TokenBucket] has no token.
 final class PeerChannel {
 
   private final Address destination;
@@ -35,16 +35,16 @@ final class PeerChannel {
     this.packetEncryptor = packetEncryptor;
   }
 
-  /// Adds a message to the current turn.
+  /// Adds a message to the current iteration.
   ///
-  /// @return whether it is the first message of the turn
+  /// @return whether it is the first message of the iteration
   boolean collect(OutgoingMessage message) {
     used = true;
     collected.add(message);
     return collected.size() == 1;
   }
 
-  /// Sends the messages of the turn.
+  /// Sends the messages of the iteration.
   void flush() {
     long nowNanos = System.nanoTime();
     PacketBatch batch = null;

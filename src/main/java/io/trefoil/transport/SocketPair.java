@@ -38,10 +38,10 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
   /// is tried.
   private static final int ATTEMPTS = 16;
 
-  /// How many datagrams one turn of the event loop reads. Vert.x would read one. A turn can also
-  /// take a megabyte from each stream, so datagrams would then wait until they are dropped. What
-  /// arrives together is also answered together, in fewer packets.
-  private static final int DATAGRAMS_PER_TURN = 64;
+  /// How many datagrams one iteration of the event loop reads. Vert.x would read one. An iteration
+  /// can also take a megabyte from each stream, so datagrams would then wait until they are
+  /// dropped. What arrives together is also answered together, in fewer packets.
+  private static final int DATAGRAMS_PER_ITERATION = 64;
 
   /// The receive buffer that is asked for. The system may give less: Linux gives twice
   /// `net.core.rmem_max` at most.
@@ -76,8 +76,8 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
     return new DatagramSocketOptions().setIpV6(isForBoth || listen.host().indexOf(':') >= 0);
   }
 
-  /// Vert.x has no option for the datagrams per turn, and would use the size of the receive buffer
-  /// also for the buffer of each single datagram. So both are set on Netty's channel.
+  /// Vert.x has no option for the datagrams per iteration, and would use the size of the receive
+  /// buffer also for the buffer of each single datagram. So both are set on Netty's channel.
   private static DatagramSocket readingMany(DatagramSocket bound) {
     var loop = (SingleThreadEventLoop) ContextInternal.current().nettyEventLoop();
     int port = bound.localAddress().port();
@@ -90,7 +90,7 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
                 config.setReceiveBufferSize(Math.max(RECEIVE_BYTES, config.getReceiveBufferSize()));
                 config
                     .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
-                    .maxMessagesPerRead(DATAGRAMS_PER_TURN);
+                    .maxMessagesPerRead(DATAGRAMS_PER_ITERATION);
               }
             });
     return bound;
@@ -126,17 +126,18 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
   }
 
   /// Closes both sockets. The future ends when the port is free: Java releases a closed socket only
-  /// in the next turn of its event loop. The server's loop is the one that accepts connections.
+  /// in the next iteration of its event loop. The server's loop is the one that accepts
+  /// connections.
   Future<Void> close() {
     return Future.join(datagrams.close(), server.close())
-        .compose(_ -> nextTurn(context.nettyEventLoop()))
-        .compose(_ -> nextTurn(context.owner().getAcceptorEventLoopGroup().next()));
+        .compose(_ -> nextIteration(context.nettyEventLoop()))
+        .compose(_ -> nextIteration(context.owner().getAcceptorEventLoopGroup().next()));
   }
 
-  /// Only a timer that the loop has set itself is sure to run in a later turn.
-  private Future<Void> nextTurn(EventLoop loop) {
-    Promise<Void> turn = context.promise();
-    loop.execute(() -> loop.schedule(() -> turn.complete(), 1, TimeUnit.MILLISECONDS));
-    return turn.future();
+  /// Only a timer that the loop has set itself is sure to run in a later iteration.
+  private Future<Void> nextIteration(EventLoop loop) {
+    Promise<Void> iteration = context.promise();
+    loop.execute(() -> loop.schedule(() -> iteration.complete(), 1, TimeUnit.MILLISECONDS));
+    return iteration.future();
   }
 }

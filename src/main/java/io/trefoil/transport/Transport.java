@@ -36,7 +36,7 @@ import org.jboss.logging.Logger;
 /// The sockets of one node: datagrams for messages up to 1,200 bytes, streams for larger ones, both
 /// on the same port. Everything runs on one event loop.
 ///
-/// Messages that one turn of the event loop sends to one peer leave together at its end
+/// Messages that one iteration of the event loop sends to one peer leave together at its end
 /// ([PeerChannel]). Delivery is not guaranteed: a message may be lost, duplicated or late. Invalid
 /// packets are counted and dropped.
 public final class Transport {
@@ -63,10 +63,10 @@ public final class Transport {
   private List<PeerChannel> toFlush = new ArrayList<>();
   private List<Envelope> toSelf = new ArrayList<>();
 
-  /// The last message of this turn; null before the first.
+  /// The last message of this iteration; null before the first.
   private OutgoingMessage last;
 
-  private boolean turnEndAwaited;
+  private boolean iterationEndAwaited;
   private SocketPair socketPair;
   private DatagramSender datagramSender;
   private Address address;
@@ -151,9 +151,9 @@ public final class Transport {
         toFlush.add(channel);
       }
     }
-    if (!turnEndAwaited) {
-      turnEndAwaited = true;
-      context.runOnContext(_ -> turnEnded());
+    if (!iterationEndAwaited) {
+      iterationEndAwaited = true;
+      context.runOnContext(_ -> iterationEnded());
     }
   }
 
@@ -170,8 +170,8 @@ public final class Transport {
     return new PeerChannel(destination, datagramSender, stream, hello.encryptor());
   }
 
-  private void turnEnded() {
-    turnEndAwaited = false;
+  private void iterationEnded() {
+    iterationEndAwaited = false;
     last = null;
     if (closed) {
       return;

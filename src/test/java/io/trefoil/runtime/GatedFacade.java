@@ -6,7 +6,8 @@ import io.trefoil.core.operation.Request;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 
-/// A fake node that answers in a later turn, as a real one does. A test can hold up the key `slow`.
+/// A fake node that answers in a later iteration of the event loop, as a real one does. A test can
+/// hold up the key `slow`.
 public final class GatedFacade extends FakeFacade {
 
   /// Ends when an operation on that key has arrived.
@@ -23,12 +24,13 @@ public final class GatedFacade extends FakeFacade {
   @Override
   public Uni<Outcome> execute(Request request) {
     var loop = Vertx.currentContext();
-    Uni<Void> turn = Uni.createFrom().voidItem();
+    Uni<Void> ready = Uni.createFrom().voidItem();
     if (request.operation().key().text().equals("slow")) {
       reached.complete(null);
-      turn = Uni.createFrom().completionStage(gate);
+      ready = Uni.createFrom().completionStage(gate);
     }
-    return turn.emitOn(task -> loop.runOnContext(_ -> task.run()))
+    return ready
+        .emitOn(task -> loop.runOnContext(_ -> task.run()))
         .chain(() -> super.execute(request));
   }
 }

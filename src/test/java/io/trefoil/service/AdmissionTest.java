@@ -49,7 +49,7 @@ class AdmissionTest {
   private void forgetOnlyByTimer(Vertx timers) {
     queue = new Admission(timers, OptionalInt.of(HUGE.weight() + LIMIT), OptionalInt.empty());
     queue
-        .inTurn(
+        .withSlot(
             queue.client("oldest"),
             HUGE,
             TIMEOUT_MILLIS,
@@ -65,7 +65,7 @@ class AdmissionTest {
 
   private Cancellable ask(String client, Demand load, long millis) {
     return queue
-        .inTurn(queue.client(client), load, millis, _ -> begin(client), "late")
+        .withSlot(queue.client(client), load, millis, _ -> begin(client), "late")
         .subscribe()
         .with(answers::add);
   }
@@ -139,7 +139,7 @@ class AdmissionTest {
   void whatTakesLongKeepsNobodyWaitingBehindALargeValue() {
     Admission wide = new Admission(vertx, OptionalInt.of(HUGE.weight() + 1), OptionalInt.empty());
     for (Demand load : List.of(HUGE, ONE, ONE)) {
-      wide.inTurn(wide.client("a"), load, TIMEOUT_MILLIS, _ -> begin("a"), "late")
+      wide.withSlot(wide.client("a"), load, TIMEOUT_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
     }
@@ -160,7 +160,7 @@ class AdmissionTest {
     RecordedTimers timers = new RecordedTimers();
     Admission busy = new Admission(timers.in(vertx), OptionalInt.of(1), OptionalInt.empty());
     for (int i = 1; i <= 10; i++) {
-      busy.inTurn(busy.client("a"), ONE, TIMEOUT_MILLIS, _ -> begin("a"), "late")
+      busy.withSlot(busy.client("a"), ONE, TIMEOUT_MILLIS, _ -> begin("a"), "late")
           .subscribe()
           .with(answers::add);
       int expected = i;
@@ -197,7 +197,7 @@ class AdmissionTest {
     var isEnded = new AtomicBoolean();
     Uni<String> work = begin("b").onTermination().invoke(() -> isEnded.set(true));
     queue
-        .inTurn(queue.client("b"), ONE, TIMEOUT_MILLIS, _ -> work, "late")
+        .withSlot(queue.client("b"), ONE, TIMEOUT_MILLIS, _ -> work, "late")
         .subscribe()
         .with(answers::add)
         .cancel();

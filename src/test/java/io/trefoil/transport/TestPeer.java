@@ -139,7 +139,7 @@ final class TestPeer implements PacketListener {
     return new Envelope(cluster, id, 1, to, 5, new HybridTimestamp(9), ClockReading.NONE, message);
   }
 
-  /// Sends all of these in one turn of the event loop.
+  /// Sends all of these in one iteration of the event loop.
   void send(Peer to, List<Message> messages) {
     context.runOnContext(
         _ -> {

@@ -127,7 +127,7 @@ class TransportTest {
   }
 
   @Test
-  void whatOneTurnSendsToOnePeerSharesADatagram() {
+  void whatOneIterationSendsToOnePeerSharesADatagram() {
     List<Message> messages = nacks(50);
 
     a.send(b.peer(), messages);
@@ -223,12 +223,12 @@ class TransportTest {
     assertEquals(0, a.traffic(Direction.OUT, SocketKind.DATAGRAM).packets());
   }
 
-  /// Vert.x alone reads one. A turn is long if it also reads large values.
+  /// Vert.x alone reads one. An iteration is long if it also reads large values.
   @Test
-  void oneTurnReadsAllDatagramsThatWait() {
+  void oneIterationReadsAllDatagramsThatWait() {
     int count = 40;
-    var atEndOfTurn = new CompletableFuture<Integer>();
-    b.onMessage = () -> b.context.runOnContext(_ -> atEndOfTurn.complete(b.received.size()));
+    var atEndOfIteration = new CompletableFuture<Integer>();
+    b.onMessage = () -> b.context.runOnContext(_ -> atEndOfIteration.complete(b.received.size()));
     b.context.runOnContext(
         _ -> {
           var to = new InetSocketAddress("127.0.0.1", b.transport.address().port());
@@ -237,12 +237,12 @@ class TransportTest {
               socket.send(ByteBuffer.wrap(PacketCodec.encode(a.envelope(b.id, message))), to);
             }
           } catch (IOException e) {
-            atEndOfTurn.completeExceptionally(e);
+            atEndOfIteration.completeExceptionally(e);
           }
         });
-    eventually(atEndOfTurn::isDone);
+    eventually(atEndOfIteration::isDone);
 
-    assertTrue(atEndOfTurn.join() > count / 2, "read: " + atEndOfTurn.join());
+    assertTrue(atEndOfIteration.join() > count / 2, "read: " + atEndOfIteration.join());
   }
 
   @Test

@@ -23,12 +23,12 @@ final class Updates {
   /** The rests of all waiting threads take about this part of the timeout at most. */
   private static final int RESTS_PER_TIMEOUT = 10;
 
-  /** Of the keys that were updated last. Only the thread whose turn it is uses a pace. */
+  /** Of the keys that were updated last. Only the thread that holds the key's slot uses a pace. */
   private final Map<String, UpdatePace> paces = new LinkedHashMap<>(16, 0.75f, true);
 
-  private final Map<String, Turn> turns = new ConcurrentHashMap<>();
+  private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
-  private record Turn(ReentrantLock lock, int users) {}
+  private record Slot(ReentrantLock lock, int users) {}
 
   Entry run(
       Trefoil store, String key, Function<Optional<Entry>, Value> function, WriteOptions options) {
@@ -38,11 +38,11 @@ final class Updates {
     }
     Deadline deadline = Deadline.of(store.transport());
     ReentrantLock lock =
-        turns
+        slots
             .merge(
                 key,
-                new Turn(new ReentrantLock(true), 1),
-                (turn, unused) -> new Turn(turn.lock(), turn.users() + 1))
+                new Slot(new ReentrantLock(true), 1),
+                (slot, unused) -> new Slot(slot.lock(), slot.users() + 1))
             .lock();
     try {
       if (!lock.tryLock(deadline.left().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -51,7 +51,7 @@ final class Updates {
       }
       try {
         UpdatePace pace = pace(key);
-        long longest = deadline.left().toNanos() / RESTS_PER_TIMEOUT / turns.get(key).users();
+        long longest = deadline.left().toNanos() / RESTS_PER_TIMEOUT / slots.get(key).users();
         TimeUnit.NANOSECONDS.sleep(Math.min(pace.restLeft(System.nanoTime()), longest));
         return repeat(() -> store.until(deadline), key, function, options, pace);
       } finally {
@@ -60,8 +60,8 @@ final class Updates {
     } catch (InterruptedException e) {
       throw store.interrupted();
     } finally {
-      turns.compute(
-          key, (same, turn) -> turn.users() == 1 ? null : new Turn(lock, turn.users() - 1));
+      slots.compute(
+          key, (same, slot) -> slot.users() == 1 ? null : new Slot(lock, slot.users() - 1));
     }
   }
 

@@ -88,7 +88,8 @@ public final class ValueBody {
             emitter -> new ValueBody(request, limit, contentType, upload, emitter).start(time));
   }
 
-  /// Most values arrive in the same turn as the head of their request, and need no timer.
+  /// Most values arrive in the same iteration of the event loop as the head of their request, and
+  /// need no timer.
   private void start(Duration time) {
     if (request.isEnded()) {
       finish();

@@ -130,8 +130,8 @@ public final class Ring {
     int[] spots = new int[total];
     int[] numbers = new int[total];
     int n = 0;
-    for (int turn = 0; turn < virtualNodes; turn++) {
-      for (var point : pointsOf(turn)) {
+    for (int pass = 0; pass < virtualNodes; pass++) {
+      for (var point : pointsOf(pass)) {
         spots[n] = partitions.of(point.position);
         numbers[n++] = point.number;
       }
@@ -170,12 +170,12 @@ public final class Ring {
     return Arrays.copyOf(gathered, size);
   }
 
-  private List<Point> pointsOf(int turn) {
+  private List<Point> pointsOf(int pass) {
     var points = new ArrayList<Point>();
     for (int number = 0; number < members.size(); number++) {
       var member = members.get(number);
       for (int i = 0; i < member.weight(); i++) {
-        long position = RingPosition.of(member.id(), turn * member.weight() + i);
+        long position = RingPosition.of(member.id(), pass * member.weight() + i);
         points.add(new Point(position, member, number));
       }
     }

@@ -12,8 +12,8 @@ import java.util.LinkedList;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/// The bytes that a connection has received. They stay bytes until their turn, because commands
-/// take several times as much memory.
+/// The bytes that a connection has received. They stay bytes until their command is next, because
+/// commands take several times as much memory.
 final class CommandInbox {
 
   /// About the memory of a piece without its bytes.

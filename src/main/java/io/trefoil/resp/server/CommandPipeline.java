@@ -117,7 +117,7 @@ final class CommandPipeline {
         });
   }
 
-  /// Hands over the replies whose turn it is.
+  /// Hands over the replies that are next in order.
   void drain(ReplyOutbox outbox) {
     while (!open.isEmpty() && open.getFirst().reply != null) {
       Entry done = open.remove();

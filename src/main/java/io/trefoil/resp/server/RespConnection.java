@@ -35,7 +35,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
 
-  /// After so many rounds, other connections of the event loop have their turn.
+  /// After so many rounds, other connections of the event loop get to run.
   private static final int MAX_ROUNDS = 16;
 
   private static final int MAX_UNAUTHENTICATED_ROUNDS = 2;

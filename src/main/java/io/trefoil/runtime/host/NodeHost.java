@@ -104,7 +104,8 @@ final class NodeHost
     handle(new Input.Asked<>(number, request));
   }
 
-  /// Gives the node requests in their order and in one turn, so that they share packets and syncs.
+  /// Gives the node requests in their order and in one iteration of the event loop, so that they
+  /// share packets and syncs.
   ///
   /// @param client takes the outcomes, in the same order
   void executeAll(List<Request> requests, Context parent, Consumer<Outcome[]> client) {

@@ -24,7 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /// Carries out a node's storage effects without blocking its event loop.
 ///
-/// Group commit: all writes of one turn of the event loop are submitted together, and whatever
+/// Group commit: all writes of one iteration of the event loop are submitted together, and whatever
 /// arrives during a sync becomes the next group. So a slow disk makes the groups larger, not the
 /// queue longer.
 ///
@@ -53,7 +53,7 @@ public final class CommitLoop implements AutoCloseable {
   private final Map<Integer, Long> erasures = new HashMap<>();
 
   private final Queue<PendingRead> pendingReads = new ArrayDeque<>();
-  private List<PendingWrite> turn = new ArrayList<>();
+  private List<PendingWrite> iteration = new ArrayList<>();
   private long submittedWrites;
   private long committedWrites;
   private boolean stopped;
@@ -94,9 +94,9 @@ public final class CommitLoop implements AutoCloseable {
     } else if (write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased))) {
       erased.forEach(partition -> erasures.put(partition, submittedWrites));
     }
-    turn.add(new PendingWrite(requestId, write));
-    if (turn.size() == 1) {
-      loop.execute(this::endTurn);
+    iteration.add(new PendingWrite(requestId, write));
+    if (iteration.size() == 1) {
+      loop.execute(this::endIteration);
     }
   }
 
@@ -145,7 +145,7 @@ public final class CommitLoop implements AutoCloseable {
   /// Accepts no more tasks. [#close] still commits the writes submitted before, but does not report
   /// them.
   public void stop() {
-    endTurn();
+    endIteration();
     stopped = true;
   }
 
@@ -159,12 +159,12 @@ public final class CommitLoop implements AutoCloseable {
     store.close();
   }
 
-  private void endTurn() {
-    if (stopped || turn.isEmpty()) {
+  private void endIteration() {
+    if (stopped || iteration.isEmpty()) {
       return;
     }
-    List<PendingWrite> group = turn;
-    turn = new ArrayList<>();
+    List<PendingWrite> group = iteration;
+    iteration = new ArrayList<>();
     if (store.blocks()) {
       commitThread.submit(group);
     } else {

@@ -54,9 +54,9 @@ final class CommitThread {
     thread.start();
   }
 
-  /// Submits the writes of one turn of the event loop, at least one.
-  void submit(List<PendingWrite> turn) {
-    waiting.add(turn);
+  /// Submits the writes of one iteration of the event loop, at least one.
+  void submit(List<PendingWrite> iteration) {
+    waiting.add(iteration);
   }
 
   /// Commits and syncs all submitted writes and ends the thread.
@@ -103,10 +103,10 @@ final class CommitThread {
     List<PendingWrite> rest = List.of();
     boolean ending = false;
     while (!(ending && rest.isEmpty())) {
-      List<List<PendingWrite>> turns = new ArrayList<>();
-      ending |= collect(turns, rest.isEmpty() && !ending);
+      List<List<PendingWrite>> iterations = new ArrayList<>();
+      ending |= collect(iterations, rest.isEmpty() && !ending);
       List<PendingWrite> all = new ArrayList<>(rest);
-      turns.forEach(all::addAll);
+      iterations.forEach(all::addAll);
       int end = groupEnd(all);
       rest = all.subList(end, all.size());
       if (end > 0 && !commit(all.subList(0, end)) || !syncIfDue(ending && rest.isEmpty())) {
@@ -115,23 +115,23 @@ final class CommitThread {
     }
   }
 
-  /// Adds all waiting turns.
+  /// Adds all waiting iterations.
   ///
   /// @return whether the mark of the end was among them
-  private boolean collect(List<List<PendingWrite>> turns, boolean mustWait) {
+  private boolean collect(List<List<PendingWrite>> iterations, boolean mustWait) {
     try {
       List<PendingWrite> first = mustWait ? next() : null;
       if (first != null) {
-        turns.add(first);
+        iterations.add(first);
       }
-      waiting.drainTo(turns);
-      return turns.contains(List.of());
+      waiting.drainTo(iterations);
+      return iterations.contains(List.of());
     } catch (InterruptedException _) {
       return true;
     }
   }
 
-  /// Waits for a turn, but not beyond the time of the next sync.
+  /// Waits for an iteration, but not beyond the time of the next sync.
   private List<PendingWrite> next() throws InterruptedException {
     return dirty ? waiting.poll(nanosToSync(), TimeUnit.NANOSECONDS) : waiting.take();
   }

@@ -25,9 +25,9 @@ public final class OutgoingStream {
   /// How much is written to the socket at a time; the rest stays in the queues.
   static final int SOCKET_BYTES = 1 << 20;
 
-  /// After so many bytes the rest waits for the next turn of the event loop. Encrypting them can
-  /// take 10 ms, and the node does nothing else meanwhile.
-  private static final int TURN_BYTES = 512 << 10;
+  /// After so many bytes the rest waits for the next iteration of the event loop. Encrypting them
+  /// can take 10 ms, and the node does nothing else meanwhile.
+  private static final int ITERATION_BYTES = 512 << 10;
 
   /// How long to wait after a failed attempt to connect.
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -47,7 +47,7 @@ public final class OutgoingStream {
   private boolean connecting;
   private long pausedUntil = System.nanoTime();
   private long stallTimer = -1;
-  private boolean isNextTurnAwaited;
+  private boolean isNextIterationAwaited;
   private boolean closed;
 
   /// A stream that is not connected yet.
@@ -167,12 +167,12 @@ public final class OutgoingStream {
 
   private void pump(NetSocket connection) {
     int writtenBytes = 0;
-    while (hasMessages() && !isNextTurnAwaited && !connection.writeQueueFull()) {
+    while (hasMessages() && !isNextIterationAwaited && !connection.writeQueueFull()) {
       SendQueue queue = urgent.isEmpty() ? data : urgent;
       PacketBatch batch = queue.nextBatch();
       writtenBytes += batch.bytes();
-      if (writtenBytes >= TURN_BYTES && hasMessages()) {
-        awaitNextTurn();
+      if (writtenBytes >= ITERATION_BYTES && hasMessages()) {
+        awaitNextIteration();
       }
       write(connection, batch.streamed(hello.encryptor())).onComplete(_ -> queue.written(batch));
     }
@@ -182,12 +182,12 @@ public final class OutgoingStream {
   }
 
   /// Uses a timer, because Netty would run a task before it reads from any socket.
-  private void awaitNextTurn() {
-    isNextTurnAwaited = true;
+  private void awaitNextIteration() {
+    isNextIterationAwaited = true;
     vertx.setTimer(
         1,
         _ -> {
-          isNextTurnAwaited = false;
+          isNextIterationAwaited = false;
           flush();
         });
   }

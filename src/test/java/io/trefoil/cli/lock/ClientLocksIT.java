@@ -60,10 +60,10 @@ class ClientLocksIT {
   }
 
   @Test
-  void eachOf200WaitersGetsItsTurnAloneWithARisingFencingToken() {
+  void eachOf200WaitersHoldsTheLockAloneWithARisingFencingToken() {
     List<Long> log = new CopyOnWriteArrayList<>();
     HeldLock first = lock("crowd").acquire();
-    var turns =
+    var waiters =
         Stream.generate(() -> lock("crowd").acquireAsync().thenAccept(held -> work(held, log)))
             .limit(200)
             .toArray(CompletableFuture<?>[]::new);
@@ -73,7 +73,7 @@ class ClientLocksIT {
     }
     assertEquals(List.of(), log);
     first.close();
-    result(CompletableFuture.allOf(turns));
+    result(CompletableFuture.allOf(waiters));
     assertEquals(200, log.stream().distinct().count());
     assertEquals(log.stream().sorted().toList(), log);
   }

@@ -88,8 +88,8 @@ final class FailoverSteps {
   }
 
   private void work(int first) {
-    for (int turn = first; !isOver; turn++) {
-      try (Jedis redis = cluster.jedis(1 + turn % 3, RespCluster.OPERATOR)) {
+    for (int attempt = first; !isOver; attempt++) {
+      try (Jedis redis = cluster.jedis(1 + attempt % 3, RespCluster.OPERATOR)) {
         for (int i = 0; i < 20 && !isOver; i++) {
           count(redis);
           lock(redis, UUID.randomUUID().toString());

@@ -61,7 +61,7 @@ class BadInputTest extends TestPort {
 
   @ParameterizedTest
   @ValueSource(strings = {"SCARD big", "SRANDMEMBER small -1000", "SCRIPT LOAD return", "KEYS *"})
-  void longWorkWaitsForItsTurnAwayFromTheEventLoop(String command) throws IOException {
+  void longWorkWaitsForASlotAwayFromTheEventLoop(String command) throws IOException {
     RawResp client = start("resp.timeout=50s");
     client.expect(
         "SADD big " + "x".repeat(MIB / 2) + "; SADD small " + "x".repeat(4_000), ":1; :1");
@@ -174,7 +174,7 @@ class BadInputTest extends TestPort {
   }
 
   @Test
-  void aFloodOfEmptyLinesLeavesTurnsToOthers() throws IOException {
+  void aFloodOfEmptyLinesDoesNotStarveOthers() throws IOException {
     start();
     EmbeddedChannel channel = embedded();
     channel.pipeline().fireChannelRead(Unpooled.copiedBuffer("\n".repeat(9_000) + "PING\n", UTF_8));

@@ -95,7 +95,7 @@ class AlarmClockTest {
   }
 
   @Test
-  void alarmSetWhileRingingWaitsForTheNextTurnAndEarlierOnesStayInTime() {
+  void alarmSetWhileRingingWaitsForTheNextIterationAndEarlierOnesStayInTime() {
     whenRung = () -> clock.set("last", Duration.ofMillis(90));
     onLoop(
         () -> {
@@ -159,7 +159,8 @@ class AlarmClockTest {
     }
   }
 
-  /// Each turn of the loop reads a packet and takes 100 ms, as with large values on a busy machine.
+  /// Each iteration of the loop reads a packet and takes 100 ms, as with large values on a busy
+  /// machine.
   @Test
   void aNodeThatAlwaysHasSomethingToReadStillHandlesItsAlarms() {
     var heardBefore = new AtomicLong();
@@ -179,7 +180,8 @@ class AlarmClockTest {
     readLater(packets, 0);
   }
 
-  /// Stands for packets that wait in the sockets' buffers: one is read in each turn of the loop.
+  /// Stands for packets that wait in the sockets' buffers: one is read in each iteration of the
+  /// loop.
   private void readLater(int packets, long nanosEach) {
     if (packets > 0) {
       vertx.setTimer(

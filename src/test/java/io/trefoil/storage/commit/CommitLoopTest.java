@@ -43,7 +43,7 @@ class CommitLoopTest {
   }
 
   @Test
-  void writesOfOneTurnAreOneCommit() {
+  void writesOfOneIterationAreOneCommit() {
     commits.persist(1, Samples.write(0, "a", 1));
     commits.persist(2, Samples.write(0, "b", 2));
     commits.persist(3, Samples.write(new Adopted(Samples.map(1))));

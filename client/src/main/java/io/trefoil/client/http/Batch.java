@@ -113,7 +113,7 @@ final class Batch {
     open.forEach(i -> failover.partFailed(problem(i)));
   }
 
-  /** Whether a later operation of the same key may have had its turn. Two reads have no order. */
+  /** Whether a later operation of the same key may have been executed. Two reads have no order. */
   private boolean isOvertaken(int i) {
     ObjectNode operation = operations.get(i);
     return IntStream.range(i + 1, results.length)

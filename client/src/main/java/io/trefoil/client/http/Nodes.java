@@ -55,7 +55,7 @@ final class Nodes {
 
   private final HttpClient http;
   private final ExecutorService threads = Executors.newCachedThreadPool(Transport::newThread);
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger nextNode = new AtomicInteger();
   private volatile Node current;
 
   Nodes(
@@ -92,15 +92,15 @@ final class Nodes {
   }
 
   /** One round: from the node that served last, or from the next in turn; suspects come last. */
-  List<Node> order(boolean inTurn) {
-    int first = inTurn ? turn.getAndIncrement() : all.indexOf(current);
+  List<Node> order(boolean isRoundRobin) {
+    int first = isRoundRobin ? nextNode.getAndIncrement() : all.indexOf(current);
     List<Node> order = new ArrayList<>();
     List<Node> suspects = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       Node node = all.get(Math.floorMod((long) first + i, all.size()));
       (node.isSuspect() ? suspects : order).add(node);
     }
-    if (inTurn && !order.isEmpty()) {
+    if (isRoundRobin && !order.isEmpty()) {
       suspects.forEach(Node::probe);
     }
     order.addAll(suspects);

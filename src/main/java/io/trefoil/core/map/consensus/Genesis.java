@@ -92,7 +92,7 @@ public final class Genesis {
   private final RoundLimit rounds;
 
   /// The time from which this seed may propose, on the monotonic clock.
-  private long turnNanos;
+  private long slotNanos;
 
   /// A node that has a map, as its packets say.
   private Optional<Peer> keeper = Optional.empty();
@@ -132,7 +132,7 @@ public final class Genesis {
     boolean wasSeed = seeds.includeSelf();
     seeds.resolved(resolved);
     if (seeds.includeSelf() && !wasSeed) {
-      turnNanos = turn.nanos() + DEFERENCE.multipliedBy(seeds.rank() + 1L).toNanos();
+      slotNanos = turn.nanos() + DEFERENCE.multipliedBy(seeds.rank() + 1L).toNanos();
     }
     if (!seeds.addresses().equals(before)) {
       genesisProposer.abandon();
@@ -205,7 +205,7 @@ public final class Genesis {
   /// map.
   private void ask(MapTurn turn) {
     keeper.ifPresent(peer -> turn.send(peer, question));
-    if (keeper.isEmpty() && seeds.includeSelf() && turn.nanos() >= turnNanos) {
+    if (keeper.isEmpty() && seeds.includeSelf() && turn.nanos() >= slotNanos) {
       toAll(genesisProposer.ask(seeds.addresses()), turn);
     } else {
       seeds.others().forEach(seed -> turn.send(Peer.at(seed), question));
@@ -245,7 +245,7 @@ public final class Genesis {
   private void follow(MapBallot ballot, MapTurn turn) {
     if (genesisProposer.heardOf(ballot)) {
       long deference = DEFERENCE.toNanos();
-      turnNanos = turn.nanos() + deference + random.nextLong(deference);
+      slotNanos = turn.nanos() + deference + random.nextLong(deference);
     }
   }
 

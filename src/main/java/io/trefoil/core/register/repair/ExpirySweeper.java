@@ -165,7 +165,7 @@ public final class ExpirySweeper {
     }
   }
 
-  /// Whether it is this voter's turn for what is needed until that time.
+  /// Whether this voter's time slot has come for what is needed until that time.
   private boolean isMine(ReplicaSet voters, long untilMillis, Now now) {
     int rank = voters.all().indexOf(self);
     return rank >= 0 && dueMillis(now) - untilMillis >= rank * DELAY_PER_RANK.toMillis();

@@ -85,7 +85,7 @@ public final class Scrubber {
   }
 
   /// Queues the partitions that overflowed while a voter was away, once the last ones have had
-  /// their turn. A replica that lacks keys needs two turns: to fetch them, and to be found equal.
+  /// their slot. A replica that lacks keys needs two slots: to fetch them, and to be found equal.
   public void overflowDue(StabilizationTurn turn) {
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
     if (!queue.has(WorkKind.DIFFERING) && turn.nanos() >= queue.catchingUpUntilNanos) {
