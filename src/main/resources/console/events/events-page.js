@@ -17,11 +17,11 @@ const FILTERS = {
 
 /** Adds what is new to the known timeline. Events may come late, or again after a restart. */
 async function loadEvents(signal, known = { events: [] }) {
-  const news = await requestJson("v1/cluster/timeline", { query: { after: known.last }, signal });
+  const latest = await requestJson("v1/cluster/timeline", { query: { after: known.last }, signal });
   const identify = (event) => [`${event.time} ${event.node} ${event.message}`, event];
-  const events = [...new Map([...known.events, ...news.events].map(identify)).values()];
+  const events = [...new Map([...known.events, ...latest.events].map(identify)).values()];
   events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
-  return { ...news, events: events.slice(-MAX_EVENTS) };
+  return { ...latest, events: events.slice(-MAX_EVENTS) };
 }
 
 /** What happened in the cluster, newest first. */

@@ -16,7 +16,7 @@ const SHOWN_CHARACTERS = 300;
 export function conflictView({ theirs, mine, base }) {
   if (!theirs && base?.expires)
     return refusal(
-      "This key has expired or was deleted. Its expiry went with it, so choose one anew.",
+      "This key has expired or was deleted. Its expiry went with it, so choose a new one.",
     );
   if (!theirs) return refusal("This key was deleted while you were editing.");
   return html`${refusal(base ? "This key was changed while you were editing." : "This key already has a value.")}

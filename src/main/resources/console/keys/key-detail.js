@@ -13,11 +13,11 @@ import { folderOf, keyHref, keyName } from "./names.js";
 import { hasExpired, read } from "./store.js";
 import "./value-view.js";
 
-const NEWS_MS = 6000;
+const BADGE_MS = 6000;
 
 /** One `key`, which must not change: its current value, and what the user may do with it. */
 class KeyDetail extends View {
-  static properties = { key: {}, asking: { state: true }, news: { state: true } };
+  static properties = { key: {}, asking: { state: true }, flash: { state: true } };
 
   #stored = new Live(
     this,
@@ -38,10 +38,10 @@ class KeyDetail extends View {
   }
 
   render() {
-    const { news, asking } = this;
+    const { flash, asking } = this;
     return html`<header>
         <h2 tabindex="-1">${keyName(this.key)}</h2>
-        <span role="status">${news?.until > Date.now() ? badge(news.level, news.text) : null}</span>
+        <span role="status">${flash?.until > Date.now() ? badge(flash.level, flash.text) : null}</span>
         <a class="button quiet small" aria-label="Close this key" href=${keyHref("")}
           >${icon("close")}</a
         >
@@ -65,7 +65,7 @@ class KeyDetail extends View {
       .draft=${draft}
       .outdated=${value !== undefined && value?.etag !== draft.base?.etag}
       @written=${() => this.#written("Saved")}
-      @discarded=${this.#showAnew}
+      @discarded=${this.#reload}
     ></key-editor>`;
   }
 
@@ -106,23 +106,23 @@ class KeyDetail extends View {
 
   #edit() {
     drafts.set(this.key, new Draft(this.key, this.#stored.value));
-    this.news = null;
+    this.flash = null;
     this.requestUpdate();
   }
 
   #written(text) {
     this.#tell("ok", text);
-    this.#showAnew();
+    this.#reload();
   }
 
-  #showAnew() {
+  #reload() {
     drafts.delete(this.key);
     this.#stored.reset();
     this.querySelector("h2").focus();
   }
 
   #tell(level, text) {
-    this.news = { level, text, until: Date.now() + NEWS_MS };
+    this.flash = { level, text, until: Date.now() + BADGE_MS };
   }
 }
 

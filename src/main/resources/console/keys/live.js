@@ -52,7 +52,7 @@ export class Live {
     return this.#poll.refresh();
   };
 
-  /** Starts anew, for when the scope has changed. */
+  /** Starts over, for when the scope has changed. */
   reset() {
     this.#position = null;
     this.#watchFrom = 0;

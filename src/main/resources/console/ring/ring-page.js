@@ -58,7 +58,7 @@ class RingPage extends View {
           <p>${introduction(ring)}</p>
         </div>
       </header>
-      ${this.#news()}
+      ${this.#banner()}
       <div class="ring-columns">
         <section class="card stack ring-picture" aria-label="The ring">
           ${loaded(this.#ring, "the ring", () => this.#picture(ring))}
@@ -70,7 +70,7 @@ class RingPage extends View {
       </div>`;
   }
 
-  #news() {
+  #banner() {
     if (cluster.error) return null; // The frame says so.
     const { value, error } = this.#ring;
     if (value && error) return notice("warning", `This picture may be old. ${error.message}`);

@@ -209,7 +209,7 @@ class LossesIT {
 
   @Test
   @Order(9)
-  void aNodeWhoseFolderGoesBackInTimeEndsAndBeginsAnew() throws Exception {
+  void aNodeWhoseFolderGoesBackInTimeEndsAndStartsOver() throws Exception {
     cluster.kill(3);
     Path earlier = folder.resolve("earlier");
     copy(cluster.data(3), earlier);

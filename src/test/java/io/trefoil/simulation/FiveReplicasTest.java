@@ -89,7 +89,7 @@ class FiveReplicasTest {
   }
 
   @Test
-  void twoDamagedReplicasOfAPartitionAreMadeAnew() {
+  void twoDamagedReplicasOfAPartitionAreRebuilt() {
     start(5, 5);
     load(200, 5, List.of());
     cluster.run(Duration.ofSeconds(2));

@@ -175,7 +175,7 @@ class OldCouncilsTest {
   }
 
   /// Two of three members of the council remember nothing of the node, and answer first. Its disk
-  /// is needed, so it does not begin anew.
+  /// is needed, so it does not start over.
   @ParameterizedTest
   @MethodSource("seeds")
   void anOutdatedNodeIsStillRefusedAfterItsNextStart(long seed) {
@@ -203,7 +203,7 @@ class OldCouncilsTest {
   /// Of two nodes, the one that is not the council. Each partition needs both.
   @ParameterizedTest
   @MethodSource("seeds")
-  void anOutdatedNodeOfTwoBeginsAnew(long seed) {
+  void anOutdatedNodeOfTwoStartsOver(long seed) {
     Cluster cluster = founded(WorldSettings.of(seed, 2), 2);
     int outdated = 1 - steward(cluster);
     put(cluster, outdated, "old");

@@ -25,7 +25,7 @@ final class LockWaiter {
   private final LockClaim claim;
   private final Deadline end;
   private final Deadline firstTimeout;
-  private final Semaphore news = new Semaphore(0);
+  private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean isCancelled;
   private boolean isInOutage;
   private Duration rest = Duration.ZERO;
@@ -53,8 +53,8 @@ final class LockWaiter {
     try {
       for (held = step(); held.isEmpty() && !isOver(); held = isCancelled ? held : step()) {
         Duration beat = lock.key.equals(ahead) ? FIRST_BEAT : BEAT.plus(rest);
-        news.tryAcquire(Math.min(beat.toNanos(), end.left().toNanos()), TimeUnit.NANOSECONDS);
-        news.drainPermits();
+        wakeUps.tryAcquire(Math.min(beat.toNanos(), end.left().toNanos()), TimeUnit.NANOSECONDS);
+        wakeUps.drainPermits();
       }
       return held;
     } catch (InterruptedException e) {
@@ -66,7 +66,7 @@ final class LockWaiter {
 
   void cancel() {
     isCancelled = true;
-    news.release();
+    wakeUps.release();
   }
 
   /** Removes what would also expire, even if the thread is interrupted. */
@@ -169,7 +169,7 @@ final class LockWaiter {
       if (place == null) {
         place = LockPlace.take(lock, store());
         ahead = null;
-        news.release();
+        wakeUps.release();
       }
     } catch (TrefoilException e) {
       // The lock may have a quorum while these keys have none.
@@ -219,18 +219,18 @@ final class LockWaiter {
     @Override
     public void onChange(Change change) {
       if (change.kind() != Change.Kind.PUT) {
-        news.release();
+        wakeUps.release();
       }
     }
 
     @Override
     public void onBegin() {
-      news.release();
+      wakeUps.release();
     }
 
     @Override
     public void onError(Throwable cause) {
-      news.release();
+      wakeUps.release();
     }
   }
 }

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
-/// A server's TLS context that is made anew when its source has changed. A session of the earlier
-/// one cannot be resumed, so a client whose issuer is no longer trusted does not return that way.
+/// A server's TLS context that is rebuilt when its source has changed. A session of the earlier one
+/// cannot be resumed, so a client whose issuer is no longer trusted does not return that way.
 final class RenewedContext<T> extends SslContext {
 
   private final Supplier<T> source;

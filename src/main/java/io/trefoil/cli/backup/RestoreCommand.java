@@ -152,7 +152,7 @@ public final class RestoreCommand extends ResultCommand {
     if (!state.isSaved()) {
       console.message(
           directory
-              + " cannot be written: if this restore is interrupted, the next one begins anew");
+              + " cannot be written: if this restore is interrupted, the next one starts over");
     }
     try (Progress progress = Progress.of(console, "Restoring", files)) {
       RestoreRun run =

@@ -48,7 +48,7 @@ final class RestoreState {
   }
 
   /// Reads the state of the restore into a cluster, or makes a new one if there is no file. If the
-  /// folder cannot be written, the restore begins anew, and its progress is not saved.
+  /// folder cannot be written, the restore starts over, and its progress is not saved.
   ///
   /// @throws CommandFailedException if the file belongs to another backup, or to a restore with
   ///   another conflict policy
@@ -84,7 +84,7 @@ final class RestoreState {
       return JSON.readTree(Files.readAllBytes(file));
     } catch (JacksonException _) {
       throw new CommandFailedException(
-          ExitCode.USAGE, file + " is not JSON; delete it to begin anew");
+          ExitCode.USAGE, file + " is not JSON; delete it to start over");
     }
   }
 
@@ -111,7 +111,7 @@ final class RestoreState {
             path ->
                 "continuing an interrupted restore: %,d records are not written again"
                         .formatted(written + kept)
-                    + "; to begin anew, delete "
+                    + "; to start over, delete "
                     + path);
   }
 

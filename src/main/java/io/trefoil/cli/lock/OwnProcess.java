@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Starts this process anew, with the same id, arguments and inherited files (`execve`).
+/// Restarts this process, with the same id, arguments and inherited files (`execve`).
 public final class OwnProcess {
 
   private OwnProcess() {}

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 
 /// Gives a node the heap of its [MemoryPlan]. A heap is sized before any setting can be read, so
-/// the process starts anew. One that was given a size, by its user or by this class, goes on.
+/// the process restarts. One that was given a size, by its user or by this class, goes on.
 final class PlannedHeap {
 
   /// The C library keeps freed memory in each arena, and would make eight for each processor. It
@@ -33,7 +33,7 @@ final class PlannedHeap {
 
   /// Returns only if the heap has a size, or if Quarkus's tools for developers run the node.
   ///
-  /// @throws ConfigurationException if the setting is wrong, or the process cannot start anew
+  /// @throws ConfigurationException if the setting is wrong, or the process cannot restart
   static void ensure() {
     boolean isNative = ImageMode.current() == ImageMode.NATIVE_RUN;
     if (!isNative && !System.getProperty("java.class.path").endsWith("quarkus-run.jar")) {
@@ -48,7 +48,7 @@ final class PlannedHeap {
       List<String> options = isNative ? List.of("-Xmx" + plan.heap()) : javaOptions(plan, given);
       OwnProcess.restart(options, ENVIRONMENT);
       throw new ConfigurationException(
-          "the node cannot start itself anew; start it with " + String.join(" ", options));
+          "the node cannot restart itself; start it with " + String.join(" ", options));
     }
   }
 

@@ -23,8 +23,8 @@ public final class HybridClock {
   /// How far ahead another node's time may be to be followed.
   public static final long MAX_AHEAD_MILLIS = 500;
 
-  /// A change of the local clock's error by this much is news.
-  static final long NEWS_MILLIS = 250;
+  /// A change of the local clock's error by this much is reported.
+  static final long REPORT_THRESHOLD_MILLIS = 250;
 
   private static final int COUNTER_BITS = 40;
 
@@ -83,10 +83,10 @@ public final class HybridClock {
 
   /// The local clock's error, if it changed much since it was last returned: 0 when the clock is
   /// right again.
-  public OptionalLong takeSkewNews() {
+  public OptionalLong takeSkewChange() {
     long skew = skewMillis();
-    boolean right = Math.abs(skew) < NEWS_MILLIS / 2;
-    if (Math.abs(skew - toldSkew) < NEWS_MILLIS && !(right && toldSkew != 0)) {
+    boolean right = Math.abs(skew) < REPORT_THRESHOLD_MILLIS / 2;
+    if (Math.abs(skew - toldSkew) < REPORT_THRESHOLD_MILLIS && !(right && toldSkew != 0)) {
       return OptionalLong.empty();
     }
     toldSkew = right ? 0 : skew;

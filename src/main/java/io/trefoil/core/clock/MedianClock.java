@@ -112,7 +112,7 @@ final class MedianClock {
     }
     if (clock.run() == peerRun) {
       if (clock.isFromTheFuture(reading, now)) {
-        startAnew(now);
+        startOver(now);
       }
       boolean wasKnown = clock.isKnown();
       clock.hear(reading, run, now);
@@ -168,12 +168,12 @@ final class MedianClock {
   /// If the wall clock jumps forward, somebody has set it, or the machine was suspended.
   private void checkJump(Now now) {
     if (lead != Long.MAX_VALUE && now.leadNanos() > ownLead + JUMP_NANOS) {
-      startAnew(now);
+      startOver(now);
     }
   }
 
   /// The monotonic clock may have stood still, so nothing that was measured with it counts.
-  private void startAnew(Now now) {
+  private void startOver(Now now) {
     peers.values().forEach(peer -> peer.forget(now.nanos()));
     isAgreed = false;
     backlogUntilNanos = now.nanos() + JUMP_NANOS;

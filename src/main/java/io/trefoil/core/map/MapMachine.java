@@ -262,7 +262,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Pull(long epoch, _) when epoch >= known.epoch() -> {
         // Nothing newer here.
       }
-      case Pull(long epoch, long number) -> turn.send(from, newsSince(epoch, known, number));
+      case Pull(long epoch, long number) -> turn.send(from, updateSince(epoch, known, number));
       case GenesisPrepare _, GenesisAccept _ -> turn.send(from, Pull.tell(known.epoch()));
       case OfCouncil word -> heardOfCouncil(from, word, known, turn);
       case Report report -> council.reported(from, report, isConfirmed(), turn);
@@ -296,7 +296,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   }
 
   /// Brings a node from an epoch to the known map: the changes since then, or the whole map.
-  private static MapMessage newsSince(long epoch, ClusterMap known, long number) {
+  private static MapMessage updateSince(long epoch, ClusterMap known, long number) {
     return MapDelta.between(epoch, known)
         .<MapMessage>map(delta -> new Advanced(delta, number))
         .orElseGet(() -> new Decided(known, number));
@@ -361,7 +361,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   }
 
   /// This node's store is an earlier copy, or another process has its identity. If the others can
-  /// do without its content, the node begins anew.
+  /// do without its content, the node starts over.
   private void outdated(Peer from, Outdated outdated, MapTurn turn) {
     if (outdated.start() != view.store().start()) {
       return;

@@ -46,7 +46,7 @@ public record Version(Ballot ballot) implements Comparable<Version> {
   }
 
   /// The hybrid time of the write, as one positive number. It rises with each write of a key.
-  /// Unlike the epoch, it does not begin anew in another cluster (decision 0065).
+  /// Unlike the epoch, it does not start over in another cluster (decision 0065).
   public long fencingToken() {
     return ballot.time().bits();
   }

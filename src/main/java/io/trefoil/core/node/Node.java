@@ -305,7 +305,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       clock.compare(from.id(), envelope.run(), envelope.clocks(), turn.now);
     }
     clock.follow(envelope.at(), turn.now);
-    clock.takeSkewNews().ifPresent(skew -> turn.announce(new Event.ClockSkewed(skew)));
+    clock.takeSkewChange().ifPresent(skew -> turn.announce(new Event.ClockSkewed(skew)));
     maps.heardOfEpoch(from, envelope.epoch(), turn.now, EffectAdapter.MAP.to(turn));
   }
 

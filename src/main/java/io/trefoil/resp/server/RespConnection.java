@@ -71,7 +71,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private boolean hasInputEnded;
   private boolean isMoving;
-  private boolean hasNews;
+  private boolean hasWork;
   private boolean isFlushDue;
   private boolean isYielding;
 
@@ -146,7 +146,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       later(change);
       return;
     }
-    hasNews = true;
+    hasWork = true;
     if (isMoving) {
       change.run();
       return;
@@ -166,8 +166,8 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void move() {
-    for (int round = 0; hasNews && !isYielding && channel.isActive(); round++) {
-      hasNews = false;
+    for (int round = 0; hasWork && !isYielding && channel.isActive(); round++) {
+      hasWork = false;
       pipeline.drain(outbox);
       if (outbox.bytes() >= ReplyOutbox.PART) {
         outbox.flush();
@@ -176,7 +176,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
         decode();
         pipeline.start();
       }
-      if (!hasNews) {
+      if (!hasWork) {
         send();
       } else if (round >= (session.isUnauthenticated() ? MAX_UNAUTHENTICATED_ROUNDS : MAX_ROUNDS)) {
         isYielding = true;

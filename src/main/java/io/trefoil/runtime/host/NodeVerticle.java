@@ -264,7 +264,7 @@ public final class NodeVerticle extends AbstractVerticle {
         }
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
-                "%s came back with an earlier copy of its disk. It serves no data, and begins anew"
+                "%s came back with an earlier copy of its disk. It serves no data, and starts over"
                     + " with an empty disk as soon as the others can do without it.",
                 nameOf(id));
         case Event.IdentityVoid _ ->

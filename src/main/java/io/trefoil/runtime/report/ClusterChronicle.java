@@ -47,7 +47,7 @@ final class ClusterChronicle {
     this.timeline = timeline;
   }
 
-  /// Members that are only discovered, and suspicions that pass, are no news.
+  /// Members that are only discovered, and suspicions that pass, are not noted.
   void memberChanged(Event.MemberChanged change) {
     if (change.before().filter(before -> before != change.state()).isEmpty()) {
       return;
@@ -79,7 +79,7 @@ final class ClusterChronicle {
     for (MapMember member : members) {
       statuses.put(member.id(), member.status());
       if (!before.isEmpty() && before.get(member.id()) != member.status()) {
-        String news =
+        String text =
             switch (member.status()) {
               case ACTIVE ->
                   before.containsKey(member.id())
@@ -93,7 +93,7 @@ final class ClusterChronicle {
             "status",
             member.status().isGone() ? Severity.WARNING : Severity.INFO,
             member.name(),
-            news);
+            text);
       }
     }
   }
@@ -101,7 +101,7 @@ final class ClusterChronicle {
   /// Tells when things get worse, when an outage ends, and when all is well; not each step between.
   void observe(Stability stability) {
     phaseOf(stability)
-        .filter(this::isNews)
+        .filter(this::isWorthNoting)
         .ifPresent(
             phase -> {
               told = Optional.of(phase);
@@ -112,7 +112,7 @@ final class ClusterChronicle {
   }
 
   /// A node that has just started does not know yet who is alive, so it tells of no outage.
-  private boolean isNews(Phase phase) {
+  private boolean isWorthNoting(Phase phase) {
     return told.map(
             last ->
                 phase != last
@@ -135,9 +135,9 @@ final class ClusterChronicle {
         : Optional.of(Phase.STABLE).filter(_ -> stability.stable());
   }
 
-  private void note(String kind, Severity severity, String member, String news) {
+  private void note(String kind, Severity severity, String member, String text) {
     timeline.accept(
         new TimelineEntry(
-            millis.getAsLong(), kind, severity, member + news, Map.of("member", member)));
+            millis.getAsLong(), kind, severity, member + text, Map.of("member", member)));
   }
 }

@@ -179,8 +179,8 @@ final class NodeChronicle {
             burst.lastMillis, what.kind, what.severity, message, Map.of("member", name)));
   }
 
-  private void note(String kind, Severity severity, String news) {
+  private void note(String kind, Severity severity, String text) {
     timeline.accept(
-        new TimelineEntry(millis.getAsLong(), kind, severity, name + news, Map.of("member", name)));
+        new TimelineEntry(millis.getAsLong(), kind, severity, name + text, Map.of("member", name)));
   }
 }

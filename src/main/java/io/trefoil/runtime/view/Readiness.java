@@ -26,7 +26,7 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
   public static final String REPLACED =
       "Other nodes know a later start of this node: its data directory was copied, or replaced by"
           + " an older copy. Start this node again, and never the copy. If its data is old, it"
-          + " begins anew.";
+          + " starts over.";
 
   /// The readiness of a node now. To be called on its event loop.
   ///

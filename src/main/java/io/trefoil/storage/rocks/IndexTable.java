@@ -108,7 +108,7 @@ final class IndexTable {
     return ByteBuffer.wrap(value).getInt();
   }
 
-  /// Builds the index anew from the registers. Those that cannot be decoded are left out; their
+  /// Rebuilds the index from the registers. Those that cannot be decoded are left out; their
   /// partitions will be found damaged when they are read.
   void build(Function<byte[], Register> decode) throws RocksDBException {
     ColumnFamilyHandle index = database.index();

@@ -49,7 +49,7 @@ final class NodeStateTable {
   /// The name of the mark that the content is void.
   static final byte[] VOID = name("void");
 
-  /// The name of the mark that the index must be built anew.
+  /// The name of the mark that the index must be rebuilt.
   static final byte[] NO_INDEX = name("no-index");
 
   /// The highest run number that fits into a ballot.

@@ -124,7 +124,7 @@ final class RegisterReader implements IndexScan.Source {
     }
   }
 
-  /// A damaged index is built anew at the next start.
+  /// A damaged index is rebuilt at the next start.
   private ScanPage scanIndex(Selection selection, int most, int maxBytes) throws IOException {
     try (IndexScan scan = index.scan(selection, this)) {
       ScanPage scanPage = ScanPage.takeKeys(scan, most, maxBytes);
@@ -137,7 +137,7 @@ final class RegisterReader implements IndexScan.Source {
       throw new IOException(
           "The index of the keys is damaged: "
               + failure.getMessage()
-              + ". It is built anew when this node starts again.",
+              + ". It is rebuilt when this node starts again.",
           failure);
     }
   }

@@ -29,7 +29,7 @@ public final class PacketOpener {
   /// The packets that a derived key decrypts.
   private record SenderRun(PeerCipher cipher, int keyId, long sender, long run) {}
 
-  /// A derived key with a cipher of its own: AES prepares a key anew whenever it gets another one.
+  /// A derived key with a cipher of its own: AES prepares a key again whenever it gets another one.
   private record SenderKey(SecretKey secret, Cipher cipher) {}
 
   private final Supplier<ClusterKeys> keys;

@@ -336,7 +336,7 @@ class BackupCommandTest {
     return list(".records");
   }
 
-  /// Lets a restore begin anew.
+  /// Lets a restore start over.
   private void forget() throws IOException {
     for (Path file : list(".json")) {
       if (file.getFileName().toString().startsWith("restore-")) {

@@ -13,7 +13,7 @@ class PlannedHeapTest {
   private static final MemoryPlan PLAN = MemoryPlan.of(512 << 20, false, false);
 
   @Test
-  void aProcessStartsAnewOnlyOnce() {
+  void aProcessRestartsOnlyOnce() {
     assertFalse(PlannedHeap.hasSize(List.of("-Xss1m", "-Dname=-Xmx1g")));
     assertTrue(PlannedHeap.hasSize(PlannedHeap.javaOptions(PLAN, List.of())));
   }

@@ -24,7 +24,7 @@ class GossipTest {
   private static final GossipDue DUE = new GossipDue();
 
   @Test
-  void newsGoesToThreeMembersEvery100Milliseconds() {
+  void updatesGoToThreeMembersEvery100Milliseconds() {
     OneNode node = OneNode.among(20);
 
     assertEquals(Duration.ofMillis(100), wakeOf(node.learn(alive(5, 1)), DUE));
@@ -37,7 +37,7 @@ class GossipTest {
   /// Found by 1,000 nodes with 30 % loss: each hop of a suspicion, and of its confirmations, waited
   /// for a round, and the last of a thousand knew half a second later.
   @Test
-  void newsAfterARestIsToldAtOnceAndTheNextRoundKeepsItsDistance() {
+  void anUpdateAfterARestIsSentAtOnceAndTheNextRoundKeepsItsDistance() {
     OneNode node = OneNode.among(20);
     node.pass(Duration.ofSeconds(1));
 
@@ -46,7 +46,7 @@ class GossipTest {
   }
 
   @Test
-  void newsSoonAfterARoundWaitsForTheNext() {
+  void anUpdateSoonAfterARoundWaitsForTheNext() {
     OneNode node = OneNode.among(20);
     node.fire(DUE);
     node.pass(Duration.ofMillis(30));
@@ -85,7 +85,7 @@ class GossipTest {
   }
 
   @Test
-  void newsRidesOnProbesAndTheirAnswers() {
+  void updatesRideOnProbesAndTheirAnswers() {
     OneNode node = OneNode.among(3);
     node.learn(alive(3, 1));
 
@@ -108,7 +108,7 @@ class GossipTest {
   }
 
   @Test
-  void oldNewsIsNoNews() {
+  void anOldClaimIsNotSpreadAgain() {
     OneNode node = OneNode.among(3);
 
     assertEquals(List.of(), node.learn(alive(2, 0)));

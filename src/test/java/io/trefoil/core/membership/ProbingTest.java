@@ -84,7 +84,7 @@ class ProbingTest {
   }
 
   @Test
-  void whatIsSentAgainCarriesNoNewsButTheAccusation() {
+  void whatIsSentAgainCarriesNoUpdatesButTheAccusation() {
     OneNode node = OneNode.among(10);
     node.meet(alive(11, 0));
     Ping first = node.probe();

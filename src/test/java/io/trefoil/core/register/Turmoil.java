@@ -209,7 +209,7 @@ final class Turmoil
     } else if (dice < (moves ? 330 : 250)) {
       site.syncSome();
     } else if (dice < (moves ? 400 : 330) || packets.isEmpty() && !site.isWriting()) {
-      advanceToNews();
+      advanceUntilSomethingNew();
     } else if (packets.isEmpty()) {
       site.syncSome();
     } else {
@@ -220,7 +220,7 @@ final class Turmoil
   /// Lets time pass until something else happens than that a node shows that it is not frozen.
   /// While no client waits, this is rare: otherwise outcomes would expire before the next
   /// operation.
-  private void advanceToNews() {
+  private void advanceUntilSomethingNew() {
     if (!isRepeating) {
       advance();
       return;

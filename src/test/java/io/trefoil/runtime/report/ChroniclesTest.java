@@ -54,7 +54,7 @@ class ChroniclesTest {
   }
 
   @Test
-  void aSuspicionThatPassesIsNoNews() {
+  void aSuspicionThatPassesIsNotNoted() {
     Optional<MemberState> before = Optional.empty();
     for (String name : "ALIVE SUSPECT ALIVE SUSPECT DEAD ALIVE".split(" ")) {
       cluster.memberChanged(

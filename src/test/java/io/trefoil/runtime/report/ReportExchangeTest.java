@@ -121,7 +121,7 @@ class ReportExchangeTest {
   }
 
   @Test
-  void aRestartedPeerNumbersItsEntriesAnew() {
+  void aRestartedPeerNumbersItsEntriesFromTheStart() {
     note("first");
     round();
     long last = a.timeline().last();

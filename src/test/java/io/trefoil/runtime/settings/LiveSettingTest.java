@@ -45,7 +45,7 @@ class LiveSettingTest {
   }
 
   @Test
-  void aFileThatIsBeingWrittenAnewIsNotTaken() throws IOException {
+  void aFileThatIsBeingRewrittenIsNotTaken() throws IOException {
     LiveSetting<TokenTable> tokens = read();
     Files.writeString(path, "");
     tokens.readAgain();

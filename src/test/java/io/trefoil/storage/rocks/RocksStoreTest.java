@@ -235,7 +235,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @Test
-  void aDamagedIndexIsBuiltAnew() throws Exception {
+  void aDamagedIndexIsRebuilt() throws Exception {
     store.commit(List.of(Samples.write(3, "apple", 1)), true);
     store.close();
     withoutIndex();

@@ -174,7 +174,7 @@ public final class BackupFolder implements AutoCloseable {
     try {
       json = JSON.readTree(Files.readAllBytes(file));
     } catch (JacksonException _) {
-      throw new DamagedBackupException(file + " is not JSON; delete it to begin anew");
+      throw new DamagedBackupException(file + " is not JSON; delete it to start over");
     }
     SourceCluster origin =
         new SourceCluster(

@@ -77,8 +77,8 @@ public final class Genesis {
   /// exists, and a later first map.
   public static final Duration PERIOD = Duration.ofMillis(300);
 
-  /// How long a seed waits for another one to propose, or for news of an existing cluster, at
-  /// least: long enough for some lost messages.
+  /// How long a seed waits for another one to propose, or to hear of an existing cluster, at least:
+  /// long enough for some lost messages.
   private static final Duration DEFERENCE = PERIOD.multipliedBy(4);
 
   private final MapMember self;

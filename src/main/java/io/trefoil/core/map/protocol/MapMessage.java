@@ -134,7 +134,7 @@ public sealed interface MapMessage {
   ///
   /// @param start the start that this is about
   /// @param isDispensable whether the others can do without what is on its disk, so that the
-  ///   process can begin anew with an empty one
+  ///   process can start over with an empty one
   record Outdated(long start, boolean isDispensable) implements MapMessage {}
 
   /// Answers [Report].

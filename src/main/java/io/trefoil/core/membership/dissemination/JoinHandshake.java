@@ -163,7 +163,7 @@ public final class JoinHandshake {
   }
 
   /// Whether this node has sent or received a whole table. Only after that are claims from a table
-  /// news to its neighbours.
+  /// updates to its neighbours.
   public boolean isEstablished() {
     return established;
   }

@@ -42,11 +42,11 @@ public final class OwnClaim {
 
   /// A member knows a later run of this node.
   ///
-  /// @return whether that is news
+  /// @return whether that is new
   public boolean replaced() {
-    boolean isNews = !isReplaced;
+    boolean isNew = !isReplaced;
     isReplaced = true;
-    return isNews;
+    return isNew;
   }
 
   /// Refutes a claim about this node that is stronger than its own, by a higher incarnation.
@@ -97,7 +97,7 @@ public final class OwnClaim {
             metadata);
   }
 
-  /// Raises the incarnation, so that news about this node spreads by gossip.
+  /// Raises the incarnation, so that the claim about this node spreads by gossip.
   public void raiseIncarnation() {
     claim = withState(claim.state(), claim.incarnation() + 1, claim.absence());
   }

@@ -65,7 +65,7 @@ public abstract class RoundTrip {
   /// The deadline has passed, and the round trip is closed.
   protected abstract void expired(RegisterTurn turn);
 
-  /// The partition has other voters. They are asked anew.
+  /// The partition has other voters. They are asked again.
   protected void votersChanged(RegisterTurn turn) {
     ask(turn);
   }
@@ -115,7 +115,7 @@ public abstract class RoundTrip {
     turn.cancel(new RegisterAlarm.RepeatDue(id));
   }
 
-  /// Asks the voters that were left out, and waits for them anew. That counts as a repetition:
+  /// Asks the voters that were left out, and waits for them again. That counts as a repetition:
   /// their answers do not show how long they take.
   protected final void askOthers(RegisterTurn turn) {
     List<NodeId> others = takeLeftOut();

@@ -58,7 +58,7 @@ public final class SurplusEraser {
         .forEach(allowed::add);
   }
 
-  /// Another map came into force. It may need the replicas again, so the council must answer anew.
+  /// Another map came into force. It may need the replicas again, so the council must answer again.
   public void mapAdopted() {
     allowed.clear();
   }

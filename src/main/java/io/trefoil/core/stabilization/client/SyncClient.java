@@ -309,8 +309,8 @@ public final class SyncClient {
       compareAgain(session, turn);
     } else if (done.mask() != BucketSums.IDEMPOTENCY_ROWS && areSumsInDoubt(session)) {
       table.forgetSums(session.state);
-      ReplicaDigest anew = table.beginDigest(session.state, List.of());
-      read(session, anew, later -> sessions.finish(session, later), turn);
+      ReplicaDigest fresh = table.beginDigest(session.state, List.of());
+      read(session, fresh, later -> sessions.finish(session, later), turn);
     } else {
       sessions.finish(session, turn);
     }

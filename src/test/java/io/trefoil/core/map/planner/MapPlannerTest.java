@@ -150,7 +150,7 @@ final class MapPlannerTest {
     assertTrue(map.replicaSets().stream().noneMatch(set -> set.target().contains(id(2))));
   }
 
-  /// Found by a frozen node: the council was decided anew to name the same three in another order.
+  /// Found by a frozen node: the council was decided again to name the same three in another order.
   @Test
   void aSeatForWhichNobodyElseIsLeftStaysInItsPlace() {
     found(3);
@@ -565,7 +565,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void aDamagedReplicaComesInAnewAndTheOthersMustAgreeMeanwhile() {
+  void aDamagedReplicaRejoinsAndTheOthersMustAgreeMeanwhile() {
     found(3);
     complete(1, map.epoch());
     complete(2, map.epoch());
@@ -651,7 +651,7 @@ final class MapPlannerTest {
 
   /// It waited for ever, because one of the old voters was lost.
   @Test
-  void aNewVoterWithADamagedReplicaJoinsAnewAlthoughAnOldVoterIsLost() {
+  void aNewVoterWithADamagedReplicaRejoinsAlthoughAnOldVoterIsLost() {
     found(5);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(3, SHORT);
@@ -711,7 +711,7 @@ final class MapPlannerTest {
 
   /// It kept its disk because the other one is no majority of two, and did not vote.
   @Test
-  void anOutdatedVoterOfTwoJoinsAnewIfTheOtherOneIsComplete() {
+  void anOutdatedVoterOfTwoRejoinsIfTheOtherOneIsComplete() {
     found(2);
     outdated.add(id(2));
     behind(1, map.epoch());

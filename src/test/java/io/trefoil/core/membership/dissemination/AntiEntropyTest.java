@@ -95,7 +95,7 @@ class AntiEntropyTest {
   }
 
   @Test
-  void oldNewsDoesNotBringAForgottenMemberBack() {
+  void anOldClaimDoesNotBringAForgottenMemberBack() {
     OneNode node = OneNode.among(3);
 
     node.learn(alive(8, 0));

@@ -92,7 +92,7 @@ class SplitHealerTest {
   }
 
   @Test
-  void seedsResolvedAnewReplaceTheOldOnes() {
+  void seedsThatAreResolvedAgainReplaceTheOldOnes() {
     OneNode node = new OneNode();
     node.told(new Notice.SeedsResolved(List.of(addressOf(88))));
     node.told(new Notice.SeedsResolved(List.of(addressOf(2))));
