@@ -26,40 +26,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Frees the space of expired values. An expired value is no longer seen, but it keeps an older
-/// value out that a voter may still hold, as a tombstone does. So it is forgotten like one: when
-/// all voters are known to hold it.
+/// Frees the disk space of expired values.
 ///
-/// The store has the keys in the order of their expiry, so nothing else is read. The first voter of
-/// a key asks all others what they hold. If it is the same, they are told so, and forget it. The
-/// other voters wait longer, so that they do not all ask.
+/// Clients no longer see an expired value. But a voter that missed its write may still hold an
+/// older value, which would reappear if the others simply removed theirs. So an expired value is
+/// removed like a tombstone: only when all voters are known to hold it.
 ///
-/// The same reading finds the expired rows of the idempotency table. Each voter removes these
-/// alone.
+/// A *pass* reads the expired keys page by page from an index that is ordered by expiry, so it
+/// reads no other keys. For each key, the first voter asks all voters for their ballots. If the
+/// ballots are equal, it tells the voters so, and each removes the key. Later voters take over only
+/// after a delay, so that normally only one of them asks. The same pass finds the expired rows of
+/// the idempotency tables, which each voter removes on its own.
 ///
-/// A step is one page. Beside its share of the time, the sweep passes two keys for each expiring
-/// one that is written meanwhile. So it is faster than the writers, whatever their rate.
+/// The sweep is paced like other background work. That alone would let fast writers fill the disk.
+/// So for each expiring record that is written during a pass, the sweep may read two keys without
+/// waiting for the pacer.
 public final class ExpirySweeper {
 
-  /// The request id of its reads. Those of the registers begin at 1.
+  /// The request id of the sweeper's scans. It cannot collide with those of the register store,
+  /// which begin at 1.
   public static final long REQUEST_ID = 0;
 
-  /// How long after its expiry a value is asked about: then all replicas may forget it, although
-  /// their clocks differ a little.
+  /// How long after its expiry a value is swept. The extra second ensures that the grace period is
+  /// over on every voter, although their clocks differ a little.
   private static final Duration SWEEP_DELAY = Replica.EXPIRY_GRACE.plusSeconds(1);
 
-  /// How much longer each next voter waits.
+  /// How much longer each voter waits than the one before it in the replica set.
   private static final Duration DELAY_PER_RANK = Duration.ofSeconds(30);
 
-  /// How long a round pauses after it has reached the last expired key. The removals that the round
-  /// began should be finished within this time.
+  /// The pause between two passes. The removals that a pass has started should finish within this
+  /// time, or the next pass would start them again.
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /// It pauses so much longer for each key of a page with nothing to do. While a voter is down, the
-  /// same keys would otherwise be read all the time.
+  /// The pause grows by this much for each key of a page on which nothing could be done. Otherwise,
+  /// while a voter is down, the sweep would constantly read the same keys.
   private static final long NANOS_PER_IDLE_KEY = 100_000;
 
-  /// The keys of a page: usually, and at most when writers are fast.
+  /// The usual number of keys in a page. Pages grow up to [#LARGEST_PAGE] when writers are fast.
   private static final int PAGE = 256;
 
   private static final int LARGEST_PAGE = 16_384;
@@ -72,15 +75,19 @@ public final class ExpirySweeper {
   private final ReplicaTable replicaTable;
   private final IdempotencyTable idempotencyTable;
   private final KeySteps steps;
+
+  /// To be called when the scan in progress ends.
   private Proposer.Ending reading = (_, _) -> {};
 
-  /// Where the round goes on; empty between two rounds.
+  /// The last key that the current pass has read; empty between two passes.
   private Optional<Expiry> after = Optional.empty();
 
-  /// How many keys must be passed to stay ahead of the writers.
+  /// How many keys the sweep must read to stay ahead of the writers.
   private long owed;
 
   private long idleKeys;
+
+  /// When the pause after the last pass ends, on the monotonic clock.
   private long restNanos = Long.MIN_VALUE;
 
   public ExpirySweeper(
@@ -100,16 +107,18 @@ public final class ExpirySweeper {
     this.replicaTable = replicaTable;
   }
 
-  /// How many seconds the round is behind the keys that are due now; 0 between two rounds.
+  /// How many seconds the current pass is behind the keys that are due now; 0 between two passes.
   public long backlog(Now now) {
     return after.map(at -> Math.max(0, dueMillis(now) - at.atMillis()) / 1_000).orElse(0L);
   }
 
+  /// The latest expiry that is due to be swept, in milliseconds since 1970.
   private long dueMillis(Now now) {
     return clock.wallMillis(now) - SWEEP_DELAY.toMillis();
   }
 
-  /// So many values or rows are written here that will expire.
+  /// Records that this voter was asked to store `count` expiring values or rows, and reads the next
+  /// page at once if the sweep has fallen a page behind.
   public void written(int count, RegisterTurn turn) {
     owed += 2L * count;
     if (after.isPresent() && owed >= PAGE) {
@@ -117,7 +126,8 @@ public final class ExpirySweeper {
     }
   }
 
-  /// Reads the next page, if it is time for that.
+  /// Starts reading the next page, unless the sweep is pausing between passes, is still working on
+  /// the previous page, or is held back by the pacer.
   public void due(RegisterTurn turn) {
     if (turn.nanos() >= restNanos
         && !steps.isUnderWay()
@@ -129,7 +139,10 @@ public final class ExpirySweeper {
     }
   }
 
-  /// The disk has read the next keys that have expired.
+  /// Starts the removal of a page of expired keys.
+  ///
+  /// @param registers in the order of their expiry, without the bytes of their values
+  /// @param last whether the page ends the pass
   public void scanned(List<StoredRegister> registers, boolean last, RegisterTurn turn) {
     boolean hasWork = false;
     for (StoredRegister stored : registers) {
@@ -157,7 +170,7 @@ public final class ExpirySweeper {
     return voters.isPresent();
   }
 
-  /// Something cannot be read. From now on the disk leaves that partition out.
+  /// Handles a scan that failed on a damaged partition. Later scans skip that partition.
   public void unreadable(int partition, RegisterTurn turn) {
     reading.ended(false, turn);
     if (replicaTable.damage(partition)) {
@@ -165,7 +178,8 @@ public final class ExpirySweeper {
     }
   }
 
-  /// Whether this voter's time slot has come for what is needed until that time.
+  /// Whether something that expired at `untilMillis` has waited long enough for this voter to take
+  /// care of it. Each voter waits longer than the one before it.
   private boolean isMine(ReplicaSet voters, long untilMillis, Now now) {
     int rank = voters.all().indexOf(self);
     return rank >= 0 && dueMillis(now) - untilMillis >= rank * DELAY_PER_RANK.toMillis();
@@ -175,12 +189,16 @@ public final class ExpirySweeper {
     return new Expiry(stored.register().record().orElseThrow().expiresAtMillis(), stored.key());
   }
 
-  /// Removes an expired value. If it was accepted in an earlier epoch, or a higher ballot was
-  /// promised since, it is first accepted again. If a voter is down, or the version lies in the
-  /// future, nothing can be forgotten. Then the value is accepted again once, which tells the
-  /// watchers that it has expired.
+  /// Takes the next step toward removing an expired value. Normally that is to ask whether all
+  /// voters hold it. In two cases the key is rewritten instead, which replaces the value with a
+  /// tombstone:
+  /// - The value was accepted in an earlier epoch, or a higher ballot has been promised since. A
+  ///   replica does not remove such a register.
+  /// - Nothing can be removed for now, because a voter is down or full, or the version lies in the
+  ///   future. Watchers must still learn that the value has expired, and the rewrite tells them. It
+  ///   is not repeated once the key has a ballot from after the expiry.
   ///
-  /// @return whether there was something to do
+  /// @return whether any work was started
   private boolean remove(StoredRegister stored, RegisterTurn turn) {
     Key key = stored.key();
     Register register = stored.register();

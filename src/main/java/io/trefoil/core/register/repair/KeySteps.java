@@ -7,11 +7,14 @@ import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
 
-/// Paces background work on single keys. A step begins many pieces at once. When all have ended, an
-/// alarm calls for the next step. If none has succeeded, that waits for the regular time.
+/// Paces one kind of background work on single keys.
+///
+/// The work proceeds in *steps*. A step starts several tasks at once, usually one per key. When the
+/// last task has ended, an alarm triggers the next step. If every task has failed, no alarm is set,
+/// and the work waits for the regular tick. So a dead voter does not cause a busy loop.
 final class KeySteps {
 
-  /// How many keys a step may write again.
+  /// The maximum number of keys that one step repairs or rewrites.
   static final int KEYS = 64;
 
   private final Pacer pacer;
@@ -30,12 +33,15 @@ final class KeySteps {
     return open > 0;
   }
 
-  /// Whether the last step and its pause are over.
+  /// Whether the previous step has ended and the pacer allows another. If the pacer does not, it
+  /// sets the alarm for the end of the pause.
   boolean mayBegin(RegisterTurn turn) {
     return !isUnderWay() && pacer.mayWork(kind, alarm, turn);
   }
 
-  /// A piece begins. The result must be told of its end, once.
+  /// Adds a task to the current step.
+  ///
+  /// @return the callback that must be called exactly once, when the task ends
   Proposer.Ending begin(RegisterTurn turn) {
     open++;
     return (isDone, later) -> {

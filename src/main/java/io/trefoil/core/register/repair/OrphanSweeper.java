@@ -22,26 +22,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Removes orphans: registers without a value that would otherwise stay for ever. These are
-/// - tombstones of an earlier epoch,
-/// - tombstones of which not every voter learned that all hold them, because their proposer died or
-///   a message was lost,
-/// - promises for keys that were never written.
+/// Removes *orphans*: data that the normal cleanup has missed, and that would otherwise stay on
+/// disk forever. There are four kinds:
+/// - A tombstone from an earlier epoch. A replica removes a tombstone only in the epoch of its
+///   ballot.
+/// - A tombstone for which a voter never learned that all voters hold it, because the proposer died
+///   or the message was lost.
+/// - A promise for a key without a record, left by a round that failed after its prepare.
+/// - Large replies in a receipt that their coordinator never released.
 ///
-/// Each is written again as a tombstone, and then collected like any other.
+/// The first three are rewritten as a new tombstone, which is then removed in the normal way. For
+/// the last kind, a round drops the expired receipts.
 ///
-/// Large replies that their coordinator never released are orphans, too. A round drops them.
-///
-/// Orphans are found when a replica is read from end to end: after each change of the voters, and
-/// with each scrub. All voters hold a tombstone, so only the first of them rewrites it. A promise
-/// is rewritten by each node that finds one. What cannot be removed now is found again by the next
-/// scrub.
+/// The sweeper reads nothing itself. It inspects the registers that stabilization reads: at every
+/// scrub, and after a change of voters if the replica has tombstones or open promises. Only the
+/// first voter deals with tombstones and replies, because stabilization gives all voters the same
+/// records. Any voter that finds a left-over promise deals with it. An orphan that cannot be
+/// removed now is found again by the next scrub.
 public final class OrphanSweeper {
 
-  /// How old a promise, or a tombstone of the present epoch, must be to count as an orphan.
+  /// The age at which a promise, a tombstone of the current epoch, or an expired receipt counts as
+  /// an orphan. Younger ones are probably still being handled in the normal way.
   private static final Duration OLD = Duration.ofMinutes(1);
 
-  /// How many are remembered; the next scrub finds the others.
+  /// The maximum number of queued orphans. The next scrub finds the others.
   static final int CAPACITY = 10_000;
 
   private final NodeId self;
@@ -50,7 +54,7 @@ public final class OrphanSweeper {
   private final Proposer proposer;
   private final KeySteps steps;
 
-  /// The keys, and whether each has a value.
+  /// The queued keys. True marks a key with a value, of which only the replies are orphans.
   private final Map<Key, Boolean> found = new LinkedHashMap<>();
 
   public OrphanSweeper(
@@ -62,7 +66,8 @@ public final class OrphanSweeper {
     this.proposer = proposer;
   }
 
-  /// A part of a replica was read.
+  /// Queues the orphans among registers that were read from disk. A moving partition is skipped,
+  /// because no tombstone can be removed before the move ends.
   public void read(int partition, List<StoredRegister> registers, Now now) {
     directory
         .replicaSet(partition)
@@ -102,12 +107,13 @@ public final class OrphanSweeper {
     return clock.wallMillis(now) - ballot.millis() > OLD.toMillis();
   }
 
-  /// How many were found and not rewritten yet.
+  /// The number of queued orphans.
   public int backlog() {
     return found.size();
   }
 
-  /// Rewrites the next ones.
+  /// Starts the removal of the next group of orphans, if the previous group has ended and the pacer
+  /// allows it.
   public void due(RegisterTurn turn) {
     if (found.isEmpty() || !steps.mayBegin(turn)) {
       return;

@@ -15,21 +15,24 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.replica.DisplacedValues;
 import io.trefoil.core.register.replica.DisplacedValues.Displaced;
 
-/// Writes values that lost against others after a split to keys of their own.
+/// Saves the values that [DisplacedValues] has queued, each under a key of its own
+/// ([OtherVersion]). These are values that this node held when a partition was forced to continue
+/// without it, and that the survivors then overwrote without knowing them. Saving one is an
+/// ordinary put, so the saved value is replicated like any other (decision 0036).
 public final class OtherVersions {
 
   private final HybridClock clock;
   private final Coordinator coordinator;
   private final DisplacedValues displaced;
 
-  /// @param displaced the values
   public OtherVersions(HybridClock clock, Coordinator coordinator, DisplacedValues displaced) {
     this.clock = clock;
     this.coordinator = coordinator;
     this.displaced = displaced;
   }
 
-  /// Writes those that were added since the last call.
+  /// Starts saving the values that have been queued since the last call. A saved value keeps its
+  /// expiry.
   public void keep(RegisterTurn turn) {
     for (Displaced each : displaced.take()) {
       write(each, new Condition.Absent(), turn);
@@ -52,8 +55,11 @@ public final class OtherVersions {
         turn);
   }
 
-  /// Another returning voter may have written the same value before. Anything else there was not
-  /// written by the store.
+  /// Handles the outcome of the put, or of the read that follows a refused put.
+  ///
+  /// The first put requires its key to be absent. If it is refused, another returning voter has
+  /// probably saved the same value, which the read confirms. Any other content was put there by a
+  /// client, and is overwritten.
   private void written(Displaced each, Outcome outcome, RegisterTurn turn) {
     OtherVersion value = each.value();
     switch (outcome) {

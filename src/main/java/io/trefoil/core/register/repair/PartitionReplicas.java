@@ -23,11 +23,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Begins, fills and erases this node's replicas of whole partitions: as the map says, and with
-/// what other voters hold.
+/// Creates, fills and erases this node's replicas of whole partitions. The map decides which
+/// replicas exist, and stabilization supplies the registers of other voters.
+///
+/// ## Why installing a copied register is safe
+///
+/// A copied register is treated as if the other voter's `Accept` had arrived here late: the record
+/// with the higher ballot wins, but never against a promise. The other voter's promise is taken
+/// over too, because this node may be replacing a voter that made the same promise. Without that
+/// promise, this node could help to form a quorum for a record that has already lost
+/// (`CopiedPromisesTest.whatWasPromisedAwayIsNotChosenByCopyingIt`; the proof is in
+/// docs/internals/protocols/stabilization.md).
+///
+/// A record that a promise forbids cannot just be skipped. It may have been chosen, and a replica
+/// that lacks a chosen record must not count as complete. So the register is *stalled*, and the key
+/// is rewritten by a Paxos round above the promise, which settles the question. The page is
+/// reported as durable only after this node has the result.
+///
+/// The floor is taken over, but keeps no copied record out. It was raised by the tombstone of one
+/// key, and other keys may have chosen records below it. A deleted value still cannot return,
+/// because no tombstone is removed while the partition is being copied (decision 0013).
+///
+/// If this node has returned to a partition that was forced to continue without it, a register is
+/// also stalled until the local record is safe; see [ReplicaTable#isNewer] and
+/// [ReplicaTable#isUnknownTo].
 public final class PartitionReplicas {
 
-  /// How long after a key was rewritten its record is tried again.
+  /// The interval at which stalled registers are tried again.
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
   private final NodeId self;
@@ -63,18 +85,21 @@ public final class PartitionReplicas {
     this.idempotencyTable = idempotencyTable;
   }
 
-  /// A record that a promise made here, or a record here, keeps out for now.
+  /// A copied register that cannot be installed until its key has been rewritten, or the local
+  /// value has been saved.
   private record Stalled(StoredRegister stored, Merge merge) {}
 
-  /// One page of another voter's replica that is being installed.
+  /// The progress of installing one page from another voter.
   private static final class Merge {
     final int partition;
     final long requestId;
 
-    /// How often the replica had been erased when this began. After another erasure the page is
-    /// void.
+    /// How often the replica had been erased when the page arrived. A further erasure cancels the
+    /// page.
     final long erasures;
 
+    /// The number of unfinished parts. It starts at 1, so that the page cannot finish while its
+    /// parts are still being started.
     int open = 1;
 
     Merge(int partition, long requestId, long erasures) {
@@ -84,7 +109,9 @@ public final class PartitionReplicas {
     }
   }
 
-  /// A map came into force, or the run begins under the one it ended with.
+  /// Brings the replicas in line with the current map; called at the start and for every new map.
+  /// The erasure of a stale replica is issued before any request of the new epoch is handled, so no
+  /// vote can rest on the stale data.
   public void adopt(RegisterTurn turn) {
     RegisterWrite.ReplicasChanged change = replicaTable.adopt();
     for (int partition : change.erased()) {
@@ -101,9 +128,11 @@ public final class PartitionReplicas {
     }
   }
 
-  /// Erases the replica of a partition that this node does not vote for.
+  /// Erases the replica of a partition. Does nothing if this node votes for the partition or has no
+  /// replica of it.
   ///
-  /// @param requestId told by [#takeDurableRequestId] when that is durable
+  /// @param requestId returned by [#takeDurableRequestId] once the erasure is durable, or at once
+  ///   if nothing is erased
   public void drop(int partition, long requestId, RegisterTurn turn) {
     boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
     if (!votes && replicaTable.of(partition).isPresent()) {
@@ -116,25 +145,11 @@ public final class PartitionReplicas {
     }
   }
 
-  /// Installs what another voter of the partition's present epoch has accepted, as if its accepts
-  /// had arrived here late.
-  /// - A record below a promise made here is not installed. Its key is rewritten above that
-  ///   promise, and the page is not complete before this node has accepted that: a replica that
-  ///   lacks a chosen record must not count as complete.
-  /// - A row of the idempotency table that has expired is left out.
-  /// - The other's promise for earlier epochs is taken over (!). It may replace that of a voter
-  ///   that this node replaces. If it keeps out the record that is here, the key is rewritten, too.
-  /// - The floor keeps no record out. It was raised by the tombstone of one key, and a record of
-  ///   another key below it may well be chosen.
-  /// - If this node returned to a partition that went on without it, an older record may have a
-  ///   higher ballot. Then the newer one is written again. That comes before a key is rewritten,
-  ///   too: a rewritten older record is not accepted here.
-  /// - In the same case, a value here that the others did not know is first kept under another key.
-  /// - A value that was deleted cannot return, because no tombstone is forgotten while a partition
-  ///   is being copied.
+  /// Merges a page of registers from another voter of the partition's current epoch into the local
+  /// replica. Rows of idempotency tables that have expired are skipped.
   ///
-  /// @param floor the other's
-  /// @param requestId told by [#takeDurableRequestId] when all of it is durable
+  /// @param floor the other voter's floor, to which the local floor is raised
+  /// @param requestId returned by [#takeDurableRequestId] once the whole page is durable
   public void install(
       int partition,
       List<StoredRegister> entries,
@@ -158,10 +173,11 @@ public final class PartitionReplicas {
     finish(merge);
   }
 
-  /// While a register was loaded, or a promise kept it out, the replica may have been erased.
-  /// Nothing may be written then: it would still be there when this node enters the replica set
-  /// again.
+  /// Installs one register of a page, or stalls it. This runs again after the local register is
+  /// loaded, and for each retry of a stalled register.
   private void merge(StoredRegister stored, Merge merge, RegisterTurn turn) {
+    // The replica was erased while we waited. A register written now would outlive the erasure, and
+    // stay on disk as stale data.
     if (merge.erasures != store.erasuresOf(merge.partition)) {
       return;
     }
@@ -176,19 +192,24 @@ public final class PartitionReplicas {
     }
     Entry entry = found.get();
     Register theirs = stored.register();
+    // The survivors have only repaired an older record while we were absent. Write ours again.
     if (isNewer(entry.latest, theirs, merge, turn)) {
       stall(stored, merge, turn);
       proposer.restore(stored.key(), entry.latest, turn);
       return;
     }
+    // The survivors overwrote our value without knowing it. Wait until the value has been saved.
     if (isDisplacing(entry, merge, stored, turn)) {
       stall(stored, merge, turn);
       return;
     }
     Register merged = merged(entry.latest, theirs);
+    // Either our promise forbids their record, or their promise forbids ours.
     if (isPromisedAway(entry.latest, merged)
         || isOfEarlierVoters(merged, merge.partition) && isPromisedAway(theirs, merged)) {
       stall(stored, merge, turn);
+      // A plain rewrite could choose the survivors' older record, which we would refuse to accept.
+      // So offer our own record to the round.
       if (replicaTable.isOfBefore(merge.partition, entry.latest)) {
         proposer.restore(stored.key(), entry.latest, turn);
       }
@@ -211,6 +232,8 @@ public final class PartitionReplicas {
         .isPresent();
   }
 
+  /// Whether the copied record would replace a local value that its writer did not know, and that
+  /// has not been saved yet. If so, the value is also queued for saving.
   private boolean isDisplacing(Entry entry, Merge merge, StoredRegister stored, RegisterTurn turn) {
     Register theirs = stored.register();
     return theirs.accepted().above(entry.latest.accepted())
@@ -222,19 +245,21 @@ public final class PartitionReplicas {
         && !displaced.isKept(stored.key(), entry.latest.record().orElseThrow());
   }
 
-  /// The newer of the two, with the higher promise.
+  /// The register with the higher accepted ballot, and with the higher of the two promises.
   private static Register merged(Register ours, Register theirs) {
     Register newer = theirs.accepted().above(ours.accepted()) ? theirs : ours;
     return newer.promising(ours.promised().max(theirs.promised()));
   }
 
-  /// Whether a promise in one of the two registers forbids the newer record of the merged one.
+  /// Whether the voter that holds `one` lacks the merged record, and has promised a ballot that
+  /// forbids accepting it.
   private static boolean isPromisedAway(Register one, Register merged) {
     return merged.accepted().above(one.accepted()) && one.promised().above(merged.accepted());
   }
 
-  /// Whether the record is from before the last change of the voters. For anything accepted since
-  /// then, only each voter's own promises count.
+  /// Whether the merged record was accepted before the partition's current epoch. Only then does
+  /// another voter's promise count against it. Within an epoch the voters do not change, so each
+  /// voter only has to keep its own promises.
   private boolean isOfEarlierVoters(Register merged, int partition) {
     long epoch = merged.accepted().epoch();
     return directory.replicaSet(partition).filter(set -> epoch < set.epoch()).isPresent();
@@ -247,12 +272,13 @@ public final class PartitionReplicas {
     stalled.add(new Stalled(stored, merge));
   }
 
-  /// Tries no more to install what was kept out. Its partition will be compared again.
+  /// Abandons the stalled registers of a partition, because its session has ended. Their pages
+  /// never finish, and stabilization will compare the partition again.
   public void giveUp(int partition) {
     stalled.removeIf(each -> each.merge.partition == partition);
   }
 
-  /// Tries the records again that were kept out.
+  /// Tries all stalled registers again.
   public void mergeDue(RegisterTurn turn) {
     List<Stalled> again = List.copyOf(stalled);
     stalled.clear();
@@ -265,7 +291,8 @@ public final class PartitionReplicas {
     }
   }
 
-  /// The next page or erasure that is durable, by its request id.
+  /// Takes the request id of the next page or erasure that has become durable; empty if there is
+  /// none.
   public Optional<Long> takeDurableRequestId() {
     return Optional.ofNullable(durableRequestIds.poll());
   }

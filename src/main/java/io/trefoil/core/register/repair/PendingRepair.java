@@ -19,35 +19,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Repairs keys that have been pending here for long, because a proposer died before it told all
-/// voters, or a voter was down. Once all voters are alive, they are asked what they hold, and the
-/// newest record is written to all. The key's first voter does that. The others wait longer, so
-/// that they do not all do it.
+/// Repairs keys that stay [pending][PendingKeys], for example because a voter was down, or the
+/// proposer died before it could report that all voters have the write.
 ///
-/// A voter that was away has missed many keys. They are repaired in [KeySteps]. Comparisons of
-/// replicas clear such keys at less cost, so the pacer prefers them.
+/// A repair asks all voters for their ballots. If the ballots are equal, it only tells the voters
+/// so. If they differ, it rewrites the key on all voters. A key is repaired only while all its
+/// voters are alive and have disk space. Several voters usually have the same key pending, so the
+/// first voter repairs it first, and each later voter waits a little longer.
+///
+/// A voter that was down has missed many keys, which are then repaired in [KeySteps]. Stabilization
+/// clears such a backlog more cheaply by comparing replicas, so the pacer gives it the larger
+/// share.
 public final class PendingRepair {
 
-  /// How often old pending keys are looked for.
+  /// The interval of the regular tick that looks for keys to repair.
   public static final Duration EVERY = Duration.ofSeconds(1);
 
-  /// How long a key is pending before its first voter repairs it: well above what an operation
-  /// takes. A large value gets the time for its transfer in addition.
+  /// How long a key is pending before its first voter repairs it. This is well above the time of a
+  /// normal write. A large value also gets its transfer time.
   static final Duration REPAIR_DELAY = Duration.ofSeconds(1);
 
-  /// How much longer the last of three or more voters waits. The others are evenly between.
+  /// How much longer than the first voter the last of three or more voters waits. The other voters
+  /// are spread evenly in between.
   private static final Duration STAGGER = Duration.ofSeconds(2);
 
-  /// How long a key may be pending if all voters are well: until the last of them has looked for it
-  /// and repaired it. A single lost message makes that necessary. A key that is pending for longer
-  /// is missing on a voter.
+  /// The longest time that a key stays pending while all its voters are healthy: the last voter's
+  /// wait, one tick, and a second for the repair. One lost message can cause that much delay. A key
+  /// that is pending for longer is probably missing on some voter.
   public static final Duration MAX_DELAY = REPAIR_DELAY.plus(STAGGER).plus(EVERY).plusSeconds(1);
 
-  /// How many keys are examined at once.
+  /// The maximum number of pending keys that one step considers.
   private static final int EXAMINED = 4_096;
 
-  /// The size of the values that are repaired at once. A repair can send each to and from every
-  /// voter. Beside two of the largest, there is room for small ones.
+  /// The maximum total size of the values in one step, because a repair may transfer each value to
+  /// and from every voter. It leaves room for small values beside two of the largest.
   private static final int BYTES_AT_ONCE = 2_500_000;
 
   private final NodeId self;
@@ -57,9 +62,11 @@ public final class PendingRepair {
 
   private final KeySteps steps;
 
-  /// Whether keys may be due that the last step has not taken.
+  /// Whether keys may be due that the last step did not take.
   private boolean hasMore;
 
+  /// Whether a backlog remained at the last tick, so that steps may follow each other without
+  /// waiting for the next tick.
   private boolean mayGoOn;
 
   public PendingRepair(
@@ -75,23 +82,24 @@ public final class PendingRepair {
     this.pending = pending;
   }
 
-  /// The regular time has come. A new backlog gets only one step until the next time: a voter that
-  /// has just returned may be about to fetch these keys.
+  /// Handles the regular tick. A new backlog gets only one step until the next tick, because a
+  /// voter that has just returned may be about to fetch these keys through stabilization.
   public void repairDue(RegisterTurn turn) {
     mayGoOn = hasMore;
     hasMore = true;
     step(turn);
   }
 
-  /// A step or a pause has ended.
+  /// Starts the next step after a step or a pause has ended, unless the backlog is new.
   public void backlogDue(RegisterTurn turn) {
     if (mayGoOn) {
       step(turn);
     }
   }
 
-  /// Repairs the keys that have been due for longest. Each voter has another order, so two voters
-  /// with the same keys share the work.
+  /// Repairs the keys that have been due the longest. The time at which a key is due depends on
+  /// this node's rank among the key's voters. So two voters with the same backlog take the keys in
+  /// different orders, and share the work.
   private void step(RegisterTurn turn) {
     if (!hasMore || !steps.mayBegin(turn)) {
       return;
@@ -111,11 +119,11 @@ public final class PendingRepair {
     hasMore = keys < all.size();
   }
 
-  /// @param nanos since when this node should repair the key, on the monotonic clock
+  /// @param nanos when the key became due for a repair by this node, on the monotonic clock
   private record Due(PendingKeys.Entry entry, long nanos) {}
 
-  /// The keys that this node should repair now, the earliest first. Keys that must wait are not
-  /// counted as examined, or they would hold up all keys behind them.
+  /// The keys that this node should repair now, earliest first. Keys with a dead or full voter do
+  /// not count toward [#EXAMINED], or they would block all keys behind them.
   private List<Due> due(Now now) {
 
     List<Due> due = new ArrayList<>();

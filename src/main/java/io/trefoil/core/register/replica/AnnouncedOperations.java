@@ -12,8 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// The reads that one replica has announced as served. Each is announced once, however often its
-/// messages are repeated. The oldest are forgotten.
+/// Produces the voter's entries for the operation log ([Event.ReplicaServed]). A read can reach a
+/// voter several times because of retries, so the most recent reads are remembered, and each is
+/// logged once.
 final class AnnouncedOperations {
 
   private static final int CAPACITY = 8_192;
@@ -22,7 +23,7 @@ final class AnnouncedOperations {
 
   private final SequencedSet<ServedRead> reads = new LinkedHashSet<>();
 
-  /// Whether this is the first time; from then on it is not.
+  /// Remembers a read, and returns true if it was not remembered before.
   boolean first(NodeId coordinator, RoundId roundId) {
     if (reads.size() > CAPACITY) {
       reads.removeFirst();
@@ -30,7 +31,11 @@ final class AnnouncedOperations {
     return reads.add(new ServedRead(coordinator, roundId.operation()));
   }
 
-  /// Announces the changes of a batch, whichever proposal has brought them here.
+  /// Emits one event for each change in a receipt that is new to this voter. The events come from
+  /// the receipt because the voter may first learn of a batch through a later proposal.
+  ///
+  /// @param record the record of that proposal
+  /// @param sinceNanos when the proposal arrived, on the monotonic clock
   static void announceChanges(
       Entry entry, Receipt receipt, Record record, long sinceNanos, RegisterTurn turn) {
     Optional<Record> written = Optional.of(record).filter(r -> !r.version().equals(Version.NONE));

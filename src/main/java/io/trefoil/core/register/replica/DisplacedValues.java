@@ -8,19 +8,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Values of this replica that are about to be replaced by records whose writers did not know them.
-/// Each is first kept as an [OtherVersion].
+/// The local values that must be saved under another key before they may be replaced.
+///
+/// A voter that returns to a forced partition may hold a value that the survivors overwrote without
+/// knowing it ([ReplicaTable#isUnknownTo]). The replica refuses to replace such a value until it
+/// has been saved as an [OtherVersion]. This class queues the values for saving, and remembers
+/// which ones are done. It needs no disk: after a crash the value is still in its register, and is
+/// queued again.
 public final class DisplacedValues {
 
-  /// How many are written at once, and how many bytes. One alone may have more. The others come
-  /// later.
+  /// The limits on the values that are being saved at the same time. A single value may exceed the
+  /// byte limit. A value that finds no room is queued the next time it is about to be replaced.
   private static final int MAX_KEYS = 64;
 
   private static final long MAX_BYTES = 4 << 20;
 
+  /// How many saved values are remembered. A value that is forgotten too early is only checked
+  /// again.
   private static final int MAX_REMEMBERED = 1_024;
 
-  /// A value that has to be kept.
+  /// A value that must be saved.
+  ///
+  /// @param value its key and version, which determine the key that it is saved under
+  /// @param record the local record, with the value's bytes and expiry
   public record Displaced(OtherVersion value, Record record) {}
 
   private final Map<OtherVersion, Record> open = new LinkedHashMap<>();
@@ -36,7 +46,8 @@ public final class DisplacedValues {
   private List<Displaced> added = List.of();
   private long bytes;
 
-  /// Whether a value is kept, so that it may be replaced. If it is not, that is about to happen.
+  /// Whether a record's value may be replaced, because it has been saved or is itself an other
+  /// version. If not, this call also queues the value for saving, if there is room.
   public boolean isKept(Key key, Record record) {
     OtherVersion value = new OtherVersion(key, record.version());
     if (OtherVersion.isPlace(key) || kept.containsKey(value)) {
@@ -51,15 +62,17 @@ public final class DisplacedValues {
     return false;
   }
 
-  /// The values that have to be kept, once each.
+  /// Takes the values that have been queued since the last call. The caller must call [#end] for
+  /// each.
   public List<Displaced> take() {
     List<Displaced> taken = added;
     added = List.of();
     return taken;
   }
 
-  /// A value is kept, or could not be. In that case it is tried again when it is about to be
-  /// replaced again.
+  /// Records that the attempt to save a value has ended.
+  ///
+  /// @param isKept whether it succeeded. If not, the next call of [#isKept] queues the value again
   public void end(OtherVersion value, boolean isKept) {
     bytes -= open.remove(value).valueBytes();
     if (isKept) {

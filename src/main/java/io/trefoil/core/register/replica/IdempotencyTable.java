@@ -19,11 +19,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// One replica's [IdempotencyRow]s: stores them, looks them up, and removes them.
+/// This voter's part of the idempotency tables: stores, looks up and removes [IdempotencyRow]s.
 ///
-/// An outcome is on a quorum before it leaves its dedup state, and moves with its partition like a
-/// chosen record. So every later quorum has it. A voter that missed it gets it with the next
-/// comparison.
+/// The result of a change with an Idempotency-Key is first kept in the key's dedup state, which
+/// travels with every proposal. To keep proposals small, the proposer moves older results into
+/// rows, one row per result.
+///
+/// A retry always finds the result. The result leaves the dedup state only after a quorum has
+/// stored its row (`Rule.STORE_OUTCOMES_BEFORE_DROPPING`), and the proposer looks rows up in a
+/// quorum (`Rule.ASK_IDEMPOTENCY_TABLE`). Two quorums share a voter. Stabilization copies rows like
+/// other registers, so this still holds after the voters have changed.
+///
+/// A row repeats a result that has already been chosen. So rows need no Paxos round, and each voter
+/// removes its expired rows on its own.
 public final class IdempotencyTable {
 
   private final ReplicaTable replicaTable;
@@ -36,7 +44,7 @@ public final class IdempotencyTable {
     this.retention = retention;
   }
 
-  /// Sends an answer when all its rows are done.
+  /// Sends the answer to a request when the last of the request's rows has been handled.
   private static final class Countdown {
     private final Peer to;
     private final Answer answer;
@@ -55,6 +63,9 @@ public final class IdempotencyTable {
     }
   }
 
+  /// Stores the rows of a request, and acknowledges them once all are durable. A row replaces an
+  /// existing one only if it expires later, so a delayed duplicate cannot overwrite a later use of
+  /// the same Idempotency-Key.
   void store(Peer from, StoreOutcomes request, RegisterTurn turn) {
     var countdown = new Countdown(from, new Accepted(request.roundId()), request.outcomes().size());
     for (StoredOutcome outcome : request.outcomes()) {
@@ -73,6 +84,8 @@ public final class IdempotencyTable {
     }
   }
 
+  /// Answers with those of the requested rows that this voter has. A row that is not durable yet is
+  /// included, because its result is chosen whether or not this voter keeps it.
   void recall(Peer from, Recall recall, RegisterTurn turn) {
     List<StoredOutcome> found = new ArrayList<>();
     var countdown =
@@ -88,12 +101,13 @@ public final class IdempotencyTable {
     }
   }
 
-  /// A register is copied from another voter.
+  /// Lets [Retention] check the expiry times in a register that was copied from another voter.
   public void copied(Key key, Register before, Register after, Now now) {
     retention.learn(key, before.dedupState(), after.dedupState(), now);
   }
 
-  /// Whether a register is a row that is no longer needed.
+  /// Whether a register is a row that [Retention] allows to be removed; false for any other
+  /// register.
   public boolean isExpired(Key key, Register register, Now now) {
     return register
         .record()
@@ -102,7 +116,7 @@ public final class IdempotencyTable {
         .isPresent();
   }
 
-  /// Removes a row, if it is no longer needed.
+  /// Removes a row if it has expired and is not being written. The row may have to be loaded first.
   public void remove(KeyLocation row, RegisterTurn turn) {
     withRow(
         row,
@@ -120,7 +134,9 @@ public final class IdempotencyTable {
         IdempotencyRow.keyOf(owner.key(), idempotency), owner.partition(), owner.epoch());
   }
 
-  /// Does nothing if the voters change, or the replica is found damaged, before the row is loaded.
+  /// Passes a row to `then`, after loading it if necessary. If the epoch changes or the replica is
+  /// found damaged in the meantime, `then` is never called. The request then gets no answer, and
+  /// its sender repeats it.
   private void withRow(KeyLocation row, BiConsumer<Entry, RegisterTurn> then, RegisterTurn turn) {
     if (replicaTable.votingEpoch(row) == row.epoch()) {
       store

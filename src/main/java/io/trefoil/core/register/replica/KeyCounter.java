@@ -6,8 +6,9 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.ByPartition;
 
-/// Counts the keys with a value on this node, and their bytes. The numbers follow each write, and
-/// are set whenever a whole replica is read. After a crash they begin at 0.
+/// Counts the keys that have a value on this node, and their size, for statistics. Every write
+/// adjusts the counts, and reading a whole replica corrects them. After a crash they start at 0, so
+/// they are too low until stabilization has read each replica.
 public final class KeyCounter {
 
   private final ByPartition<Amount> byPartition = new ByPartition<>(Amount::new);
@@ -23,40 +24,40 @@ public final class KeyCounter {
     }
   }
 
-  /// A register goes from one state to another.
+  /// Adjusts the counts for a register that changes from `before` to `after`.
   void change(int partition, Key key, Register before, Register after) {
     int was = bytesOf(key, before);
     int is = bytesOf(key, after);
     add(partition, Integer.signum(is) - Integer.signum(was), is - was);
   }
 
-  /// A whole replica was read.
+  /// Replaces the counts of a partition with the totals of its whole replica.
   public void count(int partition, long keys, long bytes) {
     Amount held = byPartition.of(partition);
     add(partition, keys - held.keys, bytes - held.bytes);
   }
 
-  /// A replica is gone.
+  /// Resets the counts of a partition whose replica is erased.
   void clear(int partition) {
     count(partition, 0, 0);
   }
 
-  /// How many keys have a value here.
+  /// The number of keys with a value on this node; never negative.
   public long keys() {
     return Math.max(0, total.keys);
   }
 
-  /// About how many bytes these take.
+  /// The approximate size in bytes of the keys with a value on this node.
   public long bytes() {
     return Math.max(0, total.bytes);
   }
 
-  /// How many keys of a partition have a value here.
+  /// The number of keys with a value in one partition; never negative.
   public long keys(int partition) {
     return Math.max(0, byPartition.of(partition).keys);
   }
 
-  /// About how many bytes these take.
+  /// The approximate size in bytes of the keys with a value in one partition.
   public long bytes(int partition) {
     return Math.max(0, byPartition.of(partition).bytes);
   }
@@ -66,7 +67,7 @@ public final class KeyCounter {
     total.add(keys, bytes);
   }
 
-  /// 0 without a value.
+  /// The size of a register in bytes; 0 if it has no value.
   private static int bytesOf(Key key, Register register) {
     return register.record().flatMap(Record::value).isPresent()
         ? new StoredRegister(key, register).bytes()

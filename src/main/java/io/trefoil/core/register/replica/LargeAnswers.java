@@ -14,24 +14,29 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Sends the answers that carry a value. A coordinator cannot know that an answer is large, so it
-/// repeats its question while the answer is still on its way. Such a question is not answered
-/// again: each copy of the value would make the next answers later.
+/// Suppresses duplicates of large answers.
+///
+/// A node that reads a key cannot know that the value is large. It repeats its request after the
+/// usual short timeout, while the answer is still being transferred. Answering each repetition
+/// would queue the same value many times, which delays all other answers and causes yet more
+/// repetitions. So a repeated request is ignored while the earlier answer may still be on its way.
 final class LargeAnswers {
 
-  /// How many answers are remembered.
+  /// How many of the most recent large answers are remembered.
   private static final int CAPACITY = 1_024;
 
   private record Question(NodeId coordinator, RoundId roundId) {}
 
-  /// @param waitNanos how long after that time the answer counts as lost
+  /// @param nanos when the answer was sent, on the monotonic clock
+  /// @param waitNanos how long after that the answer is considered lost
   private record Sent(long nanos, long waitNanos) {}
 
   private final SequencedMap<Question, Sent> sent = new LinkedHashMap<>();
 
-  /// Sends an answer, unless it may be on its way. That time doubles with each repetition.
+  /// Sends an answer, unless it is large and was already sent within its estimated transfer time.
+  /// That time doubles whenever the answer is sent again.
   ///
-  /// @param record the one in the answer
+  /// @param record the record that the answer contains
   void send(Peer to, Answer answer, Optional<Record> record, RegisterTurn turn) {
     int bytes = record.isPresent() ? record.get().valueBytes() : 0;
     bytes +=

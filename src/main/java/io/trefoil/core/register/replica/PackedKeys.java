@@ -6,20 +6,24 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Keys by partition, in little more memory than their text. A key that finds no room is dropped.
+/// A compact list of keys for each partition, which takes little more memory than the keys' text.
+/// When the memory is used up, further keys are silently dropped.
 final class PackedKeys {
 
   private final Map<Integer, Pack> packs = new LinkedHashMap<>();
   private long freeCharacters;
 
   private static final class Pack {
-    /// Each key behind two characters for its length. These are below 256, so each takes one byte.
+    /// Each key, preceded by two characters that hold its length. Both are below 256, so that the
+    /// builder can keep using one byte per character.
     final StringBuilder text = new StringBuilder();
 
+    /// The latest time with which a key was added.
     long lastNanos = Long.MIN_VALUE;
   }
 
-  /// @param capacityBytes about how much memory they may take; a third of it is room to grow
+  /// @param capacityBytes the approximate memory limit. A third of it is reserved for the spare
+  ///   capacity of the string builders
   PackedKeys(long capacityBytes) {
     this.freeCharacters = capacityBytes / 3 * 2;
   }
@@ -34,7 +38,7 @@ final class PackedKeys {
     }
   }
 
-  /// The keys of a partition, as a set that the caller may change.
+  /// The keys of a partition, without duplicates. The caller may modify the set.
   Set<Key> of(int partition) {
     Set<Key> keys = new LinkedHashSet<>();
     Pack pack = packs.get(partition);
@@ -47,7 +51,8 @@ final class PackedKeys {
     return keys;
   }
 
-  /// Removes the keys of a partition, unless one was added with a later time.
+  /// Removes all keys of a partition, unless any of them was added with a time after `untilNanos`.
+  /// Keys have no time of their own, so then they all stay.
   void clear(int partition, long untilNanos) {
     Pack pack = packs.get(partition);
     if (pack != null && pack.lastNanos <= untilNanos) {

@@ -18,25 +18,40 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The keys that one replica accepted and that are not yet known to be on every voter, oldest
-/// first. Bounded: beyond the bound the oldest keys are no longer recorded, and their partitions
-/// must be compared as a whole. Not the newest: then every partition that is written would
-/// overflow, again and again. Only the names of such keys stay, as suspects for that comparison.
+/// The *pending* keys of this node: those for which it has accepted a record that is not yet known
+/// to be on all voters.
+///
+/// A write is done once a quorum has it, so some voter may have missed it. Normally the proposer
+/// reports within moments that all voters have the write, and the key is *settled*. A key that
+/// stays pending is repaired by [io.trefoil.core.register.repair.PendingRepair], or settled when
+/// stabilization finds the replicas equal. The list is only in memory. After a crash, stabilization
+/// compares all replicas instead.
+///
+/// The list is bounded. When it is full, the oldest entry is dropped, and its partition is marked
+/// as *overflowed*, which makes stabilization compare the whole partition. The oldest entries
+/// usually belong to the partitions with a missing voter. Dropping the newest ones instead would
+/// make every partition that is written overflow, again and again. The name of a dropped key is
+/// kept as a *suspect*, so that the comparison can fetch the key without scanning the partition.
+///
+/// All times are nanoseconds on the monotonic clock.
 public final class PendingKeys {
 
-  /// About what one recorded key takes.
+  /// The approximate memory of one entry.
   static final int ENTRY_BYTES = 300;
 
-  /// A key that is pending.
+  /// A pending key.
   ///
-  /// @param ballot under which it was accepted here last
-  /// @param valueBytes the size of that value
-  /// @param sinceNanos when that was, or when its last repair began, on the monotonic clock
-  /// @param firstNanos when the first record was accepted here that is not on every voter
+  /// @param ballot the ballot that this node accepted last for the key
+  /// @param valueBytes the size of that proposal's value and replies
+  /// @param sinceNanos when that ballot was accepted, or when the key's last repair began. It
+  ///   decides when the key is repaired
+  /// @param firstNanos since when the key has been pending without progress. Unlike `sinceNanos`,
+  ///   further writes and repairs do not reset it, so a busy key that one voter lacks still becomes
+  ///   [overdue][PendingKeys#overdue]
   public record Entry(
       int partition, Key key, Ballot ballot, int valueBytes, long sinceNanos, long firstNanos) {
 
-    /// How much longer than a small value this one may be on its way to the other voters.
+    /// The extra time that a value of this size may need to reach the other voters.
     public long transferNanos() {
       return Duration.ofMillis(Value.transferMillis(valueBytes)).toNanos();
     }
@@ -46,23 +61,27 @@ public final class PendingKeys {
     }
   }
 
+  /// Ordered by [Entry#sinceNanos], oldest first.
   private final SequencedMap<Key, Entry> entries = new LinkedHashMap<>();
+
+  /// The keys of [#entries], by partition.
   private final Map<Integer, Set<Key>> keys = new LinkedHashMap<>();
 
-  /// By partition: the latest time of a key that is no longer recorded.
+  /// For each overflowed partition, the latest `sinceNanos` among its dropped entries.
   private final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
 
   private final PackedKeys suspects;
   private final int capacity;
 
-  /// @param capacityBytes about how much memory the recorded keys and the suspects may take
-  /// @param most how many keys are recorded at most
+  /// @param capacityBytes the approximate memory limit: half for entries, and half for suspects
+  /// @param most the maximum number of entries, if the memory allows that many
   public PendingKeys(long capacityBytes, int most) {
     this.capacity = (int) Math.min(most, capacityBytes / 2 / ENTRY_BYTES);
     this.suspects = new PackedKeys(capacityBytes / 2);
   }
 
-  /// A key was accepted here under a ballot.
+  /// Records that this node has accepted a ballot for a key. If the list is full, the oldest entry
+  /// overflows.
   void add(int partition, Key key, Ballot ballot, int valueBytes, Now now) {
     Entry before = entries.remove(key);
     if (before == null) {
@@ -78,7 +97,8 @@ public final class PendingKeys {
     }
   }
 
-  /// Every voter holds this ballot. A later one is still pending.
+  /// Records that all voters hold a ballot of a key. If this node has accepted a higher ballot
+  /// since, the key stays pending, but now counts as pending only since that later write.
   void settle(Key key, Ballot ballot) {
     Entry entry = entries.get(key);
     if (entry == null) {
@@ -91,8 +111,9 @@ public final class PendingKeys {
     }
   }
 
-  /// A partition's replica was found equal on all voters after all that was accepted here by then,
-  /// or is gone.
+  /// Records that everything that this node accepted in a partition up to `untilNanos` is on all
+  /// voters. `Long.MAX_VALUE` clears the partition, for example when the node no longer votes for
+  /// it.
   public void settle(int partition, long untilNanos) {
     overflowedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last);
     suspects.clear(partition, untilNanos);
@@ -113,8 +134,8 @@ public final class PendingKeys {
     }
   }
 
-  /// The earliest time up to which a partition must be settled to have fewer pending keys; empty if
-  /// it has none.
+  /// The earliest time up to which settling a partition would clear an entry or the overflow; empty
+  /// if the partition has neither.
   public OptionalLong sinceNanos(int partition) {
     long since = overflowedNanos.getOrDefault(partition, Long.MAX_VALUE);
     for (Key key : keys.getOrDefault(partition, Collections.emptySet())) {
@@ -123,9 +144,10 @@ public final class PendingKeys {
     return since == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(since);
   }
 
-  /// The keys pending since then or earlier, oldest first.
+  /// The oldest entries whose [Entry#sinceNanos] is not after `nanos`, oldest first.
   ///
-  /// @param isLeftOut keys that do not count
+  /// @param most the maximum length of the result
+  /// @param isLeftOut selects entries to skip. They do not count toward `most`
   public List<Entry> olderThan(long nanos, int most, Predicate<Entry> isLeftOut) {
     List<Entry> old = new ArrayList<>();
     for (Entry entry : entries.values()) {
@@ -139,32 +161,36 @@ public final class PendingKeys {
     return old;
   }
 
-  /// Moves a key behind all others, as if it had been accepted now: its repair has begun.
+  /// Moves a key to the end of the list because its repair has begun, so that it is not repaired
+  /// again at once. Does nothing if the entry has changed in the meantime.
   public void postpone(Entry entry, Now now) {
     if (entries.remove(entry.key, entry)) {
       entries.put(entry.key, entry.at(now.nanos(), entry.firstNanos));
     }
   }
 
-  /// The keys of a partition that are pending, have overflowed, or were given to [#suspect].
+  /// The keys of a partition in which another voter may differ: those that are pending, have
+  /// overflowed, or were passed to [#suspect]. The caller may modify the set.
   public Set<Key> suspects(int partition) {
     Set<Key> all = suspects.of(partition);
     all.addAll(keys.getOrDefault(partition, Collections.emptySet()));
     return all;
   }
 
-  /// Another voter may differ in this key, until its partition is settled up to that time.
+  /// Remembers that another voter may differ in a key, if there is memory for it. The key stays a
+  /// suspect at least until its partition is settled up to `nanos`.
   public void suspect(int partition, Key key, long nanos) {
     suspects.add(partition, key, nanos);
   }
 
-  /// Whether a key is recorded as pending with that time or a later one.
+  /// Whether a key has an entry whose [Entry#sinceNanos] is `nanos` or later.
   public boolean isPendingSince(Key key, long nanos) {
     return entries.containsKey(key) && entries.get(key).sinceNanos >= nanos;
   }
 
-  /// Whether a settled record may be a tombstone: it is pending here and has no bytes, or it is not
-  /// recorded. Then it has overflowed, or it is settled because it has expired.
+  /// Whether a settled record is worth loading from disk, because it may be ready for removal. An
+  /// entry with that ballot and no bytes suggests a tombstone. A key without an entry may be a
+  /// tombstone that has overflowed, or an expired value that the expiry sweeper has settled.
   boolean mayBeDeleted(Settled settled) {
     Entry entry = entries.get(settled.key());
     if (entry == null) {
@@ -175,20 +201,22 @@ public final class PendingKeys {
         && entry.ballot.equals(settled.ballot());
   }
 
-  /// How many keys are recorded as pending.
+  /// The number of entries. Keys that have overflowed are not counted.
   public int size() {
     return entries.size();
   }
 
-  /// The partitions of which not all pending keys are recorded. They are compared as a whole.
+  /// The partitions that have lost entries, and must be compared as a whole. The caller may modify
+  /// the set.
   public BitSet overflowed() {
     BitSet partitions = new BitSet();
     overflowedNanos.keySet().forEach(partitions::set);
     return partitions;
   }
 
-  /// The partitions of which something has been pending for longer than a given time. Under load
-  /// some keys always are pending for a moment.
+  /// The partitions that have overflowed, or have a key that has been pending for longer than
+  /// `grace` plus its transfer time. The grace period is needed because under load some keys are
+  /// always pending for a moment.
   public BitSet overdue(Duration grace, Now now) {
     BitSet overdue = overflowed();
     for (Entry entry : entries.values()) {

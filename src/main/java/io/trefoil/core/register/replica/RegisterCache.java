@@ -9,21 +9,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The registers one replica has in memory: those used last, bounded by bytes and in number, and
-/// always those whose newest state is not on disk yet.
+/// The registers that this node has in memory. It is an LRU cache, bounded in bytes and in number,
+/// except that a register with an unfinished write is never evicted: the disk does not have its
+/// newest state yet.
 public final class RegisterCache {
 
-  /// What an entry takes beside the text of its key and its value.
+  /// The approximate memory of an entry, apart from its key's text, its value and its dedup state.
   private static final int ENTRY_BYTES = 600;
 
-  /// One register in memory.
+  /// One register in memory. Look it up again in each turn, because it may have been evicted.
   public static final class Entry {
     final int partition;
     final Key key;
+
+    /// The newest state, which may not be durable yet. Prepares and accepts are checked against it.
     public Register latest;
+
+    /// The newest state that is durable. Reads are answered from it.
     Register durable;
+
+    /// How many writes of this register are not durable yet.
     int unpersisted;
+
+    /// The request id of the newest write.
     long requestId;
+
     private int bytes;
 
     private Entry(int partition, Key key, Register register) {
@@ -33,36 +43,37 @@ public final class RegisterCache {
       this.durable = register;
     }
 
-    /// The newest state on disk.
     Register durable() {
       return durable;
     }
   }
 
-  /// The registers whose newest state is on disk, least recently used first.
+  /// The registers whose newest state is durable, least recently used first.
   private final Map<Key, Entry> written = new LinkedHashMap<>(1_024, 0.75f, true);
 
-  /// The others. They cannot be evicted.
+  /// The registers with an unfinished write, which cannot be evicted.
   private final Map<Key, Entry> writing = new LinkedHashMap<>();
 
   private final long capacityBytes;
   private final int mostWritten;
   private long bytes;
 
-  /// @param capacityBytes about how much memory the registers may take
-  /// @param mostWritten how many registers are kept whose newest state is on disk
+  /// @param capacityBytes the approximate memory limit
+  /// @param mostWritten the maximum number of registers, not counting those with an unfinished
+  ///   write
   RegisterCache(long capacityBytes, int mostWritten) {
     this.mostWritten = mostWritten;
     this.capacityBytes = capacityBytes;
   }
 
-  /// The register, if it is in memory.
+  /// The entry of a key; empty if its register is not in memory.
   Optional<Entry> find(Key key) {
     Entry entry = written.get(key);
     return Optional.ofNullable(entry == null ? writing.get(key) : entry);
   }
 
-  /// Takes a register as it was read from disk.
+  /// Adds a register that was read from disk, and evicts others if necessary. The key must not be
+  /// in the cache.
   Entry load(int partition, Key key, Register register) {
     Entry entry = new Entry(partition, key, register);
     Check.that(
@@ -72,7 +83,7 @@ public final class RegisterCache {
     return entry;
   }
 
-  /// Moves a register on to a state that is being persisted.
+  /// Gives a register a new state whose write begins now. Neither of its ballots may decrease.
   void advance(Entry entry, Register next) {
     Register latest = entry.latest;
     Check.that(
@@ -87,7 +98,8 @@ public final class RegisterCache {
     }
   }
 
-  /// A state moved on to earlier is on disk. A register that was forgotten meanwhile stays so.
+  /// Records that the oldest unfinished write of a register is durable. If the register's partition
+  /// was erased in the meantime, the register does not return to the cache.
   void persisted(Entry entry, Register state) {
     entry.durable = state;
     if (--entry.unpersisted == 0 && writing.remove(entry.key, entry)) {
@@ -95,14 +107,14 @@ public final class RegisterCache {
     }
   }
 
-  /// Forgets a register whose newest state is on disk.
+  /// Removes a register from the cache, unless it has an unfinished write.
   void remove(Entry entry) {
     if (written.remove(entry.key, entry)) {
       bytes -= entry.bytes;
     }
   }
 
-  /// Forgets all registers of a partition.
+  /// Removes all registers of a partition from the cache, including those with an unfinished write.
   void removeAll(int partition) {
     for (Map<Key, Entry> entries : List.of(written, writing)) {
       for (Iterator<Entry> all = entries.values().iterator(); all.hasNext(); ) {
@@ -115,7 +127,8 @@ public final class RegisterCache {
     }
   }
 
-  /// Notes that an entry's value changed, and makes room.
+  /// Recomputes the size of an entry after its state has changed, and evicts other entries if the
+  /// cache is too full.
   void resize(Entry entry) {
     int size = ENTRY_BYTES + entry.key.text().length() + entry.latest.memoryBytes();
     bytes += size - entry.bytes;

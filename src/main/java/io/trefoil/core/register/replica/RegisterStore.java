@@ -23,22 +23,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A replica's registers in memory and on disk. Loads them on demand, writes their new states, and
-/// delays each answer until the state that it depends on is durable.
+/// The replica's access to its registers: a [RegisterCache] in front of the disk. The disk is
+/// asynchronous, so each load and write is an effect with a request id, and its result arrives as a
+/// later input.
+///
+/// A write changes the register in memory at once, so the next request is checked against the new
+/// state without waiting for the disk. But a crash could still undo that state. So [#answer] holds
+/// back an answer until the state that it depends on is durable (`Rule.PERSIST_BEFORE_ANSWER`).
+/// Writes become durable in the order in which they were issued, so it is enough to wait for the
+/// register's newest write.
+///
+/// A partition can be erased while one of its registers is being loaded. Caching the loaded
+/// register would bring erased data back. So erasures are counted, and a load that began before the
+/// last erasure is discarded (`RegisterStoreTest.whatWasReadBeforeAReplicaWasErasedIsNotKept`).
 public final class RegisterStore {
 
-  /// What a request or a write takes beside its value, while it waits for the disk.
+  /// The approximate memory of a request or write that waits for the disk, apart from its value.
   private static final int WAITING_BYTES = 500;
 
-  /// What goes on when the disk has answered: a register was loaded (it may have left memory
-  /// again), or a state is durable.
+  /// Work that resumes in a later turn, when the disk has answered. After a load, the work must
+  /// look the register up again: the load may have failed, or the register may already have been
+  /// evicted.
   @FunctionalInterface
   public interface Continuation {
     void resume(RegisterTurn turn);
   }
 
+  /// A load in progress.
+  ///
+  /// @param erasures how often the partition had been erased when the load began
   private record Loading(int partition, Key key, long erasures, List<Continuation> waiting) {}
 
+  /// A write of a register's state that is not durable yet.
+  ///
+  /// @param isCopied whether stabilization copied the state from another voter
+  /// @param isNews whether watchers are told of the state
   private record Persisting(
       Entry entry,
       Register state,
@@ -53,20 +72,24 @@ public final class RegisterStore {
   private final Map<Long, Loading> loading = new LinkedHashMap<>();
   private final Map<Key, Loading> loadingByKey = new LinkedHashMap<>();
   private final Map<Long, Persisting> persisting = new LinkedHashMap<>();
+
+  /// The unfinished writes other than those of a register's new state, by request id.
   private final Map<Long, Continuation> writing = new LinkedHashMap<>();
+
   private final Map<Integer, Long> erasures = new LinkedHashMap<>();
   private final List<WriteListener> listeners = new ArrayList<>();
   private final long mostWaiting;
   private List<AcceptedChange> changes = new ArrayList<>();
 
-  /// What the requests and writes hold that wait for the disk.
+  /// The memory held by the requests and writes that wait for the disk.
   private long waitingBytes;
 
   private long requestIds;
 
-  /// @param cacheBytes about how much memory the registers may take, and what waits for the disk as
-  ///   much again
-  /// @param cachedRegisters how many are kept at most, beside those that are being written
+  /// @param cacheBytes the approximate memory limit of the cache. The requests and writes that wait
+  ///   for the disk may take the same amount again
+  /// @param cachedRegisters the maximum number of cached registers, not counting those that are
+  ///   being written
   public RegisterStore(
       ReplicaTable replicaTable,
       KeyCounter counter,
@@ -80,23 +103,27 @@ public final class RegisterStore {
     this.rules = rules;
   }
 
-  /// Adds a listener for the writes from now on.
+  /// Adds a listener, which is told of all writes that begin from now on.
   public void listen(WriteListener listener) {
     listeners.add(listener);
   }
 
-  /// The register, if it is in memory.
+  /// The entry of a key; empty if its register must first be [loaded][#load].
   public Optional<Entry> find(Key key) {
     return cache.find(key);
   }
 
-  /// Whether so much waits for the disk that a replica should take nothing more. What it does not
-  /// take is lost for its sender, as if the network had dropped it.
+  /// Whether so much is waiting for the disk that the replica must ignore further requests.
+  /// Otherwise a stalled disk would fill the heap. To the sender, an ignored request looks like a
+  /// lost packet.
   boolean isBehind() {
     return waitingBytes > mostWaiting;
   }
 
-  /// The same as [#load], for a message of another node. It counts as waiting, with its value.
+  /// Loads a register on behalf of a request, and counts the request toward [#isBehind] while it
+  /// waits.
+  ///
+  /// @param valueBytes the size of the value that the request holds in memory
   void load(int partition, Key key, int valueBytes, Continuation continuation, RegisterTurn turn) {
     int bytes = WAITING_BYTES + valueBytes;
     waitingBytes += bytes;
@@ -110,7 +137,8 @@ public final class RegisterStore {
         turn);
   }
 
-  /// Loads a register that is not in memory.
+  /// Loads a register that is not in memory, and then resumes the continuation. Concurrent loads of
+  /// one key share one read.
   public void load(int partition, Key key, Continuation continuation, RegisterTurn turn) {
     Loading under = loadingByKey.get(key);
     if (under == null) {
@@ -122,7 +150,8 @@ public final class RegisterStore {
     under.waiting().add(continuation);
   }
 
-  /// The disk has read a register. If its replica was erased meanwhile, it is read again.
+  /// Handles a register that the disk has read. If the partition was erased during the read, the
+  /// register is not cached, so the waiting requests find it missing and load it again.
   public void fetched(long requestId, Register register, RegisterTurn turn) {
     Loading load = loaded(requestId);
     if (load.erasures() == erasuresOf(load.partition())) {
@@ -133,8 +162,10 @@ public final class RegisterStore {
     load.waiting().forEach(each -> each.resume(turn));
   }
 
-  /// The disk cannot read a register: the replica is damaged, unless it was erased meanwhile. The
-  /// requests that waited go on, and find that out.
+  /// Handles a failed read by marking the replica as damaged, unless it was erased during the read.
+  /// Treating the register as empty instead would break its promise and could bring back an old
+  /// value (`Rule.ABSTAIN_WHEN_DAMAGED`). The waiting requests resume, and find that this node no
+  /// longer votes for the partition.
   public void unreadable(long requestId, RegisterTurn turn) {
     if (!rules.contains(Rule.ABSTAIN_WHEN_DAMAGED)) {
       fetched(requestId, Register.EMPTY, turn);
@@ -154,14 +185,14 @@ public final class RegisterStore {
     return load;
   }
 
-  /// Moves a register on to a new state, and writes it.
+  /// Gives a register a new state in memory, and starts writing it to disk.
   ///
-  /// @param isNews whether watchers are told
+  /// @param isNews whether watchers are told of the record once it is durable
   void persist(Entry entry, Register state, boolean isNews, RegisterTurn turn) {
     persist(entry, state, false, isNews, turn);
   }
 
-  /// The same for a record that another voter had accepted.
+  /// Like [#persist], for a state that stabilization has copied from another voter.
   public void install(Entry entry, Register state, RegisterTurn turn) {
     persist(entry, state, true, !IdempotencyRow.isRow(entry.key), turn);
   }
@@ -191,7 +222,8 @@ public final class RegisterStore {
     }
   }
 
-  /// Answers once all states of the register so far are on disk.
+  /// Sends an answer once the register's current state is durable. This is [#whenDurable], except
+  /// that tests can switch off the wait (`Rule.PERSIST_BEFORE_ANSWER`).
   void answer(Entry entry, Continuation answer, RegisterTurn turn) {
     if (rules.contains(Rule.PERSIST_BEFORE_ANSWER)) {
       whenDurable(entry, answer, turn);
@@ -200,7 +232,7 @@ public final class RegisterStore {
     }
   }
 
-  /// Continues once all states of the register so far are on disk.
+  /// Resumes `then` once the register's current state is durable, which may be during this call.
   public void whenDurable(Entry entry, Continuation then, RegisterTurn turn) {
     if (entry.unpersisted == 0) {
       then.resume(turn);
@@ -209,15 +241,16 @@ public final class RegisterStore {
     }
   }
 
-  /// Writes something other than a register's state, and continues once it is on disk.
+  /// Writes something other than a register's new state, and resumes `then` once it is durable.
   public void write(RegisterWrite write, Continuation then, RegisterTurn turn) {
     writing.put(++requestIds, then);
     turn.persist(requestIds, write);
   }
 
-  /// Forgets a register that has nothing unwritten.
+  /// Removes a register from memory and disk. It must have a record, and no unfinished write. If
+  /// the record is an expired value, watchers are told of the expiry once the removal is durable.
   ///
-  /// @param replica its partition from now on
+  /// @param replica the partition's metadata, which is stored in the same write
   void forget(Entry entry, PartitionReplica replica, RegisterTurn turn) {
     writeBegan(entry, Register.EMPTY);
     cache.remove(entry);
@@ -237,15 +270,16 @@ public final class RegisterStore {
     return HeldKey.of(new StoredRegister(entry.key, entry.latest)).expired();
   }
 
-  /// The changes of records that have become durable since the last call.
+  /// Takes the changes of records that have become durable since the last call, oldest first.
   public List<AcceptedChange> takeChanges() {
     List<AcceptedChange> taken = changes;
     changes = taken.isEmpty() ? taken : new ArrayList<>();
     return taken;
   }
 
-  /// Forgets all registers of a partition whose replica is being erased. An accept that is still
-  /// being written is answered all the same: it was accepted before.
+  /// Discards what is in memory of a partition whose replica is being erased. The caller writes the
+  /// erasure to disk. An accept that is still being written is acknowledged all the same, because
+  /// it was valid when it was made.
   public void erase(int partition) {
     erasures.merge(partition, 1L, Long::sum);
     cache.removeAll(partition);
@@ -253,12 +287,13 @@ public final class RegisterStore {
     listeners.forEach(listener -> listener.erased(partition));
   }
 
-  /// Makes room if a register has grown.
+  /// Updates the cache's accounting after a register's size has changed. This may evict other
+  /// registers.
   public void resize(Entry entry) {
     cache.resize(entry);
   }
 
-  /// A write is on disk.
+  /// Handles a write that has become durable, and sends the answers that waited for it.
   public void persisted(long requestId, RegisterTurn turn) {
     Continuation then = writing.remove(requestId);
     if (then != null) {
@@ -281,7 +316,8 @@ public final class RegisterStore {
     return WAITING_BYTES + register.memoryBytes();
   }
 
-  /// How often a partition's replica was erased in this run.
+  /// How often a partition's replica has been erased since this node started. Work that waits for
+  /// the disk compares this number before and after, to notice an erasure.
   public long erasuresOf(int partition) {
     return erasures.getOrDefault(partition, 0L);
   }

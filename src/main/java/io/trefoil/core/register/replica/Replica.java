@@ -48,22 +48,45 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// The acceptor: one node's replica of each register it votes for
+/// The Paxos acceptor for the registers of all partitions that this node votes for
 /// (docs/internals/protocols/registers.md).
 ///
-/// Prepares and accepts are checked against the newest state, in the order in which they arrive,
-/// and are answered when their own state is on disk. Reads are answered from the disk's state. So a
-/// read does not wait for a sync, and does not show an accept that a crash could still undo.
+/// It promises a ballot that is higher than all earlier promises for the key, and accepts a
+/// proposal whose ballot is not lower than the promise. Both are checked against the register's
+/// newest state in memory, in the order in which the requests arrive.
 ///
-/// A replica votes only in the partition's epoch that it knows, only while it holds a lease, and
-/// begins no term at or below its replica's floor.
+/// ## Why its votes can be trusted
+///
+/// *It never takes a vote back.* A promise or an accept is answered only when it is durable
+/// (`Rule.PERSIST_BEFORE_ANSWER`). A read is answered from the durable state, so it neither waits
+/// for a sync nor shows a record that a crash could undo. If the disk loses data, the node stops
+/// voting for the partition (`Rule.ABSTAIN_WHEN_DAMAGED`).
+///
+/// *It votes only as a current voter.* It refuses requests of any other epoch of the partition
+/// (`Rule.REFUSE_OTHER_EPOCH`). So once it has adopted a new epoch, it accepts nothing more for
+/// earlier ones, which stabilization relies on. Without a lease it does not answer at all, because
+/// the council may be letting the partition continue without this node.
+///
+/// ## Why removing a tombstone is safe
+///
+/// A deleted key keeps a tombstone, and an expired value serves as one. Removing the register loses
+/// three things, and each needs a replacement:
+/// - The tombstone outvotes the older value of a voter that missed the deletion. So it is removed
+///   only when all voters are known to hold it (`Rule.COLLECT_WHAT_ALL_HOLD`), and only while no
+///   older value can arrive from elsewhere; see [#isForgettable] and [#copying].
+/// - Its promise refuses delayed accepts of older values. So the partition's *floor* rises to the
+///   tombstone's ballot, and no term may begin at or below the floor (`Rule.RAISE_FLOOR`).
+/// - Its dedup state recognizes repeated changes. So the tombstone stays until its idempotency
+///   records have expired (`Rule.OUTLAST_OUTCOMES`), and the floor's time rises beyond its
+///   receipts. That time is the horizon of every key without a record.
 public final class Replica {
 
-  /// How long an expired value is kept, so that it has expired for every reader: much longer than
-  /// the clocks of two nodes differ.
+  /// How long a value is kept after its expiry, so that it has expired for every reader before it
+  /// is removed. This is much longer than the difference between two nodes' clocks.
   public static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
 
-  /// After this time a tombstone is looked at again, because clocks may have been set.
+  /// The longest time before a waiting tombstone is checked again. Its remaining time was computed
+  /// from the wall clock, which may have been corrected since.
   private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
   private final ClusterDirectory directory;
@@ -74,7 +97,8 @@ public final class Replica {
   private final PendingKeys pending;
   private final TombstoneCollector collector;
 
-  /// The partitions that are being copied, with the tombstones that wait only for that.
+  /// The partitions that stabilization is copying, each with the tombstones whose removal is put
+  /// off until the copying ends.
   private final Map<Integer, Map<Key, Tombstone>> copying = new TreeMap<>();
 
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
@@ -108,12 +132,17 @@ public final class Replica {
     this.idempotencyTable = idempotencyTable;
   }
 
-  /// A node that waits for an answer.
+  /// The sender of a request.
   ///
-  /// @param sinceNanos when its request arrived
+  /// @param sinceNanos when the request arrived, on the monotonic clock
   private record Caller(Peer peer, long sinceNanos) {}
 
-  /// A request of a coordinator or a proposer. A replica that may not vote does not answer.
+  /// Handles a request of a coordinator or proposer. The answer may be sent in a later turn, after
+  /// the register is loaded or written.
+  ///
+  /// There is no answer if this node has no lease, if the key is reserved for a row of an
+  /// idempotency table, or if the request needs the disk and the disk is too far behind. The sender
+  /// treats that like a lost packet.
   public void asked(Peer from, Ask ask, RegisterTurn turn) {
     asked(new Caller(from, turn.nanos()), ask, turn);
   }
@@ -136,6 +165,7 @@ public final class Replica {
     switch (ask) {
       case StoreOutcomes outcomes -> idempotencyTable.store(from.peer(), outcomes, turn);
       case Recall recall -> idempotencyTable.recall(from.peer(), recall, turn);
+      // All checks run again after the load, because the lease or the epoch may have ended by then.
       case Ask _ when entry.isEmpty() -> {
         int bytes = ask instanceof Accept accept ? accept.proposal().payloadBytes() : 0;
         store.load(
@@ -147,8 +177,10 @@ public final class Replica {
     }
   }
 
-  /// Gives this node's proposer the newest state of a register, now or when it is loaded;
-  /// [Register#EMPTY] if this replica cannot vote for it now.
+  /// Gives this node's proposer the newest state of a register, which may not be durable yet.
+  ///
+  /// @param then called during this call, or once the register is loaded. It gets [Register#EMPTY]
+  ///   if this node cannot vote for the key now, which makes the proposer start with a prepare
   public void latest(
       KeyLocation location, BiConsumer<Register, RegisterTurn> then, RegisterTurn turn) {
     Optional<Entry> entry = store.find(location.key());
@@ -162,10 +194,17 @@ public final class Replica {
     }
   }
 
-  /// Accepts the next step of this node's own term at once, if it has promised nothing since the
-  /// last. It answers when it is asked like the other voters.
+  /// Accepts the next step of this node's own term, before the proposer sends that step to the
+  /// voters.
   ///
-  /// @return whether it has accepted
+  /// The proposer builds each step on the state of the local replica. If that replica missed a step
+  /// which other voters accepted, the next step would undo it (`Rule.ACCEPT_OWN_STEP_FIRST`). This
+  /// call is not a vote: the vote is sent, once the state is durable, in answer to the ordinary
+  /// `Accept`.
+  ///
+  /// @param last the ballot of the state that the proposal builds on
+  /// @return false if another ballot has been promised since `last`, or if this node cannot vote or
+  ///   store the proposal now. The proposer must then prepare
   public boolean acceptNext(
       KeyLocation location, Ballot last, Proposal proposal, RegisterTurn turn) {
     Optional<Entry> entry = store.find(location.key());
@@ -182,14 +221,15 @@ public final class Replica {
         && !store.isBehind();
   }
 
-  /// Sets whether this replica stores no values, because its disk is full. It then does not answer
-  /// requests to accept one, as if they were lost. Tombstones and expired values are still
-  /// accepted: they make space.
+  /// Sets whether the disk is too full to store new values. While it is, requests to accept a new
+  /// value get no answer, as if they were lost. Tombstones and expired values are still accepted,
+  /// because they lead to free space.
   public void refuseValues(boolean isExhausted) {
     refusesValues = isExhausted;
   }
 
-  /// A proposer reports which ballots a quorum or all voters hold.
+  /// Handles a proposer's report that a quorum or all voters hold certain ballots. A key that all
+  /// voters hold is no longer pending, and its tombstone or expired value is scheduled for removal.
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
       if (pending.mayBeDeleted(each)
@@ -206,7 +246,8 @@ public final class Replica {
     }
   }
 
-  /// Does with a tombstone what its holders allow.
+  /// Acts on a settled tombstone: if all voters hold it, it can be removed. If only a quorum does,
+  /// it can only be hidden from listings.
   private void release(Settled settled, Holders holders, RegisterTurn turn) {
     Optional<Entry> entry = store.find(settled.key());
     if (holders == Holders.QUORUM) {
@@ -216,7 +257,8 @@ public final class Replica {
     }
   }
 
-  /// Listings need not pass a deleted key once its deletion is chosen.
+  /// Takes a key out of the listing index, if its record is still the tombstone with this ballot. A
+  /// listing needs to see a tombstone only until the deletion is known to be chosen.
   private void unlist(Entry entry, Ballot ballot, RegisterTurn turn) {
     Register register = entry.latest;
     if (register.accepted().equals(ballot)
@@ -225,9 +267,12 @@ public final class Replica {
     }
   }
 
-  /// Forgets the tombstones that have waited long enough. One whose ballot lies in the future, from
-  /// a clock that was ahead, stays until then: it would raise the floor above the ballots of all
-  /// other keys, and each of their writes would be refused once.
+  /// Removes the tombstones whose delay is over and that are still safe to remove.
+  ///
+  /// A tombstone may have a ballot in the future, from a clock that was ahead. Removing it would
+  /// raise the floor above the ballots of new writes to all other keys of the partition, and each
+  /// of these writes would be refused once. So it stays on disk, and a sweeper finds it again after
+  /// its time has come.
   public void collectionDue(RegisterTurn turn) {
     collector.due(tombstone -> collectionDue(tombstone, turn), turn);
   }
@@ -235,6 +280,8 @@ public final class Replica {
   private void collectionDue(Tombstone tombstone, RegisterTurn turn) {
     var location =
         new KeyLocation(tombstone.key(), tombstone.partition(), tombstone.ballot().epoch());
+    // "All voters hold it" was true for the voters of the ballot's epoch, and says nothing about
+    // the voters of a later one.
     if (replicaTable.votingEpoch(location) != location.epoch()) {
       return;
     }
@@ -264,6 +311,8 @@ public final class Replica {
     }
   }
 
+  /// Queues a tombstone for removal. If it has to wait long, or the queue is full, it is taken out
+  /// of the listing index now, so that listings need not step over it in the meantime.
   private void collectLater(Entry entry, RegisterTurn turn) {
     Duration wait = dedupStateNeededFor(entry, turn.now());
     if (wait.compareTo(collector.delay().multipliedBy(2)) > 0 || collector.isFull()) {
@@ -272,9 +321,13 @@ public final class Replica {
     collector.add(entry.partition, entry.key, entry.latest.accepted(), wait, turn);
   }
 
-  /// How long the dedup state of a tombstone is still needed. Its outcomes would go with it (!).
-  /// The time of its receipts and its version becomes the floor, so that must be past for all
-  /// clocks.
+  /// How much longer a tombstone must stay because of its dedup state; zero or negative if it may
+  /// go.
+  ///
+  /// Its idempotency records must have expired, or a client's retry would be applied again
+  /// (`Rule.OUTLAST_OUTCOMES`). The times of its receipts and its version must be in the past on
+  /// every node's clock, because they become the floor's time, and a floor in the future would
+  /// refuse new ballots and batches.
   private Duration dedupStateNeededFor(Entry entry, Now now) {
     DedupState dedupState = entry.latest.dedupState();
     long receipts =
@@ -286,10 +339,15 @@ public final class Replica {
     return Duration.ofMillis(Math.min(Math.max(receipts, outcomes), MAX_WAIT.toMillis()));
   }
 
-  /// Begins or ends the copying of a partition from other voters. Their answers may be older than a
-  /// tombstone here, so no tombstone is forgotten meanwhile: it keeps the deleted value out. The
-  /// floor cannot do that, because it also lies above old records of other keys that are chosen and
-  /// still missing here. They go as soon as it ends, or other voters would copy them back.
+  /// Marks the start or the end of copying a partition from another voter. No tombstone of the
+  /// partition is removed in between (decision 0013).
+  ///
+  /// A page from the other voter may be older than a local tombstone, and only the tombstone keeps
+  /// the deleted value from being installed. The floor cannot do that job: it is also above the old
+  /// records of other keys, which may be chosen and must be installed.
+  ///
+  /// The tombstones that were held back are removed as soon as the copying ends. If they stayed
+  /// longer, the voters that have already removed them would copy them back.
   public void copying(int partition, boolean isCopying, RegisterTurn turn) {
     if (isCopying) {
       copying.putIfAbsent(partition, new LinkedHashMap<>());
@@ -298,9 +356,12 @@ public final class Replica {
     }
   }
 
-  /// Whether a tombstone or an expired value that all present voters hold may be forgotten. It must
-  /// still be the newest state here, and no higher ballot may have been promised. It is kept while
-  /// the partition waits for an absent voter, so that the value of that voter does not return.
+  /// Whether a tombstone or expired value, which all current voters hold under `ballot`, may be
+  /// removed.
+  ///
+  /// It must still be the register's newest state, and be durable. No higher ballot may have been
+  /// promised, because removing the register would lose that promise. The partition must not be
+  /// moving, or be waiting for an absent voter, whose replica could bring the deleted value back.
   private boolean isForgettable(Entry entry, Ballot ballot, Now now) {
     Register register = entry.latest;
     return register.accepted().equals(ballot)
@@ -313,13 +374,16 @@ public final class Replica {
             .isPresent();
   }
 
-  /// An expired value is still needed for a moment: readers whose clocks are behind may see it.
+  /// Whether some reader may still see a record's value. A reader whose clock is behind sees a
+  /// value for a moment after it has expired here.
   private boolean isNeeded(Record record, Now now) {
     return record.value().isPresent()
         && (record.expiresAtMillis() == 0
             || clock.wallMillis(now) - EXPIRY_GRACE.toMillis() < record.expiresAtMillis());
   }
 
+  /// Removes a register, and in the same write raises the floor to the register's ballot and beyond
+  /// the times of its receipts and its version (`Rule.RAISE_FLOOR`).
   private void collect(Entry entry, Ballot ballot, RegisterTurn turn) {
     var horizon = HybridTimestamp.ofMillis(entry.latest.lastMillis());
     Ballot floor = ballot.max(new Ballot(ballot.epoch(), horizon, NodeId.NONE, 0));
@@ -329,7 +393,10 @@ public final class Replica {
         turn);
   }
 
-  /// A repair only compares ballots, so it gets no value, and waits for what is being written.
+  /// Answers a read from the register's durable state.
+  ///
+  /// A repair only compares ballots, so it gets no record. It waits for unfinished writes, because
+  /// it would otherwise take a write that is about to finish for a missing one.
   private void report(Entry entry, Caller from, Read read, RegisterTurn turn) {
     if (read.kind() == OperationKind.REPAIR) {
       var ballot = new Reported(read.roundId(), entry.latest.accepted(), Optional.empty());
@@ -352,6 +419,13 @@ public final class Replica {
         from.peer(), new Reported(read.roundId(), register.accepted(), sent), sent, turn);
   }
 
+  /// Phase 1 of Paxos: promises a ballot that is above both the register's promise and the floor,
+  /// and reports the accepted state. A repeated prepare is answered again, because the first answer
+  /// may have been lost.
+  ///
+  /// A key without a record may have had a register that was removed. So the answer gives the
+  /// floor's time as the key's horizon, and the proposer applies no batch whose receipt may have
+  /// gone with that register.
   private void promise(Entry entry, Caller from, Prepare prepare, RegisterTurn turn) {
     Register register = entry.latest;
     Ballot ballot = prepare.ballot();
@@ -377,8 +451,12 @@ public final class Replica {
     }
   }
 
-  /// The floor stands for registers that were forgotten. So it does not end the term of one that is
-  /// still here.
+  /// Phase 2 of Paxos: accepts a proposal unless a higher ballot has been promised or the floor
+  /// forbids it. A repeated accept is acknowledged again without another write.
+  ///
+  /// The floor does not apply to a further step of the term that the register has already accepted.
+  /// The floor only replaces the promises of removed registers, and this register still has its
+  /// own. Otherwise each removed tombstone would end the terms of all other keys in the partition.
   private void accept(Entry entry, Caller from, Accept accept, RegisterTurn turn) {
     Register register = entry.latest;
     Ballot ballot = accept.proposal().ballot();
@@ -397,10 +475,12 @@ public final class Replica {
     }
   }
 
-  /// Stores a proposal whose ballot is high enough. One that changes only the dedup state is no
-  /// news for watchers, and needs no space for a new value.
+  /// Stores a proposal whose ballot has passed the checks, and marks the key as pending. A proposal
+  /// that changes only the dedup state is not reported to watchers, and is stored even if the disk
+  /// is full, because it brings no new value.
   ///
-  /// @return false if it cannot be stored now. The proposer will ask again
+  /// @return false if the proposal cannot be stored now, because the disk is full or the local
+  ///   record [would be lost][#wouldBeLost]. No answer is sent, and the proposer asks again
   private boolean take(Entry entry, Proposal proposal, long sinceNanos, RegisterTurn turn) {
     Record record = proposal.record();
     Record held = entry.latest.record().orElseGet(() -> Record.tombstone(Version.NONE));
@@ -430,20 +510,28 @@ public final class Replica {
     return true;
   }
 
-  /// Whether the record here is one that its partition went on without. It is first written again,
-  /// or kept under another key.
+  /// Whether accepting `next` would destroy a write that this node holds from before the partition
+  /// was forced to continue without it. The local record must first be written again if it is the
+  /// newer one, or be saved under another key if the writer of `next` did not know it
+  /// (`Rule.KEEP_OTHER_VERSIONS`).
   private boolean wouldBeLost(Entry entry, Record next, long wallMillis) {
     return replicaTable.isNewer(entry.partition, entry.latest, next, wallMillis)
         || replicaTable.isUnknownTo(entry.partition, entry.latest, next, wallMillis)
             && !displaced.isKept(entry.key, entry.latest.record().orElseThrow());
   }
 
-  /// Whether a ballot comes from a clock that is far ahead. It is refused, so that such a clock
-  /// cannot lock others out. The limit is counted from the wall clock or from the ballot to beat,
-  /// whichever is later: a ballot that was accepted before the clocks were corrected must stay
-  /// beatable. A repair is exempt. It may have to beat a promise that a single voter made to a
-  /// wrong clock; that voter's replica would otherwise stay incomplete until that time. An
-  /// operation that has to beat such a promise for a quorum says so.
+  /// Whether a ballot seems to come from a clock that is far ahead. Such a ballot is refused,
+  /// because promising it would outbid every proposer with a correct clock.
+  ///
+  /// The limit is counted from the cluster time or from `bid`, whichever is later. A ballot that
+  /// was promised while the clocks were wrong must remain beatable after they are corrected.
+  ///
+  /// A prepare with `mayBeAhead` skips this check. A single voter may have made a promise to a
+  /// wrong clock, and a round that needs that voter must get the other voters to follow a ballot
+  /// above the promise. Otherwise that voter's replica would stay incomplete until the time of the
+  /// promise.
+  ///
+  /// @param bid the ballot to beat: the higher of the register's promise and the floor
   private boolean isTooFarAhead(Ballot ballot, Ballot bid, Now now) {
     long reference = Math.max(clock.wallMillis(now), bid.at().millis());
     return ballot.at().millis() > reference + HybridClock.MAX_AHEAD_MILLIS;

@@ -23,16 +23,31 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The partitions of which this node has a replica, and whether each replica is valid.
+/// The partitions of which this node has a replica, with the epoch and the floor of each replica,
+/// and whether it is damaged. This class changes only memory; its callers write the changes to
+/// disk.
 ///
-/// Each voter entered its replica set in some epoch. A replica that had its last vote before that
-/// epoch is void: others have voted without it since, and its promises and accepts no longer count.
-/// It is erased before the node votes (!). That also happens where no replica is known, because
-/// registers may still be on disk. This rule alone makes it safe for an old disk to return at any
-/// time.
+/// ## A stale replica is erased
+///
+/// Suppose a node leaves a replica set and later joins it again, with its old data still on disk.
+/// In between, the other voters may have deleted a key and removed the tombstone, so the old data
+/// would bring the key back. The map says in which epoch each voter joined, and each replica stores
+/// the last epoch in which it voted. If the node joined later than that, the replica is erased
+/// before the node votes (`Rule.ERASE_ON_ENTRY`). A joining node also erases the partition if it
+/// has no metadata for it, because registers may be on disk all the same.
+///
+/// ## A returning voter keeps its replica
+///
+/// A *forced* partition is one that lost its quorum, and that the council let continue with a
+/// survivor. Its *absent* voters may hold acknowledged writes that the survivor lacks. When such a
+/// voter returns, the map gives it its original joining epoch, so its replica is not erased. But
+/// ballots alone no longer tell which record to keep, because every ballot that the survivor has
+/// drawn since is higher. [#isNewer] and [#isUnknownTo] find the local records that must not simply
+/// be replaced (docs/internals/protocols/stabilization.md, "Reunion").
 public final class ReplicaTable {
 
-  /// The first epoch of a partition. No replica can be older.
+  /// The epoch in which the cluster was founded. A node that has voted since then has no older data
+  /// to erase.
   private static final long FIRST_EPOCH = 1;
 
   private final NodeId self;
@@ -40,10 +55,10 @@ public final class ReplicaTable {
   private final Set<Rule> rules;
   private final Map<Integer, PartitionReplica> held = new LinkedHashMap<>();
 
-  /// The partitions of [#held].
+  /// The keys of [#held], as a bit set.
   private final BitSet partitions = new BitSet();
 
-  /// The partitions of which something cannot be read.
+  /// The partitions whose replica the disk could not read completely.
   private final SortedSet<Integer> damaged = new TreeSet<>();
 
   public ReplicaTable(
@@ -59,9 +74,11 @@ public final class ReplicaTable {
     partitions.set(replica.partition());
   }
 
-  /// Takes over a new map.
+  /// Brings the table in line with the current map: creates, erases or advances the replica of each
+  /// partition that this node votes for. Replicas of other partitions stay until they are
+  /// [dropped][#drop].
   ///
-  /// @return the replicas that change
+  /// @return the changes, which the caller must write to disk
   public RegisterWrite.ReplicasChanged adopt() {
     List<PartitionReplica> kept = new ArrayList<>();
     List<Integer> erased = new ArrayList<>();
@@ -92,35 +109,37 @@ public final class ReplicaTable {
     }
   }
 
-  /// The replica of a partition, if there is one.
+  /// The metadata of a partition's replica; empty if this node has none.
   public Optional<PartitionReplica> of(int partition) {
     return Optional.ofNullable(held.get(partition));
   }
 
-  /// The partitions that have a replica here, as a set that the caller may change.
+  /// The partitions of which this node has a replica. The caller may modify the set.
   public BitSet held() {
     return (BitSet) partitions.clone();
   }
 
-  /// Notes that something of a replica cannot be read. It may have been a promise or an accept that
-  /// a quorum depends on, so the whole replica has no vote any more.
+  /// Marks a replica as damaged. The unreadable data may have been a promise or an accepted record
+  /// that a quorum depends on, so the node stops voting for the whole partition
+  /// (`Rule.ABSTAIN_WHEN_DAMAGED`).
   ///
-  /// @return whether that was not known yet
+  /// @return true if the replica was not marked before
   public boolean damage(int partition) {
     return damaged.add(partition);
   }
 
-  /// Whether something of a replica cannot be read.
+  /// Whether the replica of a partition is marked as damaged.
   public boolean isDamaged(int partition) {
     return damaged.contains(partition);
   }
 
-  /// The partitions whose replica here is damaged.
+  /// The partitions whose replica is damaged, as a read-only view.
   public SortedSet<Integer> damaged() {
     return Collections.unmodifiableSortedSet(damaged);
   }
 
-  /// Whether a register here has a record from before its partition went on without this node.
+  /// Whether the partition was forced to continue without this node, and the local register has a
+  /// record that was accepted before that.
   public boolean isOfBefore(int partition, Register ours) {
     return directory.replicaSet(partition).filter(set -> isOfBefore(set, ours)).isPresent();
   }
@@ -131,12 +150,16 @@ public final class ReplicaTable {
         && ours.accepted().epoch() < set.forced();
   }
 
-  /// Whether a register here is newer than a record although its ballot is lower. That is so if the
-  /// partition went on without this node, and the others accepted an older record again since then:
-  /// to repair it, not to change it. Only the versions tell which of the two was written later.
+  /// Whether the local record must win against another voter's record, even if that one has the
+  /// higher ballot.
   ///
-  /// @param wallMillis the time, milliseconds since 1970. Of two records that no client sees, none
-  ///   counts as newer
+  /// While this node was absent, the survivor may have repaired the key. A repair accepts the
+  /// survivor's old record again under a higher ballot, although this node may hold a later write.
+  /// A record keeps its version through repairs. So if both records were written before the
+  /// partition was forced, their versions decide.
+  ///
+  /// @param wallMillis the cluster time, in milliseconds since 1970. If neither record has a
+  ///   visible value at that time, the result is false, because clients could not tell them apart
   public boolean isNewer(int partition, Register ours, Record theirs, long wallMillis) {
     return directory
         .replicaSet(partition)
@@ -148,11 +171,17 @@ public final class ReplicaTable {
         .isPresent();
   }
 
-  /// Whether a value here would be lost if a record replaced it: the partition went on without this
-  /// node, and the record's writer did not know the value. A record that was accepted again has a
-  /// lower version than its place in the order, so its accepted ballot counts, too.
+  /// Whether replacing the local value with another voter's record would lose a write that the
+  /// record's writer never saw. Such a value must first be saved as an other version
+  /// (`Rule.KEEP_OTHER_VERSIONS`).
   ///
-  /// @param wallMillis the time, milliseconds since 1970
+  /// A record that is written while a voter is absent names its *base*: the version that the key
+  /// had on the survivor when the partition was forced. The writer did not see the local value if
+  /// that value came after the base. This is so if its version is higher, but also if a repair
+  /// accepted an older version again under a ballot above the base. A value that has expired, or
+  /// equals the new value, need not be saved.
+  ///
+  /// @param wallMillis the cluster time, in milliseconds since 1970
   public boolean isUnknownTo(int partition, Register ours, Record theirs, long wallMillis) {
     if (theirs.base().isEmpty() || !rules.contains(Rule.KEEP_OTHER_VERSIONS)) {
       return false;
@@ -169,26 +198,29 @@ public final class ReplicaTable {
         .isPresent();
   }
 
-  /// At or below this ballot nothing is promised or accepted.
+  /// The [floor][PartitionReplica] of a partition's replica; [Ballot#ZERO] if there is no replica.
   public Ballot floor(int partition) {
     PartitionReplica replica = held.get(partition);
     return replica == null ? Ballot.ZERO : replica.floor();
   }
 
-  /// Raises a floor.
+  /// Raises the floor of a partition to at least `ballot`.
+  ///
+  /// @return the new metadata, which the caller must write to disk; null if there is no replica
   public PartitionReplica raise(int partition, Ballot ballot) {
     return held.computeIfPresent(partition, (_, replica) -> replica.raised(ballot));
   }
 
-  /// Forgets a replica.
+  /// Removes a replica from the table, together with its mark as damaged.
   public void drop(int partition) {
     held.remove(partition);
     partitions.clear(partition);
     damaged.remove(partition);
   }
 
-  /// This node's epoch for a key's partition; 0 if it does not vote for it, cannot because its
-  /// replica is damaged, or if the key is not of that partition at all.
+  /// The epoch in which this node votes for a key's partition, whichever epoch `location` names. It
+  /// is 0 if the node is not a voter, if its replica is damaged, or if the key does not belong to
+  /// the named partition.
   long votingEpoch(KeyLocation location) {
     Optional<ReplicaSet> voters = directory.replicaSet(location.partition());
     boolean votes =
@@ -199,7 +231,7 @@ public final class ReplicaTable {
     return votes ? voters.get().epoch() : 0;
   }
 
-  /// Whether this node votes for a settled key, in any epoch.
+  /// Whether this node currently votes for a settled key, regardless of the ballot's epoch.
   boolean votesFor(Settled settled) {
     return votingEpoch(new KeyLocation(settled.key(), settled.partition(), 0)) != 0;
   }

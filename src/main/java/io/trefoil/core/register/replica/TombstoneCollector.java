@@ -10,23 +10,27 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
-/// Forgets tombstones that every voter is known to hold, after a delay. The floor that replaces a
-/// tombstone refuses every ballot below it; without the delay it would refuse the writes of slower
-/// clocks.
+/// The delay queue of the tombstones that all voters are known to hold. [Replica] removes each one
+/// when it comes out of the queue.
 ///
-/// Its memory is bounded. A tombstone that finds no room stays on disk until a scrub finds it.
+/// Removing a tombstone raises the partition's floor to the tombstone's ballot, and ballots are
+/// drawn from the clock. Without the delay, the floor would be so recent that it would refuse the
+/// ballots of proposers whose clocks are slightly behind.
+///
+/// The queue is bounded, and only in memory. A tombstone that finds no room, or is queued when the
+/// node stops, stays on disk until the orphan sweeper finds it.
 public final class TombstoneCollector {
 
-  /// About what one tombstone takes, without its key.
+  /// The approximate memory of one queued tombstone, apart from its key.
   private static final int ENTRY_BYTES = 200;
 
-  /// A node has this much memory for them, however little it has for the rest.
+  /// The queue gets at least this much memory, however low the configured limit is.
   private static final long MIN_BYTES = 64 << 10;
 
-  /// A tombstone that all voters hold under one ballot.
+  /// A tombstone or expired value that all voters hold under one ballot.
   ///
-  /// @param dueNanos when it may go, on the monotonic clock
-  /// @param number the order of those that are due at the same time
+  /// @param dueNanos when it may be removed, on the monotonic clock
+  /// @param number orders the tombstones that are due at the same time
   record Tombstone(int partition, Key key, Ballot ballot, long dueNanos, long number) {
 
     static final Comparator<Tombstone> ORDER =
@@ -42,32 +46,34 @@ public final class TombstoneCollector {
   private long added;
   private long freeBytes;
 
-  /// @param delay how long a tombstone waits at least
-  /// @param capacityBytes about how much memory the waiting ones may take
+  /// @param delay the minimum time that a tombstone spends in the queue
+  /// @param capacityBytes the approximate memory limit of the queue
   public TombstoneCollector(Duration delay, long capacityBytes) {
     this.freeBytes = Math.max(MIN_BYTES, capacityBytes);
     this.delay = delay;
   }
 
-  /// How long a tombstone waits at least.
+  /// The minimum time that a tombstone spends in the queue.
   Duration delay() {
     return delay;
   }
 
-  /// Whether a register needs no delay, and so no room here: an expired value with an old ballot.
+  /// Whether a register can skip the queue, because it is an expired value whose ballot is already
+  /// older than the delay. This lets more values expire at once than the queue can hold.
   boolean hasWaited(Register register, long wallMillis) {
     return register.record().orElseThrow().value().isPresent()
         && wallMillis - register.accepted().millis() > delay.toMillis();
   }
 
-  /// Whether no further tombstone is taken.
+  /// Whether [#add] would ignore a tombstone for lack of memory.
   boolean isFull() {
     return freeBytes <= 0;
   }
 
-  /// Every voter holds this tombstone.
+  /// Queues a tombstone that all voters hold, unless the queue is full.
   ///
-  /// @param wait how long it is still needed; may be below 0
+  /// @param wait how much longer the tombstone's dedup state is needed; may be negative. The
+  ///   tombstone waits for this time or for the delay, whichever is longer
   void add(int partition, Key key, Ballot ballot, Duration wait, RegisterTurn turn) {
     if (isFull()) {
       return;
@@ -81,12 +87,14 @@ public final class TombstoneCollector {
     tombstones.add(tombstone);
   }
 
-  /// Makes suspects of all that wait: the other voters forget them while this node is away.
+  /// Marks all queued tombstones as suspects when the node stops. The other voters will remove
+  /// these tombstones while this node is down, so after the restart the replicas differ in exactly
+  /// these keys.
   public void suspectAll(PendingKeys pending, long nanos) {
     tombstones.forEach(each -> pending.suspect(each.partition(), each.key(), nanos));
   }
 
-  /// Passes on those that have waited long enough.
+  /// Passes the tombstones whose time has come to `collector`, and sets the alarm for the next one.
   void due(Consumer<Tombstone> collector, RegisterTurn turn) {
     while (!tombstones.isEmpty() && tombstones.peek().dueNanos() <= turn.nanos()) {
       freeBytes += tombstones.element().bytes();

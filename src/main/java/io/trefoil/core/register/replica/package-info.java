@@ -1,3 +1,3 @@
-/// The acceptor: promises, accepts and remembers the registers that this node votes for. Begin with
-/// [Replica].
+/// The acceptor of the register protocol, which makes promises, accepts records, stores both, and
+/// removes tombstones. Start reading at [Replica]. [RegisterStore] connects it to the disk.
 package io.trefoil.core.register.replica;
