@@ -37,12 +37,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 
-/// Completes the replicas of all partitions that this node votes for, proves that they equal the
-/// co-voters' replicas, and detects when they no longer do
+/// The stabilization protocol of one node: fills the replicas of the partitions that the node votes
+/// for, checks that they equal those of the other voters, and notices when they no longer do
 /// (docs/internals/protocols/stabilization.md).
 ///
-/// Whenever the voters of a partition change, each voter compares bucket sums with a co-voter, and
-/// copies the buckets whose sums differ. The sums follow every write, so a replica is seldom read.
+/// Data is always pulled. In a *session*, the *asker* ([SyncClient]) compares the checksums of its
+/// replica with those of one other voter, the *source* ([SyncServer]), and fetches what differs.
+/// Sessions run when a partition's voters change, after a restart, when a difference is suspected,
+/// and periodically as a scrub ([Scrubber]).
+///
+/// ## Why a change of voters loses no write
+///
+/// An acknowledged write is on a majority of the old voters. A replica counts as *complete* only
+/// after it has received everything from a majority of the old voters, and two majorities share a
+/// voter ([SyncState]). A source answers only once it is in the new epoch, so it cannot accept
+/// anything for an earlier epoch after its answer. Writes of the new epoch need a majority of the
+/// new voters as well, for as long as the partition moves. The council ends the move only when a
+/// majority of the new voters report complete replicas. So every later quorum contains a voter that
+/// has the write (`Rule.CATCH_UP_FIRST`, `Rule.ARRIVE_COMPLETE`).
+///
+/// This machine only copies and reports ([#progress]). The council decides what follows from the
+/// reports, and the register machine performs the writes ([LocalReplicas]).
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final StabilizationSettings settings;
@@ -58,13 +73,14 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   private final SurplusEraser eraser;
   private boolean isDiskFull;
 
-  /// The result of [#neverComplete]; empty if it may have changed.
+  /// The cached result of [#neverComplete]. Every input clears it.
   private Optional<List<Integer>> neverComplete = Optional.empty();
 
-  /// A stabilizer that has compared nothing yet.
+  /// Creates a stabilizer that has compared nothing yet.
   ///
   /// @param directory the voters of each partition, and which nodes are reachable
   /// @param local this node's replicas
+  /// @param pacer limits the share of time and the rate of copying
   public Stabilizer(
       NodeId self,
       ClusterDirectory directory,
@@ -84,13 +100,17 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     this.scrubber = new Scrubber(settings.policy().scrubEvery(), table, queue, local, directory);
   }
 
-  /// What the next run may know of the replicas, if this one writes nothing more.
+  /// The state that lets the next run compare its replicas without reading them. It is valid only
+  /// if it is the last write of this run, so the node must handle no input after this call.
   public SavedReplicas save() {
     return new SavedReplicas(settings.run(), scrubber.last(), table.save());
   }
 
-  /// Takes over what was saved, before the first input. If there was another run since, that may
-  /// have written and crashed, and nothing is taken over (!).
+  /// Takes over the state that a clean stop has saved. Call this before the first input.
+  ///
+  /// The state is ignored unless the immediately preceding run saved it. A run in between may have
+  /// written and then crashed. The saved checksums would no longer describe the disk, and replicas
+  /// that differ could look equal (`Rule.USE_SAVED_SUMS_ONCE`).
   public void restore(SavedReplicas saved) {
     if (saved.run() + 1 == settings.run() || !settings.rules().contains(Rule.USE_SAVED_SUMS_ONCE)) {
       saved.replicas().forEach(table::restore);
@@ -100,22 +120,25 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
 
   /// The state of this node's replicas, for the council.
   ///
-  /// @param epoch the map's epoch, which the report names
+  /// @param epoch the epoch of this node's map, which the report names
   public ReplicaReport progress(long epoch) {
     return table.progress(epoch);
   }
 
-  /// Whether this node votes for a partition and holds everything that was chosen before its epoch.
+  /// Whether this node votes for a partition, and its replica is undamaged and
+  /// [complete][SyncState#isComplete] in the current epoch.
   public boolean isComplete(int partition) {
     return table.find(partition).filter(table::isComplete).isPresent();
   }
 
-  /// Whether this node's replica of a partition was complete at some time since it votes for it.
+  /// Whether this node votes for a partition, and its replica has been complete at some time since
+  /// the node joined the replica set, as far as this run knows.
   public boolean wasComplete(int partition) {
     return table.wasComplete(partition);
   }
 
-  /// The partitions that this node votes for, and whose replica was not complete yet.
+  /// The partitions that this node votes for and for which [#wasComplete] is false, in ascending
+  /// order.
   public List<Integer> neverComplete() {
     if (neverComplete.isEmpty() || !local.damaged().isEmpty()) {
       neverComplete = Optional.of(table.neverComplete());
@@ -123,45 +146,48 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return neverComplete.get();
   }
 
-  /// Whether this node votes for a partition and knows that all voters hold equal replicas.
+  /// Whether this node votes for a partition, its replica is complete and in sync with all other
+  /// voters, and no key of it has been pending for too long.
   public boolean isFullyReplicated(int partition) {
     return table.find(partition).filter(table::isFullyReplicated).isPresent();
   }
 
-  /// The sums that a comparison would use now without reading the replica; empty if it would read.
+  /// The checksums that a comparison would use now; empty if it would first have to read the
+  /// replica or wait for a write.
   public Optional<BucketSums> keptSums(int partition) {
     return table.find(partition).flatMap(table::sumsOf);
   }
 
-  /// The number of partitions that this node came to vote for after the cluster was founded and has
-  /// not copied completely.
+  /// The number of partitions whose replica set this node joined after the cluster was founded, and
+  /// whose replica is not complete.
   public int partitionsToCopy() {
     return table.partitionsToCopy();
   }
 
-  /// About how many bytes the keys with a value take here.
+  /// The approximate size in bytes of the keys with a value on this node.
   public long heldBytes() {
     return local.bytes();
   }
 
-  /// The bytes of registers copied from others since the start.
+  /// The size in bytes of the registers that this node has fetched from other voters since it
+  /// started.
   public long copiedBytes() {
     return client.copiedBytes();
   }
 
-  /// The number of comparisons under way that this node started.
+  /// The number of open sessions in which this node is the asker.
   public int sessions() {
     return sessions.count();
   }
 
-  /// How many partitions wait for each kind of background work, or are worked on.
+  /// Reports, for each kind of work, how many partitions are waiting or being worked on.
   public void backlog(ObjLongConsumer<WorkKind> out) {
     WorkQueue.KINDS.forEach(kind -> out.accept(kind, sessions.backlog(kind)));
     out.accept(WorkKind.ERASURE, eraser.backlog());
   }
 
-  /// Begins to erase replicas that the council no longer needs, and no longer erases others.
-  /// Replicas of partitions that this node votes for meanwhile stay.
+  /// Starts erasing the replicas that the council no longer needs. The list replaces any earlier
+  /// one. A partition that this node votes for is never erased, even if it is listed.
   public void drop(
       List<Integer> surplus, Now now, Sink<StabilizationMessage, StabilizationAlarm, Void> out) {
     eraser.allow(surplus);
@@ -189,7 +215,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case Input.Fetched<?, ?> _, Input.Asked<?, ?> _ ->
           Check.that(false, "stabilization fetches no single registers and serves no clients");
     }
-    // An answer can give the client work, so the client comes after the server.
+    // Answering a request can queue a comparison of our own, so the server runs first.
     server.fill(turn);
     client.fill(turn);
     eraser.fill(turn);
@@ -201,7 +227,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case Fetch fetch -> server.fetch(from, fetch, turn);
       case Compared compared -> client.compared(from, compared, turn);
       case Page page when isDiskFull && carriesValues(page) -> {
-        // It is dropped like a lost packet. The client asks again until there is space.
+        // There is no space for the page, so treat it as lost. The session will request it again.
       }
       case Page page -> client.page(from, page, turn);
       case EpochMismatch epochMismatch -> client.epochMismatch(from, epochMismatch, turn);
@@ -219,7 +245,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
       case StabilizationAlarm.BudgetDue _, StabilizationAlarm.PaceDue _ -> {
-        // Client, server and eraser go on after every input.
+        // These alarms only wake the machine. The calls of fill() after every input do the work.
       }
       case StabilizationAlarm.ScrubDue _ -> scrubber.scrubDue(turn);
       case StabilizationAlarm.OverflowDue _ -> scrubber.overflowDue(turn);
@@ -242,11 +268,14 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
           Notice.Leaving _,
           Notice.Stopped _,
           Notice.Restarting _ -> {
-        // Replicas depend on the map alone.
+        // These notices do not affect stabilization.
       }
     }
   }
 
+  /// Follows the current map. For each partition whose epoch has changed, the open session is
+  /// abandoned and the work starts over, because what was synced in the old epoch says nothing
+  /// about the new one.
   private void refresh(StabilizationTurn turn) {
     for (int partition : table.refresh()) {
       sessions.abandon(partition, turn);

@@ -1,4 +1,4 @@
-/// Brings the replicas of each partition on all its voters to the same content, as described in
-/// docs/internals/protocols/stabilization.md. The state machine is
+/// Stabilization, the anti-entropy protocol that gives all voters of a partition complete and equal
+/// replicas (docs/internals/protocols/stabilization.md). Start reading at
 /// [io.trefoil.core.stabilization.Stabilizer].
 package io.trefoil.core.stabilization;

@@ -9,35 +9,50 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What may still differ between a replica and its source, as the comparisons of one session narrow
-/// it down. Fetching a bucket makes the source go through its whole replica. So the keys that
-/// either side suspects are fetched first, and the sums are compared again.
+/// Narrows down, over the comparisons of one session, where the local replica differs from the
+/// source's.
 ///
-/// A bucket is done when its sums were equal once. Only keys that were fetched in this session are
-/// left out of the sums (!). So each key of that bucket was fetched or found equal, whether the
-/// suspects were right or not.
+/// Fetching a whole bucket makes the source scan its whole replica. Usually only a few keys differ,
+/// and one of the two nodes knows them as *suspects*. So the session fetches the suspects by name
+/// and compares again. It fetches whole buckets only if that does not help.
+///
+/// A key that is written all the time may never be equal at the moment of a comparison. The same
+/// holds for a key in which the source is behind. So keys that the session has already fetched may
+/// be left out of the next checksums.
+///
+/// ## Why wrong suspects do no harm
+///
+/// A bucket is finished once its checksums were equal in one comparison. Only keys that this
+/// session has fetched are ever left out. So every key of a finished bucket was either fetched or
+/// found equal, whatever the suspects were (decision 0077;
+/// `CleanRestartTest.anOverflowEndsAlthoughOneKeyIsNeverEqual` shows the case of a busy key).
 final class Difference {
 
-  /// Writes may bring new suspects for ever.
+  /// The limit on comparisons in one session, because ongoing writes can bring new suspects
+  /// forever.
   private static final int MAX_COMPARISONS = 16;
 
+  /// The keys in unfinished buckets that this session has fetched, or is about to fetch.
   private final Set<Key> fetched = new LinkedHashSet<>();
+
   private long mask = -1;
   private int comparisons;
 
-  /// How many comparisons have brought neither an equal bucket nor a new suspect.
+  /// How many comparisons have neither finished a bucket nor brought a new suspect.
   private int fruitless;
 
   private boolean provesEqual = true;
 
-  /// The buckets that were never equal, one bit each.
+  /// The mask of the buckets that have not been equal in any comparison yet.
   long mask() {
     return mask;
   }
 
-  /// Takes the result of a comparison.
+  /// Records the result of a comparison.
   ///
-  /// @return the keys that must be fetched before the next one
+  /// @param differing the mask of the buckets whose checksums differed
+  /// @param suspects the suspects of both nodes
+  /// @return the suspects that the caller must fetch before it compares again
   List<Key> narrow(long differing, Collection<Key> suspects) {
     long before = mask;
     mask &= differing;
@@ -52,7 +67,9 @@ final class Difference {
     return wanted;
   }
 
-  /// Whether the suspects do not explain it, so that whole buckets must be fetched.
+  /// Whether to give up on suspects and fetch the remaining buckets whole. That is so if only the
+  /// rows of the idempotency tables differ, which are never suspects; if the suspects do not
+  /// explain the difference; or if there are too many of them.
   boolean needsBuckets() {
     return mask == BucketSums.IDEMPOTENCY_ROWS
         || fruitless > 1
@@ -60,8 +77,9 @@ final class Difference {
         || fetched.size() > StabilizationMessage.MAX_KEYS;
   }
 
-  /// Chooses the keys that the next comparison leaves out. At first these are the busy ones, which
-  /// may never be equal. If that does not help, the source may be behind, and all are left out.
+  /// Chooses the keys that the next comparison leaves out. At first these are only the fetched keys
+  /// that are being written. After a fruitless comparison they are all fetched keys, because the
+  /// source may be the one that is behind.
   ///
   /// @param isBusy whether a key has become pending here since the session began
   List<Key> leaveOut(Predicate<Key> isBusy) {
@@ -70,8 +88,12 @@ final class Difference {
     return without;
   }
 
-  /// Whether equal sums also show that the source has all that was here when the session began,
-  /// except for keys that stay pending.
+  /// Whether equal checksums also prove that the source has what this node had when the session
+  /// began, so that pending keys may be cleared.
+  ///
+  /// Equal checksums say nothing about a key that was left out. That is harmless if the key has
+  /// become pending again, because it then stays pending. Any other key that was left out may be
+  /// missing on the source.
   boolean provesEqual() {
     return provesEqual;
   }

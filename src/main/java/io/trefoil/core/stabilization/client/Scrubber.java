@@ -12,15 +12,20 @@ import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Has every partition compared again at regular intervals, one after another, because a disk does
-/// not report silent corruption. A partition keeps its state until a difference is found.
-/// Partitions whose pending keys have overflowed are compared sooner.
+/// Schedules comparisons that no change of voters or restart has triggered.
+///
+/// The *scrub* reads each replica from disk and compares it once per interval, one partition after
+/// the other, because a disk does not report that it has silently lost data. A replica counts as
+/// fully replicated during its scrub, unless a difference is found.
+///
+/// Partitions whose pending keys have overflowed are compared much sooner, because nothing else
+/// repairs the keys that were dropped from the list.
 public final class Scrubber {
 
-  /// The wait while there is nothing to compare.
+  /// The time until the next attempt while this node votes for no partition.
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /// How often overflowed partitions are looked for, however rare the scrub is.
+  /// How often to look for overflowed partitions, independent of the scrub's interval.
   private static final Duration OVERFLOW_EVERY = Duration.ofSeconds(1);
 
   private final Duration every;
@@ -31,6 +36,7 @@ public final class Scrubber {
   private int last = -1;
   private boolean isResumed;
 
+  /// @param every the interval in which each partition is scrubbed once
   public Scrubber(
       Duration every,
       SyncTable table,
@@ -44,19 +50,20 @@ public final class Scrubber {
     this.queue = queue;
   }
 
-  /// The partition that was scrubbed last; -1 if none was.
+  /// The partition whose scrub was started last; -1 if there was none.
   public int last() {
     return last;
   }
 
-  /// Goes on where the last run stopped. The first step is at the start, so even the shortest runs
-  /// get on.
+  /// Makes the scrub continue after the partition at which the previous run stopped. The next
+  /// partition is scrubbed right at the start, so the scrub makes progress even on a node that
+  /// restarts often.
   public void resumeBehind(int partition) {
     last = partition;
     isResumed = true;
   }
 
-  /// Sets the first alarms.
+  /// Sets the first alarms. Call this once, when the node has started.
   public void start(StabilizationTurn turn) {
     if (isResumed) {
       scrubDue(turn);
@@ -71,7 +78,8 @@ public final class Scrubber {
     turn.wake(new ScrubDue(), count == 0 ? IDLE : every.dividedBy(count));
   }
 
-  /// Queues the next partition for comparison.
+  /// Discards the checksums of the next partition and queues it, so that its comparison reads the
+  /// disk.
   public void scrubDue(StabilizationTurn turn) {
     table
         .following(last)
@@ -84,8 +92,12 @@ public final class Scrubber {
     wakeForScrub(turn);
   }
 
-  /// Queues the partitions that overflowed while a voter was away, once the last ones have had
-  /// their slot. A replica that lacks keys needs two slots: to fetch them, and to be found equal.
+  /// Queues the overflowed partitions whose voters are all reachable and have disk space.
+  ///
+  /// Nothing is queued while other replicas that may differ are still waiting, or while a restarted
+  /// voter is fetching what it missed anyway. A partition usually needs two comparisons: one after
+  /// which the missing keys are fetched, and one that finds the replicas equal and ends the
+  /// overflow.
   public void overflowDue(StabilizationTurn turn) {
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
     if (!queue.has(WorkKind.DIFFERING) && turn.nanos() >= queue.catchingUpUntilNanos) {

@@ -15,8 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/// Erases surplus replicas, about a page at a time. The disk reads a replica to erase it, and the
-/// writes of clients wait behind that.
+/// Erases *surplus* replicas, which belong to partitions that this node no longer votes for. A
+/// replica is erased only with the council's permission, because the partition may still need its
+/// data.
+///
+/// The disk has to read a replica to erase it, and clients' writes wait behind that. So a further
+/// erasure starts only while those in progress add up to less than one page.
 public final class SurplusEraser {
 
   private record Erasure(long bytes, long beganNanos) {}
@@ -31,7 +35,7 @@ public final class SurplusEraser {
   /// The erasures that are not durable yet, by request id.
   private final Map<Long, Erasure> erasing = new LinkedHashMap<>();
 
-  /// An eraser that may not erase anything yet.
+  /// Creates an eraser that has no permission to erase anything yet.
   public SurplusEraser(
       StabilizationSettings settings,
       LocalReplicas local,
@@ -45,8 +49,8 @@ public final class SurplusEraser {
     this.pacer = pacer;
   }
 
-  /// Replaces the partitions whose replicas may be erased. Those that this node votes for, or does
-  /// not hold, are left out.
+  /// Replaces the list of the partitions whose replicas may be erased. Partitions that this node
+  /// votes for, or has no replica of, are ignored.
   public void allow(List<Integer> partitions) {
     allowed.clear();
     if (partitions.isEmpty()) {
@@ -58,12 +62,13 @@ public final class SurplusEraser {
         .forEach(allowed::add);
   }
 
-  /// Another map came into force. It may need the replicas again, so the council must answer again.
+  /// Withdraws all permissions, because the new map may need the replicas again. The council has to
+  /// repeat its permission.
   public void mapAdopted() {
     allowed.clear();
   }
 
-  /// A write is durable; it may be an erasure.
+  /// Notes that a write is durable. A request id that does not belong to an erasure is ignored.
   public void persisted(long requestId, StabilizationTurn turn) {
     Erasure done = erasing.remove(requestId);
     if (done != null) {
@@ -71,12 +76,12 @@ public final class SurplusEraser {
     }
   }
 
-  /// How many replicas may be erased and are not gone yet.
+  /// The number of replicas that may be erased and are not gone yet.
   public int backlog() {
     return allowed.size() + erasing.size();
   }
 
-  /// Begins as many erasures as allowed.
+  /// Starts as many erasures as the limits and the pacer allow. Called after every input.
   public void fill(StabilizationTurn turn) {
     while (!allowed.isEmpty()
         && hasRoom()

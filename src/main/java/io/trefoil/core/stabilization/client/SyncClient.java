@@ -40,30 +40,45 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The client's side of a session: reads its own replica, compares it with the source's, and copies
-/// what differs page by page ([Difference]). The next page is requested when the last one is
-/// durable.
+/// The asker's side of a session, which syncs the local replica of one partition with one source.
+/// 1. Get the local checksums, from memory or by reading the replica, and send them in a [Compare].
+/// 2. If buckets differ, fetch the suspects in them, and compare again ([Difference]).
+/// 3. If that does not help, or the partition is moving, fetch the differing buckets whole.
 ///
-/// When the sums are equal, or all pages of the differing buckets are durable, everything that the
-/// source had accepted before the session is here. The reason: the source answers in the same epoch
-/// and after the question, and the replica that was read here before the question can only have
-/// grown since.
+/// Registers arrive in pages, and the next page is requested only when the previous one is durable.
+/// Every request is repeated until it is answered. A session that fails loses nothing, because the
+/// checksums let the next session skip what has been copied.
+///
+/// ## Why a finished session means "synced"
+///
+/// At the end, everything that the source had accepted when the session began is durable here. For
+/// each key, one of two things has happened. Either the key was fetched, and the newer record was
+/// kept. Or its bucket had equal checksums, so this node held the same register as the source. The
+/// source computes each answer after it has received the request, in the same epoch. And the local
+/// replica cannot lose a record in the meantime, because ballots only rise, and no tombstone is
+/// removed while the session is open ([LocalReplicas#copying]).
 public final class SyncClient {
 
-  /// Longer than a busy source takes: a question that crosses its answer has a page sent twice.
+  /// The wait before a request is first repeated. It is longer than a busy source needs, because a
+  /// repetition that crosses the answer makes the source send the page twice.
   private static final long FIRST_REPEAT_MILLIS = 200;
 
+  /// How often the wait doubles, which gives 200, 400 and 800 ms, and then 1.6 s.
   private static final int DOUBLINGS = 3;
+
+  /// After this many timeouts, the session fails if membership considers the source unreachable.
   private static final int REPEATS_TO_UNREACHABLE = 2;
 
-  /// How long a source may take for one answer. It may have much to read.
+  /// How long a reachable source may take for one answer. It may have to read a whole replica.
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /// How long a page may take to become durable. It takes longer if one of its keys has to be
-  /// written again, and has no quorum. Other partitions must not wait for that.
+  /// How long a page may take to become durable. A page is stuck if one of its keys must be
+  /// rewritten and has no quorum. The session then fails, so that it does not block other
+  /// partitions.
   private static final Duration MAX_INSTALL_TIME = Duration.ofSeconds(10);
 
-  /// The pages on their way take about the memory of so many full ones.
+  /// The memory limit for all pages that are requested and not yet durable, as a number of full
+  /// pages.
   private static final int FULL_PAGES = 8;
 
   private final StabilizationSettings settings;
@@ -73,10 +88,14 @@ public final class SyncClient {
   private final SyncSessions sessions;
   private final PartitionScanner scanner;
   private final Pacer pacer;
+
+  /// The sessions that want to request a page, and wait for memory or for the pacer.
   private final Queue<SyncSession> awaitingBudget = new ArrayDeque<>();
+
   private long copiedBytes;
 
-  /// The size of the last pages. It rises at once, and falls slowly.
+  /// The estimated size of a page, from recent pages. It lets more sessions fetch at once while
+  /// pages are small. To protect the memory limit, it rises at once and falls slowly.
   private long usualPageBytes;
 
   public SyncClient(
@@ -97,12 +116,14 @@ public final class SyncClient {
     this.usualPageBytes = settings.pageBytes();
   }
 
-  /// The bytes of registers copied from others since the start.
+  /// The size in bytes of the registers that this node has fetched from other voters since it
+  /// started.
   public long copiedBytes() {
     return copiedBytes;
   }
 
-  /// Asks for as many pages as allowed, and then opens as many sessions as allowed.
+  /// Requests as many pages, and then opens as many sessions, as the limits and the pacer allow.
+  /// Called after every input.
   public void fill(StabilizationTurn turn) {
     askForPages(turn);
     for (var next = sessions.openNext(turn); next.isPresent(); next = sessions.openNext(turn)) {
@@ -110,7 +131,8 @@ public final class SyncClient {
     }
   }
 
-  /// A source answered with its sums.
+  /// Handles the source's checksums. If no unfinished bucket differs, the session takes over the
+  /// source's floor and ends. An answer that no session is waiting for is ignored.
   public void compared(Peer from, Compared compared, StabilizationTurn turn) {
     Optional<SyncSession> found = sessions.find(compared.number(), from);
     if (found.isEmpty() || !(found.get().step instanceof Comparing(BucketSums own, _))) {
@@ -119,6 +141,8 @@ public final class SyncClient {
     SyncSession session = found.get();
     session.sourceRun = session.sourceRun == 0 ? compared.run() : session.sourceRun;
     long mask = own.differing(compared.sums()) & session.difference.mask();
+    // Rows of the idempotency tables are never pending, so a difference in their bucket does not
+    // keep pending keys from being cleared.
     if ((mask & ~BucketSums.IDEMPOTENCY_ROWS) == 0 && session.difference.provesEqual()) {
       sessions.foundEqual(session.state, session.source, session.begunNanos);
     }
@@ -130,8 +154,11 @@ public final class SyncClient {
     }
   }
 
-  /// While the voters change, whole replicas are missing, and no suspects are tried. Otherwise
-  /// those of the source become suspects here, too, because a third voter may lack them.
+  /// Decides what to fetch after a comparison has found a difference. While the partition moves, a
+  /// whole replica may be missing, so the buckets are fetched without trying suspects first.
+  ///
+  /// The source's suspects become suspects here too, because a third voter may also differ in them.
+  /// They are dated just before the session, so that this session's success can already clear them.
   private void differs(SyncSession session, long mask, List<Key> theirs, StabilizationTurn turn) {
     int partition = session.state.partition;
     Set<Key> suspects = new LinkedHashSet<>(local.suspects(partition));
@@ -148,7 +175,7 @@ public final class SyncClient {
     }
   }
 
-  /// A source sent a page of registers.
+  /// Installs a page from the source. A duplicate of an earlier page is ignored.
   public void page(Peer from, Page page, StabilizationTurn turn) {
     Optional<SyncSession> found = sessions.find(page.number(), from);
     if (found.isEmpty()
@@ -160,6 +187,7 @@ public final class SyncClient {
     long bytes = StoredRegister.bytesOf(page.entries());
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
+    // The request was charged as a full page. Correct that to the real size.
     pacer.copied(bytes - settings.pageBytes(), turn.now());
     usualPageBytes =
         Math.clamp(bytes, usualPageBytes - usualPageBytes / FULL_PAGES, settings.pageBytes());
@@ -168,13 +196,14 @@ public final class SyncClient {
         session, page.entries(), page.floor(), later -> proceed(session, step, next, later), turn);
   }
 
-  /// The source has another epoch of the partition. The session fails, and the node with the older
-  /// map will learn the newer one.
+  /// Handles a refusal by failing the session. The partition is tried again later, when the node
+  /// with the older map has probably learned the newer one.
   public void epochMismatch(Peer from, EpochMismatch epochMismatch, StabilizationTurn turn) {
     sessions.find(epochMismatch.number(), from).ifPresent(session -> sessions.fail(session, turn));
   }
 
-  /// The received registers are durable.
+  /// Continues the session whose page has become durable. A request id that no session is waiting
+  /// for is ignored.
   public void persisted(long requestId, StabilizationTurn turn) {
     Optional<SyncSession> session = sessions.installing(requestId);
     if (session.isPresent() && session.get().step instanceof Installing(_, var then)) {
@@ -183,7 +212,8 @@ public final class SyncClient {
     }
   }
 
-  /// A question was not answered in time, or a page is not durable in time.
+  /// Handles a session's timeout: repeats the request, or fails the session if the source seems to
+  /// be gone or a page is stuck.
   public void repeatDue(long number, StabilizationTurn turn) {
     Optional<SyncSession> found = sessions.find(number);
     if (found.isEmpty()) {
@@ -204,7 +234,7 @@ public final class SyncClient {
     return isLost || turn.nanos() - session.sinceNanos > TIMEOUT.toNanos();
   }
 
-  /// Sends the requests that waited for memory or for the pacer.
+  /// Sends the requests for pages that the memory limit, the rate limit and the pacer allow now.
   private void askForPages(StabilizationTurn turn) {
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<SyncSession> next = awaitingBudget.iterator();
@@ -226,6 +256,8 @@ public final class SyncClient {
     }
   }
 
+  /// Starts the session's next comparison under a new number, so that a late answer to the previous
+  /// comparison cannot be mistaken for its result.
   private void compareAgain(SyncSession session, StabilizationTurn turn) {
     session.hasPage = false;
     sessions.renumber(session, turn);
@@ -249,6 +281,7 @@ public final class SyncClient {
     }
   }
 
+  /// Reads the rest of a digest part by part, and then calls `then`.
   private void read(
       SyncSession session,
       ReplicaDigest digest,
@@ -284,6 +317,7 @@ public final class SyncClient {
     }
   }
 
+  /// Makes registers and the source's floor durable here, and then calls `then`.
   private void install(
       SyncSession session,
       List<StoredRegister> entries,
@@ -301,6 +335,7 @@ public final class SyncClient {
     }
   }
 
+  /// Chooses the session's next step after a page has become durable.
   private void proceed(
       SyncSession session, Fetching done, Optional<Key> next, StabilizationTurn turn) {
     if (next.isPresent()) {
@@ -316,8 +351,12 @@ public final class SyncClient {
     }
   }
 
-  /// If buckets differed and fetching them changed nothing here, the disk may have silently lost
-  /// something. During a move that waits: the replicas are compared again at its end.
+  /// Whether the kept checksums should be recomputed from disk, because buckets differed and yet
+  /// fetching them changed nothing here.
+  ///
+  /// The source may simply be behind. But the kept checksums may also be wrong, because the disk
+  /// has silently lost something, and the replicas would then differ in every comparison. During a
+  /// move this check is skipped, because the replicas are compared again when the move ends.
   private boolean areSumsInDoubt(SyncSession session) {
     return !session.hasReadAll
         && !session.state.set.isMoving()

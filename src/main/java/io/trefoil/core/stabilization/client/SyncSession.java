@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// One comparison of a local replica with a source's, and the copying of what is missing.
+/// The state of one session, in which this node syncs its replica of a partition with one source.
+/// [SyncClient] drives it. Times are on the monotonic clock.
 final class SyncSession {
 
-  /// That of its present comparison, so that no late answer to an earlier one counts.
+  /// The number of the current comparison. Answers with another number are ignored.
   long number;
 
   final SyncState state;
@@ -21,41 +22,52 @@ final class SyncSession {
   final WorkKind kind;
   final Difference difference = new Difference();
   Step step;
+
+  /// When the session was opened.
   final long begunNanos;
+
+  /// When the current step began.
   long sinceNanos;
+
+  /// How often the current step has timed out.
   int repeats;
 
-  /// The source's run at its first answer; 0 before.
+  /// The source's run in its first answer; 0 until then. A later run is not recorded, so that a
+  /// restart during the session is still noticed as one.
   long sourceRun;
 
-  /// Whether it has read the whole replica.
+  /// Whether this session has computed the local checksums from a scan of the whole replica.
   boolean hasReadAll;
 
-  /// How many writes of the replica had begun before this session.
+  /// The number of writes to the replica that had begun when the session was opened.
   final long writesBefore;
 
-  /// Whether it has asked for a page which is not durable yet.
+  /// Whether a page has been requested and is not durable yet, so that it counts toward the memory
+  /// limit.
   boolean hasPage;
 
-  /// The step that a session has reached.
+  /// What a session is waiting for.
   sealed interface Step {
 
-    /// The local replica is being read.
+    /// The local disk, which is reading for the checksums.
     record Reading() implements Step {}
 
-    /// The source was asked for its sums.
+    /// The source's checksums.
+    ///
+    /// @param sums the local checksums that were sent
+    /// @param without the keys that are left out of both sides' checksums
     record Comparing(BucketSums sums, List<Key> without) implements Step {}
 
-    /// The source was asked for a page, or will be when the budget allows it.
+    /// A page from the source, or the permission to request it.
     ///
     /// @param mask the buckets that differ
-    /// @param after the page begins behind this key
-    /// @param keys if there are any, only these are fetched
+    /// @param after the page begins after this key; empty for the first page
+    /// @param keys if not empty, only these keys are fetched
     record Fetching(long mask, Optional<Key> after, List<Key> keys) implements Step {}
 
-    /// The received registers are being made durable.
+    /// The local disk, which is making a page durable.
     ///
-    /// @param requestId the number under which their durability is reported
+    /// @param requestId the id under which the register machine reports that the page is durable
     /// @param then what the session does next
     record Installing(long requestId, Consumer<StabilizationTurn> then) implements Step {}
   }
@@ -76,14 +88,14 @@ final class SyncSession {
     this.kind = kind;
   }
 
-  /// Goes to the next step.
+  /// Starts the next step, with a fresh timeout.
   void enter(Step next, StabilizationTurn turn) {
     step = next;
     sinceNanos = turn.nanos();
     repeats = 0;
   }
 
-  /// Whether the session waits for that request id.
+  /// Whether the session is waiting for the page with this request id to become durable.
   boolean isInstalling(long requestId) {
     return step instanceof Step.Installing(long own, _) && own == requestId;
   }

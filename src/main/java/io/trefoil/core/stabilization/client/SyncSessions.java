@@ -21,12 +21,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// The open sessions: opens the next one, and updates the partition's state when one ends.
+/// The open sessions in which this node is the asker. This class opens a session for the next
+/// partition in the [WorkQueue], and records the result in the partition's [SyncState] when the
+/// session ends.
+///
+/// A partition has at most one open session. For as long as it is open, the partition is marked as
+/// being copied, so that none of its tombstones is removed ([LocalReplicas#copying]).
 public final class SyncSessions {
 
+  /// The run is in the upper bits of each comparison's number, so that no number is used again
+  /// after a restart.
   private static final int RUN_SHIFT = 40;
 
-  /// A key that has been pending for so long is not on its way to the other voters any more.
+  /// A key that has been pending for this long is no longer just in flight to the other voters.
   private static final Duration LEFT_PENDING = Duration.ofSeconds(1);
 
   private final ClusterDirectory directory;
@@ -54,7 +61,7 @@ public final class SyncSessions {
     this.most = settings.sessions();
   }
 
-  /// How many partitions wait for a kind of comparison, or are being compared.
+  /// The number of partitions that are waiting for a session of this kind, or are in one.
   public long backlog(WorkKind kind) {
     return Stream.concat(
             queue.all().map(table::find).flatMap(Optional::stream),
@@ -64,7 +71,7 @@ public final class SyncSessions {
         .count();
   }
 
-  /// The number of sessions that have asked for a page which is not durable yet.
+  /// The number of sessions that have requested a page which is not durable yet.
   int withPage() {
     return (int) open.values().stream().filter(session -> session.hasPage).count();
   }
@@ -74,7 +81,7 @@ public final class SyncSessions {
     return open.size();
   }
 
-  /// Gives a session a new number.
+  /// Gives a session a new number, and cancels the timeout of the old one.
   void renumber(SyncSession session, StabilizationTurn turn) {
     turn.cancel(new RepeatDue(session.number));
     open.remove(session.number);
@@ -82,17 +89,17 @@ public final class SyncSessions {
     open.put(session.number, session);
   }
 
-  /// An open session.
+  /// The open session with this number, if there is one.
   Optional<SyncSession> find(long number) {
     return Optional.ofNullable(open.get(number));
   }
 
-  /// An open session with that source.
+  /// The open session with this number, if there is one and `source` is its source.
   Optional<SyncSession> find(long number, Peer source) {
     return find(number).filter(session -> session.source.equals(source.id()));
   }
 
-  /// The open session that waits for a request id.
+  /// The open session that is waiting for the page with this request id, if there is one.
   Optional<SyncSession> installing(long requestId) {
     return open.values().stream().filter(session -> session.isInstalling(requestId)).findFirst();
   }
@@ -102,8 +109,9 @@ public final class SyncSessions {
     return open.get(session.number) == session;
   }
 
-  /// Opens the next session, if a partition is waiting and the pacer allows it. While a more urgent
-  /// kind waits, a kind has only one session.
+  /// Opens a session for the most urgent partition that the limits and the pacer allow; empty if
+  /// there is none. While a more urgent kind of work is waiting, each less urgent kind gets only
+  /// one session, so that it neither competes nor starves.
   Optional<SyncSession> openNext(StabilizationTurn turn) {
     int limit = most;
     for (WorkKind kind : WorkQueue.KINDS) {
@@ -125,16 +133,17 @@ public final class SyncSessions {
     return open.values().stream().filter(session -> session.kind == kind).count();
   }
 
-  /// Ends a session after everything that its source had was copied.
+  /// Ends a session successfully: everything that its source had is durable here.
   void finish(SyncSession session, StabilizationTurn turn) {
     close(session, turn);
     session.state.compared(session.source, turn.nanos());
     synced(session.state, session.source, session.sourceRun, turn);
   }
 
-  /// Records that everything a source had accepted is here.
+  /// Records that everything that a source had accepted is durable here, and queues the partition
+  /// again if another source is due.
   ///
-  /// @param run the source's run when it sent its sums
+  /// @param run the source's run when it sent its checksums
   public void synced(SyncState state, NodeId source, long run, StabilizationTurn turn) {
     boolean wasComplete = state.isComplete();
     state.synced(source, run);
@@ -144,10 +153,13 @@ public final class SyncSessions {
     }
   }
 
-  /// Records that a source held an equal replica. Once that is known of all sources, the replica is
-  /// told. If that would clear old pending keys, the other sources are compared next.
+  /// Records that a source held an equal replica. Once that is known of all other voters, the keys
+  /// that were pending before these comparisons are cleared.
   ///
-  /// @param sinceNanos when the comparison began here
+  /// If keys have been pending for a while, comparisons with the remaining voters are requested
+  /// too, because that clears all these keys more cheaply than repairing them one by one.
+  ///
+  /// @param sinceNanos when the comparison began here, on the monotonic clock
   public void foundEqual(SyncState state, NodeId source, long sinceNanos) {
     state.foundEqual(source, sinceNanos);
     state.equalUntilNanos().ifPresent(until -> local.foundEqual(state.partition, until));
@@ -157,15 +169,15 @@ public final class SyncSessions {
     }
   }
 
-  /// Ends a session that cannot succeed now. The partition waits, and then starts with another
-  /// source.
+  /// Ends a session that cannot succeed now. The partition is postponed, and its next session
+  /// prefers another source.
   void fail(SyncSession session, StabilizationTurn turn) {
     close(session, turn);
     session.state.failed(session.source);
     queue.postpone(session.state.partition, turn);
   }
 
-  /// Ends the sessions of a partition whose voters have changed.
+  /// Ends the session of a partition whose epoch has changed, without recording a result.
   public void abandon(int partition, StabilizationTurn turn) {
     List.copyOf(open.values()).stream()
         .filter(session -> session.state.partition == partition)

@@ -15,18 +15,23 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The partitions that wait for a comparison, by their kind of work. Of those that may differ, the
-/// incomplete ones come first, because votes depend on them. A partition is in one queue at most.
+/// The partitions that are waiting for a session. A partition is in at most one of four queues, or
+/// is postponed. The queues, from the most urgent:
+/// 1. Partitions that are moving ([WorkKind#MISSING]).
+/// 2. Other replicas that are not complete, for example after a restart ([WorkKind#DIFFERING]).
+/// 3. Complete replicas that may differ from another voter's (also [WorkKind#DIFFERING]).
+/// 4. Replicas that are in sync, and are only being checked again ([WorkKind#SCRUB]).
 public final class WorkQueue {
 
-  /// How long a partition waits when none of its sources can be reached, or while a co-voter copies
-  /// it from here.
+  /// How long a partition is postponed: after a failed session, while none of its sources is
+  /// reachable, or while another voter is fetching it from here.
   static final Duration RETRY = Duration.ofMillis(500);
 
-  /// How long a restarted voter counts as catching up after it has begun with a replica.
+  /// How long a restarted voter is assumed to be catching up after it has begun to compare another
+  /// partition.
   private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
-  /// The kinds of comparisons, the most urgent first.
+  /// The kinds of work that sessions do, the most urgent first.
   public static final List<WorkKind> KINDS =
       List.of(WorkKind.MISSING, WorkKind.DIFFERING, WorkKind.SCRUB);
 
@@ -34,19 +39,24 @@ public final class WorkQueue {
   private final SequencedSet<Integer> incomplete = new LinkedHashSet<>();
   private final SequencedSet<Integer> outOfSync = new LinkedHashSet<>();
   private final SequencedSet<Integer> scrub = new LinkedHashSet<>();
+
+  /// When each postponed partition returns to its queue, on the monotonic clock; earliest first.
   private final Map<Integer, Long> postponed = new LinkedHashMap<>();
 
-  /// Partitions that differ although they count as in sync: their pending keys have overflowed.
+  /// The partitions whose pending keys have overflowed. They count as in sync, but probably differ,
+  /// so they are more urgent than a scrub.
   BitSet overflowed = new BitSet();
 
   long catchingUpUntilNanos = Long.MIN_VALUE;
 
-  /// A restarted voter fetches what it has missed, so overflowed partitions need no prompt.
+  /// Notes that a restarted voter has begun to compare a partition. That voter fetches what it
+  /// missed by itself, so [Scrubber] queues no overflowed partitions for a while.
   public void catchingUp(StabilizationTurn turn) {
     catchingUpUntilNanos = turn.nanos() + CATCHING_UP.toNanos();
   }
 
-  /// Puts a partition at the end of the queue that fits its state, unless it waits there already.
+  /// Appends a partition to the queue that fits its state. It keeps its place if it is in that
+  /// queue already, and is removed if it needs no comparison. This also ends a postponement.
   public void add(SyncState state) {
     WorkKind kind = kindOf(state);
     SequencedSet<Integer> place = place(kind, state.isComplete());
@@ -74,8 +84,8 @@ public final class WorkQueue {
     return kind == WorkKind.MISSING ? missing : scrub;
   }
 
-  /// Takes a partition out of the queues for a while. One that waits already does not wait longer,
-  /// or a co-voter that asks all the time would keep it waiting.
+  /// Takes a partition out of its queue for [#RETRY]. An existing postponement is not extended,
+  /// because a voter that asks all the time could otherwise keep the partition waiting forever.
   public void postpone(int partition, StabilizationTurn turn) {
     if (postponed.containsKey(partition)) {
       return;
@@ -87,7 +97,7 @@ public final class WorkQueue {
     postponed.put(partition, turn.nanos() + RETRY.toNanos());
   }
 
-  /// Removes a partition.
+  /// Removes a partition from its queue, or ends its postponement without queueing it.
   public void remove(int partition) {
     missing.remove(partition);
     incomplete.remove(partition);
@@ -96,23 +106,24 @@ public final class WorkQueue {
     postponed.remove(partition);
   }
 
-  /// Whether there is something of a kind to work on now.
+  /// Whether a partition is queued for this kind of work. Postponed partitions do not count.
   boolean has(WorkKind kind) {
     return !place(kind, incomplete.isEmpty()).isEmpty();
   }
 
-  /// Takes the next partition of a kind that it [#has].
+  /// Removes and returns the next partition for a kind of work. [#has] must be true.
   int take(WorkKind kind) {
     return place(kind, incomplete.isEmpty()).removeFirst();
   }
 
-  /// All partitions that wait, the postponed ones too.
+  /// All waiting partitions, including the postponed ones.
   Stream<Integer> all() {
     return Stream.of(missing, incomplete, outOfSync, scrub, postponed.keySet())
         .flatMap(Set::stream);
   }
 
-  /// Puts back the partitions that have waited long enough.
+  /// Returns the partitions whose postponement is over to their queues, and sets the alarm for the
+  /// next one.
   public void retry(SyncTable table, StabilizationTurn turn) {
     List<Integer> due =
         postponed.entrySet().stream()

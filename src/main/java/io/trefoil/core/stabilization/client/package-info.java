@@ -1,3 +1,4 @@
-/// The side that compares its replica with a co-voter's and copies what it lacks. It also erases
-/// surplus replicas. It limits its own rate, and slows down when clients of the store wait.
+/// The asker's side of stabilization: compares a local replica with that of another voter, and
+/// copies what is missing. This package also schedules that work, runs the scrub, and erases
+/// surplus replicas. Start reading at [SyncClient].
 package io.trefoil.core.stabilization.client;

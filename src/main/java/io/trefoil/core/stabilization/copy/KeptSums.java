@@ -10,45 +10,57 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The sums of this node's replicas. They are read from disk once, and then follow every write, so
-/// that a comparison need not read the replica again (decision 0044). They are forgotten at each
-/// scrub. A clean stop saves them (decision 0077).
+/// Keeps the checksums of this node's replicas in memory, so that a comparison need not read the
+/// replica (decision 0044).
+///
+/// The checksums of a replica are computed from the disk once ([ReplicaDigest]). From then on, each
+/// write subtracts the hash of the old register and adds that of the new one. Such checksums
+/// describe what the node believes it has written, and cannot show that the disk has lost
+/// something. So each scrub discards them. A clean stop saves them for the next run (decision
+/// 0077).
 public final class KeptSums implements LocalReplicas.WriteListener {
 
   private static final long[] UNKNOWN = {};
 
   private final ByPartition<ReplicaSums> replicas = new ByPartition<>(ReplicaSums::new);
 
-  /// What is known of one partition. The sums include the writes that are not durable yet.
+  /// The checksums of one replica. They include the writes that are not durable yet.
   private static final class ReplicaSums {
     long[] sums = UNKNOWN;
 
-    /// That of the voters. It decides which promises count.
+    /// The partition's epoch for which the checksums were computed. It affects the hash of a
+    /// promise.
     long epoch;
 
-    /// How many registers are [loose][ReplicaDigest#loose(Key, Register)], if the sums are known.
+    /// The number of [loose][ReplicaDigest#loose(Key, Register)] registers; valid only while the
+    /// checksums are known.
     long loose;
 
     long begunWrites;
     long durableWrites;
 
-    /// Those that are being read.
+    /// The digests in progress, which must be told of every write.
     final List<ReplicaDigest> digests = new ArrayList<>(0);
   }
 
-  /// The sums of a replica. Empty if they are not known, or while a write of that replica is not
-  /// durable: other nodes must not rely on what a crash can undo (!).
+  /// The checksums of a replica; empty if they are unknown, or while a write of the replica is not
+  /// durable.
+  ///
+  /// Another voter that sees equal checksums concludes that this node has its records, and no
+  /// longer repairs them. So the checksums must not include a write that a crash could undo
+  /// (`ReturningVoterTest.aWriteThatIsNotDurableIsInNoAnswer`).
   public Optional<BucketSums> find(int partition) {
     ReplicaSums replica = of(partition);
     return replica.durableWrites == replica.begunWrites ? latest(partition) : Optional.empty();
   }
 
-  /// The sums that a replica has once all its writes are durable; empty if they are not known.
+  /// The checksums that a replica will have once all its writes are durable; empty if they are
+  /// unknown.
   Optional<BucketSums> latest(int partition) {
     return Optional.of(of(partition).sums).filter(sums -> sums != UNKNOWN).map(BucketSums::of);
   }
 
-  /// How many writes of a replica have begun in this run.
+  /// The number of writes to a replica that have begun since this node started.
   public long writes(int partition) {
     return of(partition).begunWrites;
   }
@@ -57,7 +69,8 @@ public final class KeptSums implements LocalReplicas.WriteListener {
     return of(partition).loose;
   }
 
-  /// Keeps the sums that a replica had when this run began, unless it was written since.
+  /// Sets the checksums that a replica had when this node started. Does nothing if the replica has
+  /// been written since, because they would be out of date.
   void startWith(int partition, long epoch, BucketSums sums, long loose) {
     ReplicaSums replica = of(partition);
     if (replica.begunWrites == 0) {
@@ -67,7 +80,12 @@ public final class KeptSums implements LocalReplicas.WriteListener {
     }
   }
 
-  /// Follows a change of the voters. A replica with loose registers must be read again (!).
+  /// Moves a replica to a new epoch. Digests of the old epoch can no longer become the kept
+  /// checksums. The checksums themselves stay valid unless the replica has
+  /// [loose][ReplicaDigest#loose(Key, Register)] registers
+  /// (`KeptSumsTest.theyOutliveAChangeOfTheVotersUnlessARegisterIsLoose`).
+  ///
+  /// @param epoch 0 if this node no longer votes for the partition
   void enter(int partition, long epoch) {
     ReplicaSums replica = of(partition);
     if (replica.epoch != epoch) {
@@ -77,16 +95,17 @@ public final class KeptSums implements LocalReplicas.WriteListener {
     }
   }
 
-  /// Begins to find the sums that a replica has now, without some keys.
+  /// Starts a digest of the replica's present state, which leaves out the keys in `without`.
   ReplicaDigest begin(int partition, List<Key> without) {
     var digest = new ReplicaDigest(partition, of(partition).epoch, latest(partition), without);
     of(partition).digests.add(digest);
     return digest;
   }
 
-  /// The last part for a digest was read.
+  /// Finishes a digest whose last part has been read.
   ///
-  /// @return whether it has read the whole replica, whose sums are kept from now on
+  /// @return whether its checksums are kept from now on. That requires that it has read the whole
+  ///   replica, and that the replica has neither been erased nor changed its epoch in the meantime
   boolean end(ReplicaDigest digest) {
     ReplicaSums replica = of(digest.partition);
     boolean isKept = replica.digests.remove(digest) && digest.isWhole();
@@ -97,7 +116,7 @@ public final class KeptSums implements LocalReplicas.WriteListener {
     return isKept;
   }
 
-  /// Forgets the sums of a replica, so that its next comparison reads the disk.
+  /// Discards the checksums of a replica, so that its next comparison reads the disk.
   public void forget(int partition) {
     of(partition).sums = UNKNOWN;
   }

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reads this node's replicas part by part, and draws the request ids under which the disk answers.
+/// Reads this node's replicas from disk, one part at a time, and passes each result to the code
+/// that asked for it. It also issues all request ids of the stabilization machine.
 public final class PartitionScanner {
 
   private final int partBytes;
@@ -20,29 +21,34 @@ public final class PartitionScanner {
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
   private long requestIds;
 
-  /// Receives the parts.
+  /// Receives the result of one read.
   public interface Listener {
 
-    /// A part was read.
+    /// Called when the disk has read a part.
     ///
-    /// @param last whether it is the partition's last part
+    /// @param registers in the order of their keys
+    /// @param last whether the selection ends with this part. If not, the listener must ask for the
+    ///   next part itself
     void read(List<StoredRegister> registers, boolean last, StabilizationTurn turn);
   }
 
   private record Reading(int partition, Listener listener, Consumer<StabilizationTurn> damaged) {}
 
-  /// @param partBytes the approximate size of a part
+  /// @param partBytes the approximate size of one part
   public PartitionScanner(int partBytes, LocalReplicas local) {
     this.local = local;
     this.partBytes = partBytes;
   }
 
-  /// A request id that was never used before.
+  /// A request id that has not been used in this run.
   public long requestId() {
     return ++requestIds;
   }
 
-  /// Reads the first part of a selection, or tells that the replica is damaged.
+  /// Starts reading the first part of a selection. Exactly one of the callbacks is called, in a
+  /// later turn.
+  ///
+  /// @param damaged called instead of `listener` if the data is unreadable
   public void read(
       Selection.InPartition selection,
       Listener listener,
@@ -53,7 +59,7 @@ public final class PartitionScanner {
     turn.scan(requestId, selection, partBytes);
   }
 
-  /// The disk delivered a part.
+  /// Passes a part that the disk has read to its listener.
   public void scanned(
       long requestId, List<StoredRegister> registers, boolean last, StabilizationTurn turn) {
     Reading reading = readings.remove(requestId);
@@ -62,7 +68,7 @@ public final class PartitionScanner {
     }
   }
 
-  /// The disk could not read a part.
+  /// Handles a failed read: marks the replica as damaged, and tells the code that asked.
   public void unreadable(long requestId, StabilizationTurn turn) {
     Reading reading = readings.remove(requestId);
     if (reading != null) {
@@ -73,7 +79,7 @@ public final class PartitionScanner {
     }
   }
 
-  /// The last key of a part, behind which the next one begins.
+  /// The last key of a part, after which the next part begins; empty if the part is empty.
   public static Optional<Key> lastKey(List<StoredRegister> registers) {
     return registers.isEmpty() ? Optional.empty() : Optional.of(registers.getLast().key());
   }

@@ -10,20 +10,26 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/// The state of this node's replica of a partition that it votes for, in one epoch of the voters:
-/// with which co-voters it has synced since this node's start. Synced with a co-voter means that
-/// everything the co-voter had accepted is durable here.
+/// What this node knows about its replica of one partition in one epoch. The state is only in
+/// memory, so it starts from nothing after a restart and in each new epoch.
 ///
-/// *Complete* means synced with a majority of the old voters, counting this node if it is one of
-/// them. Then everything they had chosen before this epoch is here, because every majority of them
-/// shares a member with this one. Complete stays true for the epoch.
+/// The replica is *synced* with another voter when everything that this voter had accepted at the
+/// time of a comparison is durable here. Two properties follow:
+/// - The replica is *complete* when it has been synced with a majority of the old voters, counting
+///   this node if it is one of them. Every record that was chosen before this epoch is on a
+///   majority of the old voters, and two majorities share a voter, so the record or a later one is
+///   here. A complete replica stays complete for the whole epoch. A node that voted before must
+///   compare too, because it may have missed a write (`Rule.CATCH_UP_FIRST`).
+/// - The replica is *in sync* when the partition is not moving and it is synced with all other
+///   voters. After that, the other voters' lists of pending keys track what is missing here. So
+///   being in sync ends when another voter restarts, which loses its list, or when a comparison
+///   finds a difference.
 ///
-/// *In sync* means that the voters are not changing and that this node is synced with all of them.
-/// It ends when a co-voter was restarted, which may have forgotten what was pending there, or when
-/// a comparison shows that something is missing here.
+/// A *sole voter* has nobody to compare with, and acts as its own source. Its replica is always in
+/// sync, but is still read like any other, which finds damage and orphans.
 ///
-/// A *sole voter* has no co-voter. It is its own source: its replica is always in sync, but it is
-/// read like all others, which finds damage and tombstones that were left over.
+/// A *run* is the time from one start of a node to its next stop, and runs are numbered from 1.
+/// Times are nanoseconds on the monotonic clock.
 public final class SyncState {
 
   private static final long FIRST_RUN = 1;
@@ -35,21 +41,31 @@ public final class SyncState {
   private boolean complete;
   private boolean inSync;
   private final List<Source> sources = new ArrayList<>();
+
+  /// The size in bytes of the registers that were fetched for this replica in this epoch.
   public long copiedBytes;
 
-  /// What is known of one co-voter. A node has thousands of these.
+  /// What is known about one other voter of the partition.
   private static final class Source {
     final NodeId id;
+
+    /// Whether the replica has ever been synced with this voter in this epoch. Completeness depends
+    /// on this, so it is never reset.
     boolean wasSynced;
+
+    /// Whether another comparison is wanted, even though the replica counts as synced.
     boolean isScrubbing;
 
-    /// Its latest run that is known.
+    /// The voter's latest run that this node has heard of.
     long run = Long.MIN_VALUE;
 
-    /// Its run with which this replica is synced; empty while it is not.
+    /// The voter's run in which the replica was synced with it; empty while it is not synced.
     OptionalLong syncedRun = OptionalLong.empty();
 
+    /// When the last comparison that found equal replicas began.
     OptionalLong equalNanos = OptionalLong.empty();
+
+    /// When this node's last session with the voter began or succeeded.
     long comparedNanos = Long.MIN_VALUE;
 
     Source(NodeId id) {
@@ -63,9 +79,10 @@ public final class SyncState {
 
   /// The state before any comparison.
   ///
-  /// @param isTrusted whether the replica counts as complete without a comparison: a broken rule,
-  ///   for the simulator
-  /// @param unfinished has this partition while the replica is not both complete and in sync
+  /// @param isTrusted whether the replica counts as complete without a comparison. This is right
+  ///   only for a founder; tests also use it to switch off `Rule.CATCH_UP_FIRST`
+  /// @param unfinished a set shared by all partitions. This state keeps its partition's bit set
+  ///   while the replica is not both complete and in sync
   SyncState(int partition, ReplicaSet set, NodeId self, boolean isTrusted, BitSet unfinished) {
     this.unfinished = unfinished;
     this.partition = partition;
@@ -83,31 +100,35 @@ public final class SyncState {
     update();
   }
 
-  /// The state of a replica whose node founded the cluster in this run. Nothing had been accepted
-  /// before, so there is nothing to compare. What a co-voter accepts is pending there until it is
-  /// here, too. A co-voter that has been restarted since, and may have forgotten this, compares its
-  /// replicas.
+  /// The state on a node that has founded the cluster in this run. No voter had accepted anything
+  /// before, so the replica starts as synced with the first run of every other voter. If one of
+  /// them has restarted since, it sends a comparison with its new run, which ends being in sync.
   static SyncState ofFounder(int partition, ReplicaSet set, NodeId self, BitSet unfinished) {
     SyncState state = new SyncState(partition, set, self, true, unfinished);
     state.sources.forEach(source -> state.synced(source, FIRST_RUN));
     return state;
   }
 
-  /// Whether everything that was chosen before this epoch is here. A departing voter that is not
-  /// needed counts as complete.
+  /// Whether everything that was chosen before this epoch is here. Also true for a departing voter
+  /// whose replica is [not needed][#isNeeded].
   public boolean isComplete() {
     return complete;
   }
 
-  /// Whether this replica must have everything. A departing voter need not be complete if the old
-  /// voters can lose any one of them. If one of three is lost, one of the other two has each chosen
-  /// record. But after one of three was damaged, there are only two old voters. If one of these is
-  /// damaged too, the last one must have everything (!).
+  /// Whether this replica has to catch up before it may report that it is complete. Every voter of
+  /// the target has to.
+  ///
+  /// A departing voter normally need not. If one of three old voters is lost, the remaining two are
+  /// both needed for a majority, and one of them has each chosen record. But suppose that this has
+  /// happened, because a replica was damaged, and only two old voters are left. If a second replica
+  /// is damaged, the partition continues with the last one alone, which must then have every chosen
+  /// record. So with an even number of old voters, departing voters catch up too
+  /// (`StabilizerTest.aDepartingVoterCatchesUpIfOnlyTwoOldVotersAreLeft`).
   private boolean isNeeded() {
     return set.target().contains(self) || set.old().size() % 2 == 0;
   }
 
-  /// Whether no other node votes.
+  /// Whether this node is the partition's only voter.
   public boolean isSoleVoter() {
     return set.all().equals(List.of(self));
   }
@@ -116,7 +137,7 @@ public final class SyncState {
     return Quorum.isBlocked(set, set.where(node -> node.equals(self) || wasSynced(node)));
   }
 
-  /// Whether everything that the co-voters hold is here.
+  /// Whether the partition is not moving, and the replica is synced with all other voters.
   public boolean isInSync() {
     return inSync;
   }
@@ -126,12 +147,13 @@ public final class SyncState {
     unfinished.set(partition, !complete || !inSync);
   }
 
-  /// Whether there is a source to compare with.
+  /// Whether a session with some other voter is due.
   public boolean needsComparison() {
     return sources.stream().anyMatch(this::needsComparison);
   }
 
-  /// The co-voter to compare with next.
+  /// The voter to compare with next; empty if no reachable voter is due. Voters with which the
+  /// replica must be synced come before those that are only checked again.
   ///
   /// @param isReachable whether a node can be asked now
   public Optional<NodeId> source(Predicate<NodeId> isReachable) {
@@ -142,19 +164,21 @@ public final class SyncState {
     return sources.stream().filter(isDue).map(source -> source.id).filter(isReachable).findFirst();
   }
 
-  /// Records that a comparison with a source begins or has succeeded.
+  /// Records the time at which a session with a source began or succeeded.
   public void compared(NodeId source, long nanos) {
     find(source).ifPresent(found -> found.comparedNanos = nanos);
   }
 
-  /// Whether a comparison with a source began or succeeded after a time, in this epoch.
+  /// Whether a session with a source began or succeeded after `nanos`.
   public boolean wasComparedAfter(NodeId source, long nanos) {
     return find(source).filter(found -> found.comparedNanos > nanos).isPresent();
   }
 
-  /// Records that everything a source had accepted is here.
+  /// Records that everything that a source had accepted is durable here. This always counts toward
+  /// being complete. It counts toward being in sync only if the source is not known to have
+  /// restarted since.
   ///
-  /// @param run the source's run when it was compared
+  /// @param run the source's run at the time of the comparison
   public void synced(NodeId source, long run) {
     find(source).ifPresent(found -> synced(found, run));
   }
@@ -169,27 +193,30 @@ public final class SyncState {
     update();
   }
 
-  /// Records that a source holds an equal replica.
+  /// Records that a source holds everything that was accepted here before the comparison began.
   ///
   /// @param sinceNanos when the comparison began
   public void foundEqual(NodeId source, long sinceNanos) {
     find(source).ifPresent(found -> found.equalNanos = OptionalLong.of(sinceNanos));
   }
 
-  /// The time up to which everything accepted here is known to be on all voters; empty if not
-  /// known.
+  /// The time up to which everything that was accepted here is known to be on all voters. It lies
+  /// just before the oldest of the comparisons that found equal replicas, because a write at the
+  /// very same time may have followed the comparison. Empty while the partition moves, or until
+  /// every other voter has been found equal.
   public OptionalLong equalUntilNanos() {
     return !set.isMoving() && sources.stream().allMatch(source -> source.equalNanos.isPresent())
         ? sources.stream().mapToLong(source -> source.equalNanos.getAsLong() - 1).min()
         : OptionalLong.empty();
   }
 
-  /// Puts a source that could not be used behind the others.
+  /// Moves a source to the end of the list after a failed session, so that another voter is tried
+  /// first.
   public void failed(NodeId source) {
     find(source).filter(sources::remove).ifPresent(sources::add);
   }
 
-  /// Records that a co-voter may hold something that is missing here.
+  /// Records that another voter may hold something that is missing here.
   public void markOutOfSync(NodeId other) {
     find(other).ifPresent(this::markOutOfSync);
   }
@@ -199,10 +226,11 @@ public final class SyncState {
     update();
   }
 
-  /// Records a co-voter's current run. If the last comparison was with an older run, the co-voter
-  /// is no longer in sync.
+  /// Records another voter's current run. A voter that has restarted has lost its list of pending
+  /// keys, so it would not repair what is missing here. The replica then no longer counts as synced
+  /// with that voter.
   ///
-  /// @return whether it was in sync until now, and is no longer
+  /// @return whether the replica was synced with the voter until this call, and no longer is
   public boolean observedRun(NodeId other, long run) {
     return find(other).map(found -> observedRun(found, run)).orElse(false);
   }
@@ -216,15 +244,16 @@ public final class SyncState {
     return hasRestarted;
   }
 
-  /// Marks the co-voters for another comparison that were not found equal after a time, without
-  /// changing the state.
+  /// Requests another comparison with each voter that has not been found equal after `nanos`,
+  /// unless the partition is moving. The replica stays in sync in the meantime.
   public void compareAfter(long nanos) {
     for (Source source : sources) {
       source.isScrubbing |= !set.isMoving() && source.equalNanos.orElse(nanos) <= nanos;
     }
   }
 
-  /// Marks all co-voters for another comparison, without changing the state.
+  /// Requests another comparison with every voter, if the replica is in sync. It stays in sync
+  /// unless a difference is found.
   public void scrub() {
     if (isInSync()) {
       sources.forEach(source -> source.isScrubbing = true);
@@ -244,6 +273,8 @@ public final class SyncState {
     return find(node).filter(source -> source.wasSynced).isPresent();
   }
 
+  /// While the partition moves, only completeness matters, so only old voters are asked, and only
+  /// until a majority is reached. Otherwise the replica must be synced with every voter.
   private boolean needsSync(Source other) {
     return !set.isMoving()
         ? !other.isSynced()

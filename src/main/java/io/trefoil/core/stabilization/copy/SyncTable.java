@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The sync states of all partitions that this node votes for.
+/// The [SyncState] of every partition that this node votes for, together with the checksums of the
+/// replicas ([KeptSums]). It follows the map, and produces the reports for the council.
 public final class SyncTable {
 
-  /// How many suspects are saved. They take memory during all of the next run.
+  /// The maximum number of suspects that a clean stop saves. They occupy memory for the whole of
+  /// the next run.
   private static final int MAX_SAVED_KEYS = 65_536;
 
   private final NodeId self;
@@ -33,17 +35,19 @@ public final class SyncTable {
 
   private final KeptSums kept = new KeptSums();
 
-  /// The partitions of [#replicas].
+  /// The partitions that this node votes for.
   private final BitSet voted = new BitSet();
 
-  /// Those whose replica is not both complete and in sync. Reports are made several times a second,
-  /// and need not look at the others.
+  /// The partitions whose replica is not both complete and in sync. Reports are made several times
+  /// a second, and this set lets them skip all other partitions.
   private final BitSet unfinished = new BitSet();
 
-  /// The epochs in which this node entered the replica sets of replicas that were complete.
+  /// For each replica that was complete in an earlier epoch, the epoch in which this node had
+  /// joined the replica set. If the node leaves and joins again, the entry no longer matches.
   private final Map<Integer, Long> completed = new LinkedHashMap<>();
 
-  /// Whether the node had a map when it started. Then others may have accepted what it lacks.
+  /// Whether the node already had a map when it started. If so, it may have missed writes while it
+  /// was down, even if the partition is still in its first epoch.
   private final boolean hasReturned;
 
   public SyncTable(NodeId self, ClusterDirectory directory, LocalReplicas local, Set<Rule> rules) {
@@ -55,19 +59,21 @@ public final class SyncTable {
     local.listen(kept);
   }
 
-  /// The sums of a replica, if they are known without reading it.
+  /// The checksums of a replica, if they are known and all its writes are durable; otherwise empty.
   public Optional<BucketSums> sumsOf(SyncState state) {
     return kept.find(state.partition);
   }
 
-  /// Begins to find the sums that a replica has now, without some keys.
+  /// Starts computing the checksums of a replica's present state, leaving out the keys in
+  /// `without`. The caller reads [ReplicaDigest#rest] and passes each part to [#addToDigest].
   public ReplicaDigest beginDigest(SyncState state, List<Key> without) {
     return kept.begin(state.partition, without);
   }
 
-  /// Takes the next part of what a digest needs.
+  /// Adds a part that was read from disk to a digest. The same read serves to find orphans and, if
+  /// it covers the whole replica, to correct the count of keys.
   ///
-  /// @param last whether it is the last part
+  /// @param last whether this part completes the digest
   public void addToDigest(ReplicaDigest digest, List<StoredRegister> registers, boolean last) {
     digest.read(registers);
     local.read(digest.partition, registers);
@@ -76,12 +82,13 @@ public final class SyncTable {
     }
   }
 
-  /// How many writes of a replica have begun in this run.
+  /// The number of writes to a replica that have begun since this node started.
   public long writes(SyncState state) {
     return kept.writes(state.partition);
   }
 
-  /// What is known of the replicas once all writes so far are durable.
+  /// What a clean stop saves for each replica whose checksums are known. It includes writes that
+  /// are not durable yet, which is safe because it is written after them.
   public List<SavedReplicas.Entry> save() {
     List<SavedReplicas.Entry> saved = new ArrayList<>();
     int room = MAX_SAVED_KEYS;
@@ -105,24 +112,25 @@ public final class SyncTable {
     return saved;
   }
 
-  /// Takes over what the last run knew of a replica. To be called before the first write.
+  /// Takes over what the previous run saved for a replica. Call this before the first write.
   public void restore(SavedReplicas.Entry saved) {
     kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose());
     local.counted(saved.partition(), saved.keys(), saved.bytes());
     local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
   }
 
-  /// Has a replica read from disk for its next comparison.
+  /// Discards the checksums of a replica, so that its next comparison reads the disk.
   public void forgetSums(SyncState state) {
     kept.forget(state.partition);
   }
 
-  /// The state of a partition's replica, if this node votes for the partition.
+  /// The state of a partition's replica; empty if this node does not vote for the partition.
   public Optional<SyncState> find(int partition) {
     return Optional.ofNullable(replicas.get(partition));
   }
 
-  /// The same, only if the voters' epoch is that one.
+  /// The state of a partition's replica; empty unless this node votes for the partition in exactly
+  /// this epoch.
   public Optional<SyncState> find(int partition, long epoch) {
     return find(partition).filter(state -> state.set.epoch() == epoch);
   }
@@ -132,17 +140,19 @@ public final class SyncTable {
     return replicas.size();
   }
 
-  /// The first partition after a given one, or the first of all; empty if there is none.
+  /// The next partition after the given one that this node votes for, wrapping around at the end;
+  /// empty if it votes for none.
   public Optional<SyncState> following(int partition) {
     int next = voted.nextSetBit(partition + 1);
     return find(next >= 0 ? next : voted.nextSetBit(0));
   }
 
-  /// Follows the current map. Where the voters have changed, the state starts again from nothing.
+  /// Brings the table in line with the current map. A partition whose epoch has changed gets a new
+  /// state, in which nothing is synced.
   ///
-  /// @return the partitions that changed, in the order in which to work on them: each voter begins
-  ///   with those where the ring places it first, so that the voters start with different
-  ///   partitions
+  /// @return the partitions that changed, including those that this node no longer votes for. They
+  ///   are sorted by this node's rank among their voters, so that the voters start with different
+  ///   partitions. One comparison can then serve both of its nodes
   public List<Integer> refresh() {
     var changed = new ArrayList<Integer>();
     for (int partition = 0; partition < directory.partitions(); partition++) {
@@ -164,8 +174,9 @@ public final class SyncTable {
     return changed;
   }
 
-  /// Whether a replica was complete at some time since this node entered the replica set, as far as
-  /// this run knows. From then on, any record that the replica gets counts as a new change.
+  /// Whether a replica has been complete at some time since this node joined the replica set, as
+  /// far as this run knows. Until then, copied records are old data that fills the replica.
+  /// Afterwards they are writes that this node missed, and watchers are told of them.
   public boolean wasComplete(int partition) {
     return find(partition).filter(this::wasComplete).isPresent();
   }
@@ -176,7 +187,8 @@ public final class SyncTable {
             && completed.getOrDefault(state.partition, 0L) == state.set.since(self);
   }
 
-  /// The partitions that this node votes for, and whose replica was not complete yet.
+  /// The partitions that this node votes for and for which [#wasComplete] is false, in ascending
+  /// order.
   public List<Integer> neverComplete() {
     return unfinishedOr(new BitSet()).stream()
         .filter(state -> !wasComplete(state))
@@ -185,6 +197,8 @@ public final class SyncTable {
   }
 
   /// The state of all replicas, for the council.
+  ///
+  /// @param epoch the epoch of this node's map
   public ReplicaReport progress(long epoch) {
     List<Integer> behind = new ArrayList<>();
     List<Integer> unequal = new ArrayList<>();
@@ -204,8 +218,8 @@ public final class SyncTable {
         epoch, behind, unequal, surplus(), damaged, local.keys(), local.bytes());
   }
 
-  /// The number of partitions that this node came to vote for after others did and has not copied
-  /// completely.
+  /// The number of partitions whose replica set this node joined after the cluster was founded, and
+  /// whose replica is not complete.
   public int partitionsToCopy() {
     return (int)
         unfinishedOr(new BitSet()).stream()
@@ -213,12 +227,13 @@ public final class SyncTable {
             .count();
   }
 
-  /// Whether a replica holds everything that was chosen before its epoch.
+  /// Whether a replica is [complete][SyncState#isComplete] and not damaged.
   public boolean isComplete(SyncState state) {
     return state.isComplete() && !local.isDamaged(state.partition);
   }
 
-  /// Whether all voters hold equal replicas, as far as this node can tell.
+  /// Whether a replica is complete and in sync, and none of its keys has been pending for too long.
+  /// As far as this node can tell, all voters then hold the same data.
   public boolean isFullyReplicated(SyncState state) {
     return isFullyReplicated(state, local.overdue());
   }
@@ -227,7 +242,7 @@ public final class SyncTable {
     return isComplete(state) && state.isInSync() && !overdue.get(state.partition);
   }
 
-  /// The replicas that are unfinished, damaged, or of these partitions, in rising order.
+  /// The states of the partitions that are unfinished, damaged or in `others`, in ascending order.
   private List<SyncState> unfinishedOr(BitSet others) {
     BitSet wanted = (BitSet) unfinished.clone();
     wanted.or(others);

@@ -10,26 +10,35 @@ import io.trefoil.core.ring.RingPosition;
 import java.util.Arrays;
 import java.util.List;
 
-/// A summary of a partition's replica in 64 numbers. Keys fall into buckets by their hash. Each
-/// bucket has the sum of a hash of key and accepted ballot over its registers. The sums do not
-/// depend on the order. Two replicas of which one lacks a register differ in that register's
-/// bucket, except with a probability of 2^-64.
+/// The checksums of a replica: 64 numbers by which two voters find where their replicas differ
+/// (decision 0012). Immutable.
 ///
-/// Tombstones count like values, because a replica that lacks a tombstone may hold the deleted
-/// value (decision 0012). A promise also counts if it is above the record, or if there is no
-/// record. It has a different hash than a record under the same ballot: one replica may have
-/// accepted what another has only promised.
+/// Each key belongs to one bucket. A bucket's checksum is the sum, modulo 2^64, of the hashes of
+/// its registers. So it does not depend on the order of the registers, and a write can update it by
+/// subtracting the old hash and adding the new one. If two replicas differ in a register, that
+/// bucket's checksums differ, except with a probability of about 2^-64.
+///
+/// A register's hash covers its key and its accepted ballot. The value need not be hashed, because
+/// only one record is ever proposed under a ballot.
+///
+/// Tombstones count like values. Otherwise a replica that lacks a tombstone would look equal, and
+/// could later take the deleted value from a third voter. A promise above the accepted ballot
+/// counts too, because promises must be copied. It is hashed differently from a record, because one
+/// voter may have accepted the ballot that another has only promised.
 public final class BucketSums {
 
-  /// The number of buckets: the number of bits of a `long`.
+  /// The number of buckets. A set of buckets fits into a `long`, a *mask*, in which bit i stands
+  /// for bucket i.
   public static final int BUCKETS = 64;
 
-  /// The bit of the bucket that has the rows of the idempotency table, and nothing else. Rows are
-  /// never pending, and each voter removes them at its own time. But they are stored side by side,
-  /// so they can be fetched without going through the replica.
+  /// The mask of bucket 0, which holds the rows of the idempotency tables and nothing else.
+  ///
+  /// Rows often differ between voters, because each voter removes them at its own time, and they
+  /// are never pending, so no suspect names them. But they are adjacent on disk, so their bucket
+  /// can be fetched without scanning the whole replica.
   public static final long IDEMPOTENCY_ROWS = 1;
 
-  /// The sums of an empty replica.
+  /// The checksums of an empty replica.
   public static final BucketSums EMPTY = new BucketSums(new long[BUCKETS]);
 
   private final long[] sums;
@@ -38,7 +47,9 @@ public final class BucketSums {
     this.sums = sums;
   }
 
-  /// Sums from their numbers, one for each bucket.
+  /// Checksums from an array with one number for each bucket, which is copied.
+  ///
+  /// @throws Check.Broken if the array does not have [#BUCKETS] elements
   public static BucketSums of(long[] sums) {
     Check.that(sums.length == BUCKETS, "there is one sum for each bucket");
     return new BucketSums(sums.clone());
@@ -49,12 +60,12 @@ public final class BucketSums {
     return bucket(key, RingPosition.of(key));
   }
 
-  /// Whether a key is in one of some buckets, of which each has one bit.
+  /// Whether a key belongs to one of the buckets of a mask.
   public static boolean isIn(long mask, Key key) {
     return (mask >>> bucket(key) & 1) == 1;
   }
 
-  /// These sums with some more registers.
+  /// The checksums after adding registers that are not included yet.
   public BucketSums plus(List<StoredRegister> registers) {
     long[] more = sums.clone();
     for (StoredRegister each : registers) {
@@ -64,7 +75,7 @@ public final class BucketSums {
     return new BucketSums(more);
   }
 
-  /// The buckets in which two replicas differ, one bit each.
+  /// The mask of the buckets in which two replicas differ; 0 if they are equal.
   public long differing(BucketSums other) {
     long mask = 0;
     for (int bucket = 0; bucket < BUCKETS; bucket++) {
@@ -75,19 +86,19 @@ public final class BucketSums {
     return mask;
   }
 
-  /// The numbers, one for each bucket.
+  /// A new array with the checksum of each bucket.
   public long[] toArray() {
     return sums.clone();
   }
 
-  /// The bucket of the key at this ring position.
+  /// The bucket of a key, for a caller that already has the key's ring position.
   public static int bucket(Key key, long position) {
     return IdempotencyRow.isRow(key) ? 0 : 1 + Math.floorMod(position, BUCKETS - 1);
   }
 
-  /// What a register adds to the sum of its bucket; 0 if it is empty.
+  /// What a register adds to the checksum of its bucket; 0 for [Register#EMPTY].
   ///
-  /// @param position the ring position of its key
+  /// @param position the ring position of the register's key
   public static long hash(long position, Register register) {
     long hash = 0;
     if (register.record().isPresent()) {
@@ -106,7 +117,7 @@ public final class BucketSums {
     return mix(mix(hash ^ ballot.draw()) ^ ballot.step());
   }
 
-  /// Spreads every bit over all: the finalizer of splitmix64 (Steele, Lea, Flood, 2014).
+  /// Scrambles the bits of a number with the finalizer of SplitMix64 (Steele, Lea and Flood, 2014).
   private static long mix(long bits) {
     long mixed = bits + 0x9e3779b97f4a7c15L;
     mixed = (mixed ^ mixed >>> 30) * 0xbf58476d1ce4e5b9L;

@@ -3,21 +3,22 @@ package io.trefoil.core.stabilization.protocol;
 import io.trefoil.core.machine.Check;
 import java.time.Duration;
 
-/// The operator's settings for copying.
+/// The operator's settings for copying replicas and for other background work.
 ///
-/// @param bytesPerSecond the most that a node replicas from others, in bytes of registers. Higher:
-///   fully replicated sooner, but clients wait longer meanwhile
-/// @param percent the share of the time for all background work while there are clients. Lower:
-///   less effect on clients, fully replicated later
-/// @param scrubEvery the interval in which every partition is compared again as a check. Lower:
-///   silent corruption is found sooner, all data is read more often
+/// @param bytesPerSecond the maximum rate at which a node fetches registers from other nodes. A
+///   higher rate restores full replication sooner, but slows clients more in the meantime
+/// @param percent the share of time, from 1 to 100, that all background work together gets while
+///   there are clients. A lower share affects clients less, but restores full replication later
+/// @param scrubEvery the interval in which every replica is read from disk and compared once. A
+///   shorter interval finds silent corruption sooner, but reads all data more often
 public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
 
-  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; clients keep 85 % of the time;
-  /// all data is read and compared once an hour.
+  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; 15 % of the time; one scrub per
+  /// hour.
   public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 15, Duration.ofHours(1));
 
-  /// Refuses values with which copying would never progress or never pause.
+  /// @throws Check.Broken if the rate or the interval is not positive, or the share is not between
+  ///   1 and 100
   public CopyPolicy {
     Check.that(bytesPerSecond > 0, "something is copied each second");
     Check.that(percent > 0 && percent <= 100, "the share is between 1 and 100 percent");

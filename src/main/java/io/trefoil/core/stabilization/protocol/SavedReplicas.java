@@ -3,21 +3,23 @@ package io.trefoil.core.stabilization.protocol;
 import io.trefoil.core.model.Key;
 import java.util.List;
 
-/// What a node knew of its replicas when it stopped, so that its next start need not read them
-/// (decision 0077). It is the last write of its run.
+/// What a node saves about its replicas at a clean stop, so that it need not read them all at the
+/// next start (decision 0077). It must be the last write of the run.
 ///
-/// @param run the run that it ended. It is true only at the start of the next one (!)
-/// @param lastScrubbed the partition behind which the scrub goes on; -1 to begin with the first
-/// @param replicas those whose sums were known
+/// @param run the number of the run that saved it. Only the next run may use it, because that run's
+///   writes make it obsolete (`Rule.USE_SAVED_SUMS_ONCE`)
+/// @param lastScrubbed the partition after which the scrub continues; -1 to start with the first
+/// @param replicas the replicas whose checksums were known
 public record SavedReplicas(long run, int lastScrubbed, List<Entry> replicas) {
 
-  /// One replica.
+  /// The saved state of one replica.
   ///
-  /// @param epoch that of the voters, for which the sums were made
-  /// @param loose how many registers are tombstones, or have a promise above their record
-  /// @param keys how many keys have a value
-  /// @param bytes about how many bytes these take
-  /// @param suspects keys in which the other voters may differ
+  /// @param epoch the partition's epoch for which the checksums were computed
+  /// @param loose the number of registers that are tombstones, or have a promise above their
+  ///   record. Unless it is 0, the checksums cannot be used in another epoch
+  /// @param keys the number of keys with a value
+  /// @param bytes the approximate size of these keys and their values
+  /// @param suspects keys in which other voters are likely to differ
   public record Entry(
       int partition,
       long epoch,

@@ -2,26 +2,26 @@ package io.trefoil.core.stabilization.protocol;
 
 import io.trefoil.core.pacing.WorkKind;
 
-/// The alarms of the stabilization machine.
+/// The timers of the stabilization machine.
 public sealed interface StabilizationAlarm {
 
-  /// A session's question was not answered.
+  /// A session's request has not been answered in time, or its page has not become durable in time.
   ///
-  /// @param number the session's
+  /// @param number the number of the session's current comparison
   record RepeatDue(long number) implements StabilizationAlarm {}
 
   /// A postponed partition may be tried again.
   record RetryDue() implements StabilizationAlarm {}
 
-  /// The byte budget allows sessions to go on.
+  /// The limit on bytes per second allows another page to be fetched.
   record BudgetDue() implements StabilizationAlarm {}
 
-  /// The pause of a kind of work is over.
+  /// The pacer's pause for one kind of work is over.
   record PaceDue(WorkKind kind) implements StabilizationAlarm {}
 
-  /// The next partition is due for a regular check.
+  /// The next partition is due for its scrub.
   record ScrubDue() implements StabilizationAlarm {}
 
-  /// The next partitions are due of which not all pending keys are recorded.
+  /// It is time to queue the partitions whose pending keys have overflowed.
   record OverflowDue() implements StabilizationAlarm {}
 }

@@ -6,23 +6,28 @@ import io.trefoil.core.model.StoredRegister;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages between two voters of a partition, by which one replica receives everything that
-/// the other holds. The client repeats its question until it is answered; the source keeps no state
-/// between questions.
+/// The messages by which one voter of a partition, the *asker*, gets everything that another voter,
+/// the *source*, holds (docs/internals/protocols/stabilization.md).
+///
+/// The asker repeats a request until it is answered. The source keeps no state between requests, so
+/// messages may be lost, duplicated or reordered, and the source may restart.
 public sealed interface StabilizationMessage {
 
-  /// How many keys a message names at most.
+  /// The maximum length of a list of suspects, of keys to leave out, or of keys to fetch.
   int MAX_KEYS = 1_024;
 
-  /// The number of the client's comparison, never repeated, not even after a restart.
+  /// Identifies one comparison of the asker, and the fetches that follow from it. An answer repeats
+  /// the number of its request. The asker never uses a number for another comparison, not even
+  /// after a restart.
   long number();
 
-  /// Client to source: the client's sums; asks for the source's.
+  /// Asks for the source's checksums. It carries the asker's own, so that the source also learns
+  /// whether the replicas are equal. Answered by [Compared] or [EpochMismatch].
   ///
-  /// @param epoch the client's epoch of the partition
-  /// @param run the client's run
-  /// @param floor the client's floor for the partition
-  /// @param without the keys that both leave out of their sums
+  /// @param epoch the asker's epoch of the partition
+  /// @param run the number of the asker's current run, by which the source notices a restart
+  /// @param floor the asker's floor for the partition
+  /// @param without the keys that both sides leave out of their checksums
   record Compare(
       long number,
       int partition,
@@ -33,28 +38,32 @@ public sealed interface StabilizationMessage {
       List<Key> without)
       implements StabilizationMessage {}
 
-  /// Source to client: the source's sums.
+  /// Answers [Compare] with the source's checksums, which cover only durable data.
   ///
-  /// @param run the source's run
+  /// @param run the number of the source's current run
   /// @param floor the source's floor for the partition
-  /// @param suspects keys that may be the reason why the sums differ
+  /// @param suspects the source's suspects in the buckets that differ: keys that probably cause the
+  ///   difference
   record Compared(long number, long run, BucketSums sums, Ballot floor, List<Key> suspects)
       implements StabilizationMessage {}
 
-  /// Client to source: asks for the registers in some buckets.
+  /// Asks for one page of registers. Answered by [Page] or [EpochMismatch].
   ///
-  /// @param mask bit i stands for bucket i
-  /// @param after the answer begins behind this key; empty for the first page
-  /// @param keys if there are any, only these are asked for
+  /// @param epoch the asker's epoch of the partition
+  /// @param mask the buckets to fetch; bit i stands for bucket i
+  /// @param after the page begins after this key; empty for the first page
+  /// @param keys if not empty, only these keys are fetched, and `mask` is ignored
   record Fetch(
       long number, int partition, long epoch, long mask, Optional<Key> after, List<Key> keys)
       implements StabilizationMessage {}
 
-  /// Source to client: a page of the registers in these buckets.
+  /// Answers [Fetch] with one page of registers.
   ///
-  /// @param after as in the question
-  /// @param entries registers as they are copied in this epoch, in the order of their keys
-  /// @param next the key behind which the next page begins; empty if this is the last
+  /// @param after repeated from the request, so that the asker can ignore a duplicate of an earlier
+  ///   page
+  /// @param entries in the order of their keys, including tombstones and promises, as
+  ///   [StoredRegister#copiedIn] returns them for the request's epoch
+  /// @param next the key after which the next page begins; empty if this is the last page
   /// @param floor the source's floor for the partition
   record Page(
       long number,
@@ -64,9 +73,10 @@ public sealed interface StabilizationMessage {
       Ballot floor)
       implements StabilizationMessage {}
 
-  /// Source to client: the two have different epochs of the partition, or the source may not vote
-  /// for it now.
+  /// Refuses a request: the source is in another epoch of the partition, does not vote for it, has
+  /// no lease, or has a damaged replica. The asker ends its session, and tries again later.
   ///
-  /// @param epoch the source's epoch of the partition; 0 if it does not vote
+  /// @param epoch the source's epoch of the partition; 0 if it does not vote or has no lease, or if
+  ///   the request failed after it had been taken on
   record EpochMismatch(long number, long epoch) implements StabilizationMessage {}
 }

@@ -4,8 +4,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.machine.Turn;
 
-/// One input of stabilization being handled. It only binds the type parameters of [Turn]: Java has
-/// no names for generic types.
+/// The [Turn] of the stabilization machine. This class only binds the type parameters, because Java
+/// has no type aliases.
 public final class StabilizationTurn extends Turn<StabilizationMessage, StabilizationAlarm, Void> {
 
   public StabilizationTurn(Now now, Sink<StabilizationMessage, StabilizationAlarm, Void> out) {

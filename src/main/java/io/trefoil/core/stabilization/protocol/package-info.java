@@ -1,3 +1,3 @@
-/// The part of stabilization that other packages use: messages, alarms and settings. Nothing here
-/// decides anything.
+/// The types through which other packages use stabilization: its messages, alarms, settings and
+/// checksums. This package contains no protocol logic.
 package io.trefoil.core.stabilization.protocol;

@@ -37,18 +37,27 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// The source's side of a session: answers what this node's replicas hold. A few questions are
-/// worked on at a time, others wait, and when the queue is full further ones are dropped. The
-/// client repeats its question.
+/// The source's side of a session: answers other voters' requests for this node's checksums and
+/// registers.
 ///
-/// Only a voter of the same epoch that is allowed to vote answers. It accepts nothing of earlier
-/// epochs any more, so its replica holds everything that it accepted in them.
+/// A comparison is answered at once if the checksums are in memory. Requests that need the disk are
+/// queued, and a limited number are worked on at a time. When the queue is full, a request is
+/// dropped, and the asker repeats it. Nothing is remembered between the requests of a session.
+///
+/// ## Why an answer is enough for the asker
+///
+/// The asker needs everything that this node accepted in earlier epochs. So this node answers only
+/// if it is in the asker's epoch of the partition. From then on it refuses accepts of earlier
+/// epochs, so none can slip in after the answer (`StabilizerTest.sourceInAnotherEpochIsNoSource`).
+/// It must also hold a lease, and its replica must be undamaged. The epoch is checked again after
+/// every read, because a new map may have erased the replica in the meantime.
 public final class SyncServer {
 
   private static final int MAX_WAITING = 256;
 
-  /// After a comparison by this node, differences seen by the same co-voter are ignored for this
-  /// time. Under load two replicas always differ by the writes under way.
+  /// If this node has itself compared with a voter within this time, a difference in that voter's
+  /// checksums does not start another session. Under load, two replicas always differ by the writes
+  /// in flight, so two voters would otherwise trigger each other forever.
   private static final Duration RECENT = Duration.ofSeconds(10);
 
   private final StabilizationSettings settings;
@@ -64,7 +73,8 @@ public final class SyncServer {
 
   private final SequencedSet<Question> working = new LinkedHashSet<>();
 
-  /// A question. A repeated question is equal to the first.
+  /// A request with the state of its partition when it arrived. A repeated request equals the
+  /// original, so it is not queued twice.
   private record Question(Peer from, StabilizationMessage message, SyncState state) {
 
     WorkKind kind() {
@@ -91,7 +101,7 @@ public final class SyncServer {
     this.pacer = pacer;
   }
 
-  /// A co-voter sent its sums and asks for those of this node.
+  /// Handles another voter's request for this node's checksums.
   public void compare(Peer from, Compare compare, StabilizationTurn turn) {
     Optional<SyncState> state = stateFor(from, compare, compare.partition(), compare.epoch(), turn);
     if (state.isPresent()) {
@@ -107,7 +117,8 @@ public final class SyncServer {
     }
   }
 
-  /// Answers with the kept sums, if there are any.
+  /// Answers a comparison with the kept checksums, if they are available and no keys have to be
+  /// left out.
   ///
   /// @return whether it has answered
   private boolean answerFromMemory(Question question, Compare compare, StabilizationTurn turn) {
@@ -120,19 +131,19 @@ public final class SyncServer {
     return known.isPresent();
   }
 
-  /// Whether the voters have not changed since this state began.
+  /// Whether the partition is still in the epoch of this state.
   private boolean isCurrent(SyncState state) {
     return table.find(state.partition).filter(now -> now == state).isPresent();
   }
 
-  /// A co-voter asks for a page of registers.
+  /// Handles another voter's request for a page of registers.
   public void fetch(Peer from, Fetch fetch, StabilizationTurn turn) {
     stateFor(from, fetch, fetch.partition(), fetch.epoch(), turn)
         .ifPresent(state -> enqueue(new Question(from, fetch, state), turn));
   }
 
-  /// The state of the replica to answer from. If there is none, the question is answered with an
-  /// epoch mismatch, and the result is empty.
+  /// The state of the replica from which a request may be answered. If this node must not answer,
+  /// this method sends an [EpochMismatch] and returns empty.
   private Optional<SyncState> stateFor(
       Peer from, StabilizationMessage message, int partition, long epoch, StabilizationTurn turn) {
     Optional<SyncState> fitting =
@@ -156,7 +167,8 @@ public final class SyncServer {
     }
   }
 
-  /// Takes up as many waiting questions as allowed.
+  /// Starts work on as many queued requests as the limit and the pacer allow. Called after every
+  /// input.
   public void fill(StabilizationTurn turn) {
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<Question> next = waiting.iterator();
@@ -186,7 +198,7 @@ public final class SyncServer {
     }
   }
 
-  /// Sums up the rest of the replica and answers.
+  /// Reads the rest of a digest part by part, and then answers the comparison.
   private void sum(
       Question question,
       Compare compare,
@@ -208,7 +220,7 @@ public final class SyncServer {
         turn);
   }
 
-  /// Reads a page of the requested buckets or keys, and answers.
+  /// Reads one page of the requested buckets or keys, and sends it.
   private void sendPage(Question question, Fetch fetch, StabilizationTurn turn) {
     int partition = fetch.partition();
     read(
@@ -223,6 +235,8 @@ public final class SyncServer {
         turn);
   }
 
+  /// What to read for a fetch. Named keys and the rows of the idempotency tables can be read
+  /// directly. Any other bucket is spread over the whole replica, which must then be scanned.
   private static Selection.InPartition wanted(Fetch fetch) {
     if (!fetch.keys().isEmpty()) {
       return Selection.OfKeys.behind(fetch.partition(), fetch.keys(), fetch.after());
@@ -245,11 +259,14 @@ public final class SyncServer {
             .toList();
   }
 
-  /// Answers with this node's sums, and uses the client's sums for this node's own state. If both
-  /// replicas are equal, everything that the client had accepted is here, and everything accepted
-  /// here before is there. If they differ, the client may hold something that is missing here.
+  /// Sends this node's checksums, and draws this node's own conclusion from the asker's.
   ///
-  /// @param sinceNanos the sums include all that was accepted here before this time
+  /// If the checksums are equal, each node has everything that the other had, so this node needs no
+  /// session of its own with the asker. That does not hold if keys were left out, or if the asker
+  /// has a higher floor, which this node gets only by asking. If the checksums differ, the asker
+  /// may hold something that is missing here, so this node plans a session in the other direction.
+  ///
+  /// @param sinceNanos `own` includes everything that was accepted here before this time
   private void answerWithSums(
       Question question, Compare compare, BucketSums own, long sinceNanos, StabilizationTurn turn) {
     SyncState state = question.state();
@@ -272,8 +289,9 @@ public final class SyncServer {
     }
   }
 
-  /// Reads the next part, unless the voters have changed meanwhile, because then the replica may be
-  /// erased.
+  /// Reads one part for a request. If the epoch has changed when the read ends, the request is
+  /// refused instead: the replica may have been erased, and would look empty. The request is also
+  /// refused if the data is unreadable.
   private void read(
       Question question,
       Selection.InPartition selection,
@@ -296,16 +314,17 @@ public final class SyncServer {
         turn);
   }
 
-  /// Answers a question that was worked on, with something else than sums.
+  /// Ends the work on a request by sending a page or a refusal.
   private void answer(Question question, StabilizationMessage answer, StabilizationTurn turn) {
     turn.send(question.from(), answer);
     table.find(question.state().partition).ifPresent(state -> letAskerGoFirst(state, turn));
     working.remove(question);
   }
 
-  /// Delays this node's own comparison of a partition, unless votes depend on it. The asker is
-  /// about to fetch what it lacks. After that the replicas are probably equal, and nothing has to
-  /// be fetched from it.
+  /// Queues this node's own session for a partition, if one is due, but postpones it while another
+  /// voter is fetching from here. The replicas will probably be equal afterwards, and nothing will
+  /// have to be fetched in return. An incomplete replica does not wait, because a move may depend
+  /// on it.
   private void letAskerGoFirst(SyncState state, StabilizationTurn turn) {
     if (state.isComplete() && state.needsComparison()) {
       queue.postpone(state.partition, turn);

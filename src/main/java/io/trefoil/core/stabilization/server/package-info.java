@@ -1,3 +1,2 @@
-/// The side that answers questions about this node's replicas. It keeps no state between the
-/// questions of a session.
+/// The source's side of stabilization: answers other voters' requests for checksums and registers.
 package io.trefoil.core.stabilization.server;
