@@ -240,7 +240,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
     handleOwnMessages(turn);
     if (input instanceof Input.Told(Notice.Stopped _)) {
-      isStopped = true; // No write may follow this one (!).
+      isStopped = true; // A later write would make the saved checksums wrong.
       Write saved = new Write.AtStop(stabilizer.save());
       out.emit(new Effect.Persist<>(RequestOwner.STABILIZATION.outer(0), saved));
     }

@@ -28,15 +28,17 @@ import java.util.random.RandomGenerator;
 /// The proof is by induction over epochs. Let there be one map of epoch e. Only its council votes
 /// on epoch e+1, because a member answers messages about e+1 only while the map of epoch e is in
 /// force there and lists it as a member. Within one council this is Paxos. A member writes promises
-/// and acceptances to disk before it answers (!). It accepts nothing below its promise (!). A
-/// proposer needs promises from a majority, and proposes the map with the highest ballot that these
-/// members have accepted (!). So if a majority accepted map M under ballot b, every majority that
-/// promises a higher ballot has a member that accepted M before. By induction over ballots, only M
-/// is proposed above b.
+/// and acceptances to disk before it answers (`Rule.PERSIST_COUNCIL_VOTES`). It accepts nothing
+/// below its promise (`Rule.KEEP_COUNCIL_PROMISES`). A proposer needs promises from a majority, and
+/// proposes the map with the highest ballot that these members have accepted
+/// (`Rule.PROPOSE_WHAT_WAS_ACCEPTED`). So if a majority accepted map M under ballot b, every
+/// majority that promises a higher ballot has a member that accepted M before. By induction over
+/// ballots, only M is proposed above b.
 ///
 /// One ballot never carries two maps: a ballot contains its proposer's id, a proposer proposes only
-/// when its own promise of the ballot is on disk (!), and after a restart it uses a ballot above
-/// all that it promised. Votes of different epochs are never mixed: each vote names its epoch.
+/// when its own promise of the ballot is on disk (`Rule.PROMISE_TO_ONESELF`), and after a restart
+/// it uses a ballot above all that it promised. Votes of different epochs are never mixed: each
+/// vote names its epoch.
 ///
 /// If a disk is lost, the node's id is lost too. So a member without memory does not vote in place
 /// of the old one. The old one counts as missing until another member replaces it.

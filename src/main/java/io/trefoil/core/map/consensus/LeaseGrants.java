@@ -26,17 +26,20 @@ import java.util.stream.IntStream;
 /// from the node's request. Let map f+1 force voter E out, and let E use map r <= f.
 ///
 /// *The council is the same from r to f.* A majority accepted f+1. Each of these members had
-/// granted E no lease for one lease time (!), and grants none until f+1 is decided. After that it
-/// grants leases only to nodes that use f+1 or a later map (!). Every majority that E could count
-/// contains one of these members. So E holds no lease from the decision on.
+/// granted E no lease for one lease time (`Rule.OUTLAST_LEASES`), and grants none until f+1 is
+/// decided. After that it grants leases only to nodes that use f+1 or a later map
+/// (`LeaseGrantsTest.afterAForcedMapOnlyNodesThatAdoptedItGetALease`). Every majority that E could
+/// count contains one of these members. So E holds no lease from the decision on.
 ///
 /// *The council at r is another one.* Take the last map k+1 before f+1 that changed the council, r
 /// <= k. A majority of the council of k accepted k+1, and from then on granted no leases to nodes
-/// that use an earlier map (!). Members of the new council accept a forced map only after their own
-/// map has been in force for one lease time (!). By then all earlier leases of E have ended.
+/// that use an earlier map. Members of the new council accept a forced map only after their own map
+/// has been in force for one lease time
+/// (`LeaseGrantsTest.aNewCouncilGrantsOnlyToNodesWithItsMapAndWaitsOneLease`). By then all earlier
+/// leases of E have ended.
 ///
 /// A member that has just started does not know its earlier grants, so it also waits for one lease
-/// time (!).
+/// time (`LeaseGrantsTest.aMemberThatHasJustStartedWaitsOneLeaseBeforeItForces`).
 ///
 /// A member waits for a quarter longer than a lease, because its clock may be faster than that of
 /// the node ([Now#longestElsewhere]).

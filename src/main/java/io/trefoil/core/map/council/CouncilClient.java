@@ -48,7 +48,8 @@ public final class CouncilClient {
   private boolean held;
 
   /// The number of the last report. The first one is random for each process, so that neither a
-  /// forger nor an answer to an earlier process can answer a report (!).
+  /// forger nor an answer to an earlier process can answer a report
+  /// (`ForgersTest.nobodyGetsALeaseFromAForger`).
   private long number;
 
   private Optional<Report> last = Optional.empty();

@@ -20,7 +20,8 @@ import java.util.function.Predicate;
 /// node last reported. It is on disk, so that it outlasts a loss of power.
 ///
 /// A process that starts must be further on than the last one with its identity. If it is not, its
-/// disk is an earlier copy, and what the node promised and accepted since is missing there (!).
+/// disk is an earlier copy, and what the node promised and accepted since is missing there
+/// (`Rule.REFUSE_OLD_DISKS`).
 ///
 /// If it is further on, but has another address, the last process may still run: somebody started a
 /// copy of its disk. The new one has to wait until no lease of the last one can be left. If the

@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 /// The rules for the voters of each partition. Pure.
 ///
 /// A move ends when the replicas of all target voters are complete. If an old voter is not alive
-/// and a new one is complete, a majority of complete replicas is enough (!). A majority would
-/// always be safe. But if the old replica were dropped before the new one is complete, a replica
-/// would be missing.
+/// and a new one is complete, a majority of complete replicas is enough (`Rule.ARRIVE_COMPLETE`). A
+/// majority would always be safe. But if the old replica were dropped before the new one is
+/// complete, a replica would be missing.
 final class ReplicaPlanner {
 
   private final MapPolicy policy;
@@ -134,9 +134,10 @@ final class ReplicaPlanner {
     }
 
     /// A voter whose replica is damaged, and which may therefore join its replica set again as a
-    /// new voter. If it is an old voter, a majority of the others must be alive and complete (!):
-    /// both of two, or three of four. Otherwise a quorum of the others could lack a write that the
-    /// damaged replica had accepted.
+    /// new voter. If it is an old voter, a majority of the others must be alive and complete
+    /// (`MapPlannerTest.aDamagedReplicaStaysWhileItsPartitionCannotDoWithoutIt`): both of two, or
+    /// three of four. Otherwise a quorum of the others could lack a write that the damaged replica
+    /// had accepted.
     ///
     /// The same holds for one of two voters whose disk is outdated. It does not vote, and keeps its
     /// disk until the other one can do without it.
@@ -227,9 +228,11 @@ final class ReplicaPlanner {
     }
 
     /// Continues with the voters that are left, if they are alive, the others certainly hold no
-    /// lease, and no majority can return with its disks (!). If the replicas of all voters are lost
-    /// or damaged, their successors continue. If only those that are left have damaged replicas, or
-    /// cannot vote because their disks are outdated, the partition waits for the others.
+    /// lease, and no majority can return with its disks
+    /// (`MapPlannerTest.theSurvivorWaitsUntilTheOthersHaveSurelyFallenSilent`). If the replicas of
+    /// all voters are lost or damaged, their successors continue. If only those that are left have
+    /// damaged replicas, or cannot vote because their disks are outdated, the partition waits for
+    /// the others.
     private ReplicaSet survive(int partition, ReplicaSet set) {
       var left = hasNone(set.old(), partition, set) ? successors(partition, set) : left(set);
       var lost =
@@ -256,8 +259,8 @@ final class ReplicaPlanner {
 
     /// The nodes that go on if no old voter can. These are the new voters, if every majority of
     /// them has a complete replica: later writes are on one of them, too. So the choice waits while
-    /// one of them is away for a short time (!). Otherwise they are the absent voters that have
-    /// returned with their replicas.
+    /// one of them is away for a short time (`MapPlannerTest.newVotersGoOnOnlyTogether`). Otherwise
+    /// they are the absent voters that have returned with their replicas.
     private List<NodeId> successors(int partition, ReplicaSet set) {
       var joined =
           set.target().stream()
@@ -288,8 +291,8 @@ final class ReplicaPlanner {
     }
 
     /// The members that may return with a sound replica. A new voter that is still copying does not
-    /// count (!): if the survivor were lost, too, the partition would go on with an almost empty
-    /// replica.
+    /// count (`MapPlannerTest.aVoterThatIsStillCopyingDoesNotReplaceADamagedSurvivor`): if the
+    /// survivor were lost, too, the partition would go on with an almost empty replica.
     private List<NodeId> notLost(int partition, ReplicaSet set) {
       return statuses.keySet().stream()
           .filter(node -> rules.contains(Rule.REUNITE) && statuses.get(node) != MemberStatus.LOST)

@@ -175,8 +175,9 @@ public final class ReplicaReports {
   }
 
   /// The surplus replicas of a node that can be deleted: the node does not vote for the partition,
-  /// and the replicas of all voters are complete. None if the node has a newer map (!): the
-  /// partition may have gone on without the node since, and wait for its replica.
+  /// and the replicas of all voters are complete. None if the node has a newer map
+  /// (`ReplicaReportsTest.aNodeWithANewerMapDeletesNothing`): the partition may have gone on
+  /// without the node since, and wait for its replica.
   public List<Integer> droppable(NodeId node, ClusterMap map) {
     return of(node).filter(r -> r.epoch() <= map.epoch()).map(ReplicaReport::surplus).stream()
         .flatMap(List::stream)

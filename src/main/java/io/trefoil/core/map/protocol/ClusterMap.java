@@ -154,8 +154,9 @@ public record ClusterMap(
   }
 
   /// The same map with another council, at a higher epoch, forced by an operator. The replica sets
-  /// get that epoch, too (!). The lost members may have decided other replica sets. Reports and
-  /// promises for those sets must not count for the new ones.
+  /// get that epoch, too (`MapPlannerTest.aReportFromBeforeTheCouncilWasForcedDoesNotEndAMove`).
+  /// The lost members may have decided other replica sets. Reports and promises for those sets must
+  /// not count for the new ones.
   ///
   /// @param givenUp the members that the operator declared lost
   public ClusterMap forced(long later, List<NodeId> deciders, List<NodeId> givenUp) {
