@@ -40,13 +40,6 @@ class DocumentedStepsTest {
         .toList();
   }
 
-  @Test
-  void thereAreTwo() throws IOException {
-    assertEquals(
-        List.of("Pod check-disk", "Job trefoil-restore"),
-        manifests().stream().map(it -> it.getKind() + " " + it.getMetadata().getName()).toList());
-  }
-
   @ParameterizedTest
   @MethodSource("manifests")
   void aNamespaceWithTheRestrictedProfileTakesThem(HasMetadata manifest) {

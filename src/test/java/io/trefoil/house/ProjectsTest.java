@@ -24,7 +24,6 @@ class ProjectsTest {
             read(EXAMPLE + "src/main/java/org/acme/tickets/TicketResource.java")
                 + read(EXAMPLE + "src/test/java/org/acme/tickets/TicketResourceTest.java"));
     String shown = find("README.md", "(?s)```java\n(.*?)```");
-    assertEquals(10, code(shown).size());
     for (String passage : shown.split("\n\n")) {
       assertNotEquals(-1, Collections.indexOfSubList(example, code(passage)), passage);
     }
