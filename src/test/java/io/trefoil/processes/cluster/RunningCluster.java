@@ -32,6 +32,10 @@ public final class RunningCluster implements AutoCloseable {
   /// How many nodes can join later.
   private static final int SPARE = 1;
 
+  /// The value of `JDK_JAVA_OPTIONS` for the nodes. A test ends before the optimizing compiler has
+  /// paid for the CPU time that it takes from the other nodes.
+  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
   private final Process local;
   private final JsonNode told;
   private final Map<Integer, ProcessHandle> current = new HashMap<>();
@@ -51,7 +55,8 @@ public final class RunningCluster implements AutoCloseable {
     Path err = folder.resolve("local.err");
     List<String> arguments = new ArrayList<>(arguments(size, folder));
     List.of(settings).forEach(setting -> arguments.add("-D" + setting));
-    Process local = Packaged.startIn(ownFolders(folder) + "exec \"$@\"", out, err, arguments);
+    String shell = ownFolders(folder) + "JDK_JAVA_OPTIONS=" + QUICK_COMPILER + " exec \"$@\"";
+    Process local = Packaged.startIn(shell, out, err, arguments);
     try {
       Awaitility.await()
           .atMost(START)
@@ -220,9 +225,9 @@ public final class RunningCluster implements AutoCloseable {
 
   private void run(int node, List<String> command) throws IOException {
     Redirect log = Redirect.appendTo(again(node).toFile());
-    Process process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
-    current.put(node, process.toHandle());
+    var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log);
+    builder.environment().put("JDK_JAVA_OPTIONS", QUICK_COMPILER);
+    current.put(node, builder.start().toHandle());
   }
 
   private Path again(int node) {
