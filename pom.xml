@@ -71,8 +71,6 @@
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <!-- @QuarkusTest brings this tag. -->
     <trefoil.quarkus-tag>io.quarkus.test.junit.QuarkusTest</trefoil.quarkus-tag>
-    <trefoil.not-plain>simulation | ${trefoil.quarkus-tag}</trefoil.not-plain>
-    <trefoil.only-plain>${skipTests}</trefoil.only-plain>
     <!-- The serial collector would stop a node for seconds, and after such a pause it refuses requests (decision 0027). -->
     <trefoil.real-time-flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</trefoil.real-time-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
@@ -85,6 +83,17 @@
     <trefoil.program>java</trefoil.program>
     <skipTests>false</skipTests>
     <trefoil.skip-projects>${skipTests}</trefoil.skip-projects>
+
+    <!-- What `./mvnw verify` leaves out. The profile `full` resets these four properties (decision 0060). -->
+    <trefoil.excluded-tags>slow,external</trefoil.excluded-tags>
+    <!-- Tests with another Quarkus profile than FakeNode or RealNode. A tag would not save their time, because Quarkus
+         builds the application for a profile as soon as JUnit loads one of its classes. -->
+    <trefoil.excluded-quarkus-tests>
+      MetricsTest,MonitoringTest,TokensTest,BothProtocolsTest,TlsTest,Http2Test,IdentityProviderTest,AllowedSitesTest,BrowserCacheTest
+    </trefoil.excluded-quarkus-tests>
+    <trefoil.integration-tests>LocalClusterIT,RespIT</trefoil.integration-tests>
+    <!-- The native parts of Playwright and of Helm, 230 MB. The tests compile without them. -->
+    <trefoil.excluded-binaries>*</trefoil.excluded-binaries>
   </properties>
 
   <dependencyManagement>
@@ -310,7 +319,7 @@
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Drives the Chromium of this machine. Its large driver comes with the profile test-tools. -->
+    <!-- Drives the Chromium of this machine. -->
     <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
@@ -319,7 +328,7 @@
       <exclusions>
         <exclusion>
           <groupId>com.microsoft.playwright</groupId>
-          <artifactId>driver-bundle</artifactId>
+          <artifactId>${trefoil.excluded-binaries}</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -342,6 +351,12 @@
       <artifactId>helm-java</artifactId>
       <version>${helm-java.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>${trefoil.excluded-binaries}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -356,6 +371,62 @@
   </dependencies>
 
   <build>
+    <!-- These plugins run, and are downloaded, only if a profile names them. -->
+    <pluginManagement>
+      <plugins>
+        <!-- The list of all libraries in the program: target/sbom.json. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>${cyclonedx-plugin.version}</version>
+          <executions>
+            <execution>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <outputName>sbom</outputName>
+            <outputFormat>json</outputFormat>
+            <includeTestScope>false</includeTestScope>
+          </configuration>
+        </plugin>
+        <!-- Validates the API's description, and makes a client of it, which DescriptionIT compiles and runs. -->
+        <plugin>
+          <groupId>org.openapitools</groupId>
+          <artifactId>openapi-generator-maven-plugin</artifactId>
+          <version>${openapi-generator.version}</version>
+          <executions>
+            <execution>
+              <id>generate-client</id>
+              <phase>pre-integration-test</phase>
+              <goals>
+                <goal>generate</goal>
+              </goals>
+              <configuration>
+                <inputSpec>${project.basedir}/src/main/resources/META-INF/openapi.yaml</inputSpec>
+                <output>${project.build.directory}/generated-client</output>
+                <cleanupOutput>true</cleanupOutput>
+                <generatorName>java</generatorName>
+                <library>native</library>
+                <addCompileSourceRoot>false</addCompileSourceRoot>
+                <generateApiTests>false</generateApiTests>
+                <generateModelTests>false</generateModelTests>
+                <generateApiDocumentation>false</generateApiDocumentation>
+                <generateModelDocumentation>false</generateModelDocumentation>
+                <configOptions>
+                  <useJakartaEe>true</useJakartaEe>
+                  <openApiNullable>false</openApiNullable>
+                </configOptions>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+      </plugins>
+    </pluginManagement>
+
     <plugins>
       <plugin>
         <groupId>io.quarkus.platform</groupId>
@@ -530,6 +601,8 @@
         <version>${surefire-plugin.version}</version>
         <configuration>
           <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags}</argLine>
+          <!-- Many tests provoke errors. What a class prints goes to target/surefire-reports/CLASS-output.txt. -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             <maven.home>${maven.home}</maven.home>
@@ -537,25 +610,6 @@
         </configuration>
       </plugin>
 
-      <!-- The list of all libraries in the program: target/sbom.json. -->
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>${cyclonedx-plugin.version}</version>
-        <executions>
-          <execution>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <outputName>sbom</outputName>
-          <outputFormat>json</outputFormat>
-          <includeTestScope>false</includeTestScope>
-        </configuration>
-      </plugin>
       <!-- A file that the formatter would change stops the build before any test runs, unless tests are skipped;
            `./mvnw spotless:apply` formats. Generated code lies under target and is not looked at. -->
       <plugin>
@@ -593,6 +647,10 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire-plugin.version}</version>
         <configuration>
+          <includes>
+            <include>${trefoil.integration-tests}</include>
+          </includes>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <forkCount>${trefoil.processes-at-once}</forkCount>
           <!-- So that the longest classes, those in io.trefoil.faults, begin early. -->
           <runOrder>alphabetical</runOrder>
@@ -636,25 +694,6 @@
           <noLog>true</noLog>
         </configuration>
         <executions>
-          <!-- They are installed under target. The user's repository is only read. -->
-          <execution>
-            <id>test-projects</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skipInvocation>${trefoil.skip-projects}</skipInvocation>
-              <pomIncludes combine.children="append">
-                <pomInclude>examples/*/pom.xml</pomInclude>
-              </pomIncludes>
-              <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-              <properties>
-                <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
-                <argLine>${trefoil.short-test-flags}</argLine>
-              </properties>
-            </configuration>
-          </execution>
           <execution>
             <id>install-projects</id>
             <phase>install</phase>
@@ -674,7 +713,54 @@
   </build>
 
   <profiles>
-    <!-- Who chooses tests, or none, does not get those of client, test kit and example. -->
+    <!-- ./mvnw verify -Pfull: every test, also those of client, test kit and example. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <trefoil.excluded-tags/>
+        <trefoil.excluded-quarkus-tests/>
+        <trefoil.integration-tests>*IT</trefoil.integration-tests>
+        <trefoil.excluded-binaries>none</trefoil.excluded-binaries>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.openapitools</groupId>
+            <artifactId>openapi-generator-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <executions>
+              <!-- They are installed under target. The user's repository is only read. -->
+              <execution>
+                <id>test-projects</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skipInvocation>${trefoil.skip-projects}</skipInvocation>
+                  <pomIncludes combine.children="append">
+                    <pomInclude>examples/*/pom.xml</pomInclude>
+                  </pomIncludes>
+                  <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+                  <properties>
+                    <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
+                    <argLine>${trefoil.short-test-flags}</argLine>
+                    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+                  </properties>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dtest and -Dit.test can name any test, so they bring the tools that some tests need. -->
     <profile>
       <id>chosen-tests</id>
       <activation>
@@ -683,6 +769,7 @@
         </property>
       </activation>
       <properties>
+        <trefoil.excluded-binaries>none</trefoil.excluded-binaries>
         <trefoil.skip-projects>true</trefoil.skip-projects>
       </properties>
     </profile>
@@ -694,20 +781,17 @@
         </property>
       </activation>
       <properties>
+        <trefoil.excluded-binaries>none</trefoil.excluded-binaries>
         <trefoil.skip-projects>true</trefoil.skip-projects>
       </properties>
-    </profile>
-    <profile>
-      <id>no-tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <trefoil.skip-projects>true</trefoil.skip-projects>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.openapitools</groupId>
+            <artifactId>openapi-generator-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Without -Dtest the tests run in three groups, by their tags, because each uses the cores in another way. The
          first has all tests that are in no other. Quarkus builds the application for every test class that JUnit
@@ -727,7 +811,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <excludedGroups>${trefoil.not-plain}</excludedGroups>
+                  <excludedGroups>simulation,${trefoil.quarkus-tag},${trefoil.excluded-tags}</excludedGroups>
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags} -Dprod.mode.tests</argLine>
                   <forkCount>3</forkCount>
                   <properties>
@@ -746,8 +830,11 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <skipTests>${trefoil.only-plain}</skipTests>
                   <groups>${trefoil.quarkus-tag}</groups>
+                  <excludedGroups>${trefoil.excluded-tags}</excludedGroups>
+                  <excludes>
+                    <exclude>**/*$*,${trefoil.excluded-quarkus-tests}</exclude>
+                  </excludes>
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags}</argLine>
                 </configuration>
               </execution>
@@ -759,7 +846,6 @@
                 <configuration>
                   <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
-                  <skipTests>${trefoil.only-plain}</skipTests>
                   <groups>simulation</groups>
                   <excludedGroups>${trefoil.quarkus-tag}</excludedGroups>
                   <properties>
@@ -776,67 +862,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- What a build without tests need not download. -->
-    <profile>
-      <id>test-tools</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>!true</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.microsoft.playwright</groupId>
-          <artifactId>driver-bundle</artifactId>
-          <version>${playwright.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <!-- Validates the API's description, and makes a client of it, which DescriptionIT compiles and runs. -->
-          <plugin>
-            <groupId>org.openapitools</groupId>
-            <artifactId>openapi-generator-maven-plugin</artifactId>
-            <version>${openapi-generator.version}</version>
-            <executions>
-              <execution>
-                <id>generate-client</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>generate</goal>
-                </goals>
-                <configuration>
-                  <inputSpec>${project.basedir}/src/main/resources/META-INF/openapi.yaml</inputSpec>
-                  <output>${project.build.directory}/generated-client</output>
-                  <cleanupOutput>true</cleanupOutput>
-                  <generatorName>java</generatorName>
-                  <library>native</library>
-                  <addCompileSourceRoot>false</addCompileSourceRoot>
-                  <generateApiTests>false</generateApiTests>
-                  <generateModelTests>false</generateModelTests>
-                  <generateApiDocumentation>false</generateApiDocumentation>
-                  <generateModelDocumentation>false</generateModelDocumentation>
-                  <configOptions>
-                    <useJakartaEe>true</useJakartaEe>
-                    <openApiNullable>false</openApiNullable>
-                  </configOptions>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- ./mvnw test -Pquick: the tests without a tag. -->
-    <profile>
-      <id>quick</id>
-      <properties>
-        <trefoil.not-plain>slow | simulation | ${trefoil.quarkus-tag}</trefoil.not-plain>
-        <trefoil.only-plain>true</trefoil.only-plain>
-      </properties>
-    </profile>
     <!-- ./mvnw package -Prelease: the archive, and beside it chart, client and test kit (decision 0080). -->
     <profile>
       <id>release</id>
@@ -845,6 +870,10 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
           <plugin>
             <groupId>kr.motd.maven</groupId>
             <artifactId>os-maven-plugin</artifactId>

@@ -20,3 +20,11 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       # As root, it installs what the tests need, and they can make network namespaces.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-output
+          path: |
+            target/*-reports
+            */target/*-reports
+            examples/*/target/*-reports

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What runs beside the nodes: the test of a release, and taking pods out before there are fewer.
-@Tag("slow")
+@Tag("external")
 class ChartHooksTest {
 
   private static final String POD = "http://birch-trefoil-%d.birch-trefoil-peers.wood.svc.%s:8080";

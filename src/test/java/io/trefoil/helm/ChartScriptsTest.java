@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The scripts that the chart and the runbooks run in pods. Stand-ins for `trefoil` and for the
 /// names of services note what they are asked.
+@Tag("external")
 class ChartScriptsTest {
 
   private static final String CLUSTER =

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TLS to the pods, the ingress, and scheduled backups.
+@Tag("external")
 class ChartSecurityTest {
 
   private static final String INGRESS = "ingress: {enabled: true, hosts: [{host: a.example}], %s}";

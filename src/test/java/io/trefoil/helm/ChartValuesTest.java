@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the chart takes, and what it refuses with which words.
-@Tag("slow")
+@Tag("external")
 class ChartValuesTest {
 
   @Test

@@ -24,10 +24,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Alerts, dashboard and docs/reference/metrics.md, held to what a running node tells.
 @QuarkusTest
+@Tag("external")
 class MonitoringTest {
 
   private static final Pattern METRIC = Pattern.compile("\\b(?:trefoil|jvm)_[a-z_]+\\b");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same with the program that operators use, where `helm` is on the path; skipped elsewhere.
-@Tag("slow")
+@Tag("external")
 class RealHelmTest {
 
   @TempDir private Path folder;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What an upgrade makes of the release it finds. The API server is a stand-in that knows a
 /// StatefulSet of five pods, founded by three, and one of another release.
-@Tag("slow")
+@Tag("external")
 class RealHelmUpgradeTest {
 
   private static final String SETS =

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,8 +25,9 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three packaged processes, started like a user starts them. Nodes are killed and return. Each
 /// test continues where the last one ended.
@@ -173,12 +175,15 @@ class LocalClusterIT {
     assertEquals(0, load(during, cluster.endpoints(3), "--verify-only"), captured.out());
   }
 
-  /// Every record of a file named by `-Dtrefoil.test.data=FILE`, which is not part of the sources.
-  @Test
+  /// The file of records that `-Dtrefoil.test.data=FILE` names, if any. The sources have none.
+  static Stream<Path> largeFiles() {
+    return Stream.ofNullable(System.getProperty("trefoil.test.data")).map(Path::of);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("largeFiles")
   @Order(7)
-  @EnabledIfSystemProperty(named = "trefoil.test.data", matches = ".+")
-  void aLargeFileIsReadBackByteForByteThroughAnotherNode() {
-    Path data = Path.of(System.getProperty("trefoil.test.data"));
+  void aLargeFileIsReadBackByteForByteThroughAnotherNode(Path data) {
     assertEquals(0, load(data, cluster.endpoints(1), "--repeat-unknown"), captured.out());
     assertEquals(0, load(data, cluster.endpoints(3), "--verify-only"), captured.out());
   }

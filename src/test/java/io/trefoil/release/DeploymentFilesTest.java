@@ -10,11 +10,13 @@ import io.trefoil.runtime.view.Release;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files that cannot run in a test, checked by their own tools.
+@Tag("external")
 class DeploymentFilesTest {
 
   private static final Path TOP = Path.of(".");

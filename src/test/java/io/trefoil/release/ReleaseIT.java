@@ -49,7 +49,7 @@ class ReleaseIT {
   @BeforeEach
   void skipWithoutAnArchive() {
     if (archive.isEmpty()) {
-      System.err.println("ReleaseIT is skipped: only './mvnw verify -Prelease' makes its archive.");
+      Programs.CONSOLE.println("ReleaseIT is skipped: only -Prelease makes its archive.");
       Assumptions.abort();
     }
   }

@@ -13,6 +13,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class BrowserSafetyTest extends ApiTest {
         .header("Content-Security-Policy", containsString("sandbox; default-src 'none'"));
   }
 
+  @Tag("external")
   @Test
   void attacksFailInABrowser() {
     String own = "http://localhost:" + RestAssured.port;

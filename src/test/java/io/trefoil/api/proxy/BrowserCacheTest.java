@@ -8,12 +8,14 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.Chromium;
 import io.trefoil.api.ApiTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A page in Chromium reads a key twice, and another client writes it in between. A browser guesses
 /// from Last-Modified how long it may use an answer again; the values here are a month old.
 @QuarkusTest
 @TestProfile(AllowedSitesTest.WithCors.class)
+@Tag("external")
 class BrowserCacheTest extends ApiTest {
 
   private static final String READ = "async url => (await fetch(url)).text()";

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The configurations of docs/guides/proxies.md, each with its proxy, where that is installed.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("external")
 class ProxyConfigurationsTest {
 
   @TempDir private Path folder;

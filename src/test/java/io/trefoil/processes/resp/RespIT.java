@@ -58,11 +58,6 @@ class RespIT {
   }
 
   @Test
-  void randomCommandsGiveTheSameRepliesAsARealServer() throws IOException {
-    new SameRepliesSteps(cluster).compare();
-  }
-
-  @Test
   void watchesAndBackupsHandleAllTypes(@TempDir Path folder) {
     cluster.fromEmpty(new CollectionSteps(cluster, folder)::watchGetBackupAndRestore);
   }

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands on one key, compared with a real server. `RespIT` does the same over the port.
 class SameRepliesTest {
+  @Tag("external")
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void randomCommandsGiveTheSameRepliesAsARealServer(int protocol) throws IOException {

@@ -7,19 +7,28 @@ import io.trefoil.redis.compare.WireConnection;
 import io.trefoil.redis.compare.WireReply;
 import io.trefoil.simulation.Seeds;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/// Random pipelines and transactions at two nodes, one in RESP2 and one in RESP3, and at Valkey.
-record SameRepliesSteps(RespCluster cluster) {
-  void compare() throws IOException {
-    try (var valkey = new ValkeyServer()) {
+/// Sends random pipelines and transactions to Valkey and to a real cluster, and compares the
+/// replies. One node is asked in RESP2, and another in RESP3.
+class SameRepliesIT {
+
+  @Test
+  void randomCommandsGiveTheSameRepliesAsARealServer(@TempDir Path folder) throws IOException {
+    try (var valkey = new ValkeyServer();
+        var cluster = RespCluster.start(folder)) {
       for (int protocol : List.of(2, 3)) {
-        Seeds.some(1).forEach(seed -> cluster.fromEmpty(() -> compare(valkey, protocol, seed)));
+        Seeds.some(1)
+            .forEach(seed -> cluster.fromEmpty(() -> compare(cluster, valkey, protocol, seed)));
       }
     }
   }
 
-  private void compare(ValkeyServer valkey, int protocol, long seed) throws IOException {
+  private static void compare(RespCluster cluster, ValkeyServer valkey, int protocol, long seed)
+      throws IOException {
     int port = cluster.nodes().respPort(protocol);
     try (var node = new WireConnection(port, protocol, RespCluster.OPERATOR);
         var comparison =
