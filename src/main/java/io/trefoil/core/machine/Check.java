@@ -2,24 +2,27 @@ package io.trefoil.core.machine;
 
 import java.util.function.Supplier;
 
-/// Checks of the code itself, always switched on. A node whose state is impossible must stop, not
-/// guess. The host then stops the event loop, the liveness probe fails, and the process is
-/// restarted.
+/// Assertions on the code's own invariants, which are always enabled. A node that finds itself in
+/// an impossible state must stop instead of guessing. The host then ends the event loop, the
+/// liveness probe fails, and the process is restarted.
 public final class Check {
 
   private Check() {}
 
-  /// Stops the machine if the rule does not hold.
+  /// Asserts an invariant.
   ///
-  /// @param holds the rule
-  /// @param rule what was expected, as a message; built only when it is broken
+  /// @param rule describes the invariant. It is evaluated only if the invariant is broken
+  /// @throws Broken if `holds` is false
   public static void that(boolean holds, Supplier<String> rule) {
     if (!holds) {
       throw new Broken(rule.get());
     }
   }
 
-  /// Stops the machine if the rule does not hold.
+  /// Asserts an invariant.
+  ///
+  /// @param rule describes the invariant
+  /// @throws Broken if `holds` is false
   public static void that(boolean holds, String rule) {
     if (!holds) {
       throw new Broken(rule);

@@ -6,7 +6,8 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
 import java.time.Duration;
 
-/// What a machine asks its host to do.
+/// Something that a machine asks its host to do. The machine does not wait for it: a result arrives
+/// later, as an [Input]. For the disk, the machine chooses a request id, which the result repeats.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms
@@ -16,7 +17,8 @@ public sealed interface Effect<M, A, W> {
   /// Send a message. It may be lost, duplicated or delayed.
   record Send<M, A, W>(Peer to, M message) implements Effect<M, A, W> {}
 
-  /// Set an alarm. Setting an equal alarm again replaces the first.
+  /// Set an alarm, which is delivered as [Input.Fired] after the given time on the monotonic clock.
+  /// Setting an equal alarm again replaces the first.
   record Wake<M, A, W>(A alarm, Duration after) implements Effect<M, A, W> {}
 
   /// Cancel an alarm, if it is set.
@@ -26,18 +28,19 @@ public sealed interface Effect<M, A, W> {
   /// which they are emitted.
   record Persist<M, A, W>(long requestId, W write) implements Effect<M, A, W> {}
 
-  /// Read a register from disk, with all earlier writes. Then give [Input.Fetched], or
-  /// [Input.Unreadable] if it is damaged.
+  /// Read one register from disk, as all earlier writes have left it. The result is
+  /// [Input.Fetched], or [Input.Unreadable] if the data is damaged.
   record Fetch<M, A, W>(long requestId, int partition, Key key) implements Effect<M, A, W> {}
 
-  /// Read a page of registers from disk. Then give [Input.Scanned], or [Input.Unreadable] if data
-  /// is damaged. All earlier writes are durable by then.
+  /// Read a page of registers from disk. The result is [Input.Scanned], or [Input.Unreadable] if
+  /// the data is damaged. It arrives only after all earlier writes are durable, and includes them.
   ///
-  /// @param maxBytes approximate size of the page; at least one register is read
+  /// @param maxBytes the approximate size of the page. At least one register is read, if there is
+  ///   any
   record Scan<M, A, W>(long requestId, Selection selection, int maxBytes)
       implements Effect<M, A, W> {}
 
-  /// Answer a client.
+  /// Answer the client's request that arrived as [Input.Asked] with this number.
   record Reply<M, A, W>(long number, Outcome outcome) implements Effect<M, A, W> {}
 
   /// Publish an event: for metrics, logs, the event feed and the other machines.

@@ -1,17 +1,19 @@
 package io.trefoil.core.machine;
 
-/// One protocol as a pure state machine: an input and the time go in, effects come out. It does
-/// nothing else. The same machine runs in production and in the simulator (decision 0002).
+/// One protocol as a deterministic state machine: an input and the time go in, and effects come
+/// out. A machine does no I/O, reads no clock and starts no thread, so the same code runs in
+/// production and in the simulator (decision 0002). It is not thread-safe; its host calls it for
+/// one input at a time.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms
 /// @param <W> what it writes to disk
 public interface Machine<M, A, W> {
 
-  /// Handles one input.
+  /// Handles one input, without blocking.
   ///
-  /// @param input the input
-  /// @param now the time
+  /// @param now the time at which the input is handled
   /// @param out receives the effects, in order
+  /// @throws Check.Broken if an invariant is broken. The machine must not be used afterwards
   void on(Input<M, A> input, Now now, Sink<M, A, W> out);
 }

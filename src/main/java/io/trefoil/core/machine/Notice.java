@@ -4,7 +4,7 @@ import io.trefoil.core.model.Address;
 import java.time.Duration;
 import java.util.List;
 
-/// What a machine is told by its host, or by another machine of the node.
+/// A notification to a machine, from its host or from another machine of the same node.
 public sealed interface Notice {
 
   /// The node has started. Always the first notice.
@@ -18,17 +18,18 @@ public sealed interface Notice {
   /// A cluster map came into force on this node.
   record MapAdopted(long epoch) implements Notice {}
 
-  /// The free space of the node's disk was measured.
+  /// The host has measured the free space of the node's disk.
   ///
-  /// @param usePercent how much of the disk is in use, without the reserve: at 100 per cent the
-  ///   reserve is touched, and clients can store no new values here
-  /// @param isExhausted whether half of the reserve is gone, too, so that no value at all is stored
+  /// @param usePercent how much of the disk is in use, not counting its reserve. At 100 the reserve
+  ///   is being used, and clients can store no new values here
+  /// @param isExhausted whether half of the reserve is gone too. The node then stores no new value
+  ///   at all
   record DiskMeasured(int usePercent, boolean isExhausted) implements Notice {
 
-    /// The use at which the reserve is touched, in per cent.
+    /// The `usePercent` from which the reserve is being used.
     public static final int FULL = 100;
 
-    /// Whether the reserve is touched.
+    /// Whether the reserve is being used.
     public boolean isFull() {
       return usePercent >= FULL;
     }
@@ -45,6 +46,7 @@ public sealed interface Notice {
   /// @param back the longest time until it is back
   record Restarting(Duration back) implements Notice {}
 
-  /// The last input of a run. The host still makes the writes durable that it was given.
+  /// The last input of a run. The host still makes all writes durable that have been emitted,
+  /// including those in response to this notice.
   record Stopped() implements Notice {}
 }

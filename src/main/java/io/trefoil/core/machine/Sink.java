@@ -7,7 +7,8 @@ public interface Sink<M, A, W> {
   /// Takes one effect.
   void emit(Effect<M, A, W> effect);
 
-  /// Whether anybody wants [Event.Step] and [Event.ReplicaServed]. If not, they need not be made.
+  /// Whether anybody consumes [Event.Step] and [Event.ReplicaServed]. If not, a machine can skip
+  /// creating these events, of which there are several for each operation.
   default boolean followsOperations() {
     return true;
   }

@@ -6,8 +6,11 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
 import java.time.Duration;
 
-/// The handling of one input: the time, and where the effects go. Every machine passes it to the
-/// methods that it calls. A machine's own subclass only binds the three types.
+/// The context in which a machine handles one input: the time, and the destination of its effects.
+/// A machine passes it to all methods that it calls. Work that continues after a later input must
+/// use that input's turn, not this one.
+///
+/// Each machine has a subclass, which only binds the three type parameters.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms
@@ -24,12 +27,12 @@ public class Turn<M, A, W> {
     this.out = out;
   }
 
-  /// When the input came.
+  /// The time of the input. It does not advance during the turn.
   public final Now now() {
     return now;
   }
 
-  /// The same on the monotonic clock.
+  /// The time of the input on the monotonic clock, in nanoseconds.
   public final long nanos() {
     return now.nanos();
   }
@@ -44,7 +47,8 @@ public class Turn<M, A, W> {
     out.emit(new Effect.Wake<>(alarm, after));
   }
 
-  /// Sets an alarm for a time on the monotonic clock; one that has passed means at once.
+  /// Sets an alarm for a time on the monotonic clock. If that time has passed, the alarm is due at
+  /// once.
   public final void wakeAt(A alarm, long nanos) {
     wake(alarm, Duration.ofNanos(Math.max(0, nanos - now.nanos())));
   }

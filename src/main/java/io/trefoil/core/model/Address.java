@@ -1,15 +1,16 @@
 package io.trefoil.core.model;
 
-/// Where peers reach a node: a host, and a port for both datagrams and streams. Seeds may be host
-/// names. Running nodes send literal addresses.
+/// Where other nodes reach a node: a host, and one port for both datagrams and streams. Seeds may
+/// be host names, but running nodes announce literal addresses.
 ///
-/// @param host an IP literal, or a name that is resolved for every use
+/// @param host an IP literal without brackets, or a name that is resolved for every use
 /// @param port 1 to 65,535
 public record Address(String host, int port) implements Comparable<Address> {
 
-  /// Reads `host:port`. An IPv6 literal is in brackets.
+  /// Parses `host:port`. An IPv6 literal is written in brackets, as in `[::1]:7946`.
   ///
-  /// @throws IllegalArgumentException with a message that names the error
+  /// @throws IllegalArgumentException if the host or the port is missing, or the port is out of
+  ///   range. The message is meant for the user
   public static Address parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon <= 0 || colon == text.length() - 1) {

@@ -1,20 +1,25 @@
 package io.trefoil.core.model;
 
-/// The number of one attempt to write a register. Higher ballots win. Ballots are unique, because a
-/// node never repeats a draw. Safety depends on that, not on the clock (decision 0003).
+/// The Paxos ballot of one attempt to write a register. Ballots are ordered by their fields, in the
+/// order listed here, and the higher ballot wins. They are unique because a node never repeats a
+/// draw. Safety depends only on that; the time merely makes a later attempt likely to win (decision
+/// 0003).
 ///
-/// A prepare draws a ballot with step 0. The ballots that differ from it only in their step are its
-/// *term*. No other ballot lies between them.
+/// A prepare draws a new ballot with step 0. The ballots that differ from it only in their step
+/// form its *term*. No ballot of another term lies between two steps, so a proposer can write
+/// further steps without another prepare.
 ///
 /// @param epoch the partition's epoch in which the ballot was drawn; 0 only for [#ZERO]
-/// @param at the node's hybrid time, or later
-/// @param node the node that drew it
-/// @param draw unique among all draws of that node: its run in the upper 24 bits, a counter below
-/// @param step rises within a term: about the hybrid time since `at`
+/// @param at the node's hybrid time when the term began, or a later time if another ballot had to
+///   be outbid
+/// @param node the node that drew the ballot
+/// @param draw unique among that node's ballots: its run in the upper 24 bits, and a counter in the
+///   lower 40
+/// @param step rises within a term. It is roughly the hybrid time that has passed since `at`
 public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, long step)
     implements Comparable<Ballot> {
 
-  /// Below every drawn ballot: nothing is promised or accepted.
+  /// Lower than every drawn ballot. It means that nothing has been promised or accepted.
   public static final Ballot ZERO = new Ballot(0, HybridTimestamp.ZERO, NodeId.NONE, 0);
 
   private static final long GOLDEN = 0x9e3779b97f4a7c15L;
@@ -29,27 +34,30 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
     return other == step ? this : new Ballot(epoch, at, node, draw, other);
   }
 
-  /// A higher ballot of the same term, made at this time, in milliseconds since 1970.
+  /// A higher ballot of the same term, whose [#time] is at least `wallMillis`, in milliseconds
+  /// since 1970.
   public Ballot next(long wallMillis) {
     return withStep(Math.max(step + 1, HybridTimestamp.ofMillis(wallMillis).bits() - at.bits()));
   }
 
-  /// The same, or a higher ballot of its term, whose [#time] is later than this.
+  /// This ballot if its [#time] is later than `earlier`, and otherwise the first step of its term
+  /// whose time is.
   public Ballot after(HybridTimestamp earlier) {
     return time().compareTo(earlier) > 0 ? this : withStep(earlier.next().bits() - at.bits());
   }
 
-  /// When it was made. A higher ballot of another term may have an earlier time.
+  /// The time of this step: the time of its term plus the step. A higher ballot of another term may
+  /// have an earlier time.
   public HybridTimestamp time() {
     return new HybridTimestamp(at.bits() + step);
   }
 
-  /// The same in milliseconds since 1970.
+  /// The [#time] in milliseconds since 1970.
   public long millis() {
     return time().millis();
   }
 
-  /// Whether the two differ in their steps at most.
+  /// Whether the two ballots are equal apart from their steps.
   public boolean sharesTermWith(Ballot other) {
     return draw == other.draw
         && at.equals(other.at)
@@ -57,7 +65,8 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
         && epoch == other.epoch;
   }
 
-  /// Below every ballot that is drawn in an epoch, and above those of all earlier epochs.
+  /// A ballot that is lower than all ballots drawn in an epoch, and higher than all ballots of
+  /// earlier epochs.
   public static Ballot lowestOf(long epoch) {
     return new Ballot(epoch, HybridTimestamp.ZERO, NodeId.NONE, 0);
   }
@@ -86,8 +95,8 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
     return other instanceof Ballot that && step == that.step && sharesTermWith(that);
   }
 
-  /// Spreads the few low bits in which successive ballots differ: hash tables with 100,000 ballots
-  /// exist.
+  /// Successive ballots differ only in a few low bits. The multiplication spreads these bits,
+  /// because some hash tables hold 100,000 ballots.
   @Override
   public int hashCode() {
     return (int) ((draw * 31 + node.bits() + at.bits() + step) * GOLDEN >>> 32);

@@ -3,7 +3,8 @@ package io.trefoil.core.model;
 import java.util.List;
 import java.util.Optional;
 
-/// What a change did to its key. It is stored with the key, so that it can be told again.
+/// The result of applying one change to a key. It is stored in the key's [DedupState], so that a
+/// retry gets the same result.
 public sealed interface ChangeResult {
 
   /// Whether the change was neither refused nor invalid.
@@ -11,7 +12,7 @@ public sealed interface ChangeResult {
     return this instanceof Written || this instanceof Kept;
   }
 
-  /// The size of its reply; 0 if it has none.
+  /// The size of the reply in bytes; 0 if there is none.
   default int replyBytes() {
     return switch (this) {
       case Written(_, var reply) -> reply.isPresent() ? reply.get().bytes().length : 0;
@@ -20,7 +21,7 @@ public sealed interface ChangeResult {
     };
   }
 
-  /// The size of all their replies.
+  /// The total size of the results' replies in bytes.
   static int replyBytes(List<ChangeResult> results) {
     int bytes = 0;
     for (ChangeResult result : results) {
@@ -29,33 +30,34 @@ public sealed interface ChangeResult {
     return bytes;
   }
 
-  /// The key has a new record.
+  /// The change wrote a new record, which may be a tombstone.
   ///
-  /// @param reply what the change tells its client, such as a sum
+  /// @param reply the data for the client, such as the sum of an addition; empty if the change has
+  ///   none
   record Written(Version version, Optional<Value> reply) implements ChangeResult {}
 
-  /// A program ran, and wrote nothing.
+  /// A program ran and replied, but wrote nothing.
   record Kept(Value reply) implements ChangeResult {}
 
-  /// The condition did not hold.
+  /// The change's condition did not hold, so nothing was written.
   ///
-  /// @param current the version of the value that the key had; empty if it had none
+  /// @param current the version of the key's value at that moment; empty if it had no value
   record Refused(Optional<Version> current) implements ChangeResult {}
 
-  /// The change cannot be applied.
+  /// The change could not be applied for a reason other than its condition, so nothing was written.
   record Invalid(Cause cause) implements ChangeResult {}
 
   /// Why a change cannot be applied.
   enum Cause {
-    /// The key's value is not a whole number of 64 bits.
+    /// The key's value is not a decimal integer that fits into 64 bits.
     NOT_A_NUMBER,
-    /// The sum has more than 64 bits.
+    /// The sum does not fit into a signed 64-bit integer.
     OVERFLOW,
     /// The new value would be over the size limit.
     TOO_LARGE,
-    /// The Idempotency-Key was used for another change of the key.
+    /// The Idempotency-Key was already used for a different change of this key.
     IDEMPOTENCY_KEY_REUSED,
-    /// The key belongs to the store itself.
+    /// The key is reserved for the store's own use.
     RESERVED_KEY,
     /// The program is over the size limit.
     PROGRAM_TOO_LARGE,
@@ -63,12 +65,13 @@ public sealed interface ChangeResult {
     REPLY_TOO_LARGE,
     /// The program is malformed, or its interpreter has a defect.
     PROGRAM_FAILED,
-    /// The program writes a value, and too few voters have space.
+    /// The program writes a value, and too few voters have disk space for it.
     DISK_FULL,
-    /// The program depends on the time, and its proposer cannot tell it.
+    /// The program depends on the time, and its proposer does not know the cluster time.
     TIME_UNKNOWN;
 
-    /// Whether it lies in the cluster, not in the key. The change counts as not done then.
+    /// Whether the cause lies in the state of the cluster instead of the request or the key. The
+    /// client is then told that the change was not done, and may retry it.
     public boolean isTransient() {
       return this == DISK_FULL || this == TIME_UNKNOWN;
     }

@@ -2,40 +2,49 @@ package io.trefoil.core.model;
 
 import java.util.List;
 
-/// What a register remembers of its last changes, so that none is applied twice. It is accepted
-/// together with the record. Times are milliseconds since 1970.
+/// What a register remembers about its recent changes, so that none is applied twice. It is
+/// accepted together with the record, so a change is never stored without it. All times are cluster
+/// time, in milliseconds since 1970.
+///
+/// *Receipts* recognize a batch that a coordinator sends again. *Idempotency records*
+/// ([StoredOutcome]) recognize a request that a client sends again, possibly to another node.
 ///
 /// @param receipts at most one for each coordinator
-/// @param horizonMillis receipts that were needed until this time may have been dropped, and so may
-///   versions from before it
-/// @param outcomes the newest ones, oldest first. Older ones are in [IdempotencyRow]s
-/// @param tableUntilMillis how long the last of these rows is kept; 0 if there are none
+/// @param horizonMillis the *horizon*: receipts that were needed only until this time may have been
+///   dropped, so a batch that is not after it must not be applied. New versions must also be later,
+///   because versions up to this time may have been removed
+/// @param outcomes the newest idempotency records, oldest first. Older ones have moved to
+///   [IdempotencyRow]s
+/// @param tableUntilMillis when the last of the key's rows expires; 0 if there are none
 public record DedupState(
     List<Receipt> receipts,
     long horizonMillis,
     List<StoredOutcome> outcomes,
     long tableUntilMillis) {
 
-  /// That of a key that was never changed.
+  /// The state of a key that has never been changed.
   public static final DedupState EMPTY = forgottenUpTo(0);
 
-  /// A reply of at most so many bytes always has room.
+  /// A reply of up to this size always finds room in a receipt.
   public static final int SHORT_REPLY_BYTES = 64;
 
-  /// A longer reply waits until the receipts hold no more than this with it. So they fit a packet.
+  /// The limit on the total size of the replies in the receipts, so that a proposal fits into one
+  /// packet. A call whose reply does not fit waits for a later round.
   public static final int MAX_REPLY_BYTES = 3 << 19;
 
-  /// About what a result takes beside its reply: on disk and on the wire, and in memory.
+  /// The approximate size of a result apart from its reply: on disk or on the wire, and in memory.
   private static final int RESULT_BYTES = 48;
 
   private static final int RESULT_MEMORY_BYTES = 200;
 
-  /// That of a key whose register may have been removed, with receipts up to this time.
+  /// The state of a key whose register may have been removed, together with receipts that were
+  /// needed until `horizonMillis`.
   public static DedupState forgottenUpTo(long horizonMillis) {
     return new DedupState(List.of(), horizonMillis, List.of(), 0);
   }
 
-  /// Whether it has a receipt for the same batch, or for a later one of the same coordinator.
+  /// Whether there is a receipt for the same batch as `other`, or for a later batch of the same
+  /// coordinator.
   public boolean covers(Receipt other) {
     for (Receipt receipt : receipts) {
       if (receipt.coordinator().equals(other.coordinator())) {
@@ -45,19 +54,20 @@ public record DedupState(
     return false;
   }
 
-  /// The horizon once all receipts are dropped.
+  /// The horizon that would result from dropping all receipts.
   public long receiptsUntilMillis() {
     return receipts.stream().mapToLong(Receipt::untilMillis).reduce(horizonMillis, Math::max);
   }
 
-  /// How long the last outcome is kept, here or in the idempotency table; 0 if there is none.
+  /// When the key's last idempotency record expires, whether it is here or in a row; 0 if there is
+  /// none.
   public long outcomesUntilMillis() {
     return outcomes.stream()
         .mapToLong(StoredOutcome::untilMillis)
         .reduce(tableUntilMillis, Math::max);
   }
 
-  /// How many results it holds.
+  /// The number of results, in receipts and in idempotency records.
   public int size() {
     int size = outcomes.size();
     for (Receipt receipt : receipts) {
@@ -66,7 +76,7 @@ public record DedupState(
     return size;
   }
 
-  /// The size of the replies in its receipts.
+  /// The total size of the replies in the receipts, in bytes.
   public int replyBytes() {
     int bytes = 0;
     for (Receipt receipt : receipts) {

@@ -1,20 +1,22 @@
 package io.trefoil.core.model;
 
-/// Keys under which nodes keep notes for each other, such as the position of a client's listing.
-/// They are ordinary registers, but no listing, watch or backup has them.
+/// The keys under which nodes store data for each other, such as the position of a client's
+/// listing. They are ordinary registers, but listings, watches and backups leave them out.
 public final class HiddenKeys {
 
-  /// The beginning of each.
+  /// The prefix of all hidden keys.
   public static final String PREFIX = "trefoil/hidden/";
 
   private HiddenKeys() {}
 
-  /// The key with a name such as `cursors/17`.
+  /// The hidden key for a name such as `cursors/17`.
+  ///
+  /// @throws IllegalArgumentException if the result is not a valid [Key]
   public static Key of(String name) {
     return new Key(PREFIX + name);
   }
 
-  /// Whether a key is one of them.
+  /// Whether a key is hidden.
   public static boolean contains(Key key) {
     return key.text().startsWith(PREFIX);
   }

@@ -5,17 +5,20 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/// Where an outcome is kept once it has left the dedup state of its key.
+/// The format of a row in a key's idempotency table. A row holds one [StoredOutcome] that has been
+/// moved out of the key's [DedupState], to keep proposals small.
 ///
-/// A row has the shape of a register without a value, in the partition of that key. So it is
-/// stored, compared and copied like one. But it states a fact that was chosen before, so no voter
-/// votes on it, and each removes it alone when it has expired.
+/// A row is stored as a register without a value, under a reserved key in the partition of the key
+/// that it belongs to (its *owner*). So it is stored, compared and copied like any register. But it
+/// only repeats a result that has already been chosen. So there is no Paxos round for it, and each
+/// voter removes it on its own when it has expired.
 public final class IdempotencyRow {
 
-  /// The keys of all rows begin with this. Clients cannot write such keys.
+  /// The prefix of all rows' keys. Clients cannot write such keys.
   public static final String PREFIX = "trefoil/outcomes/";
 
-  /// By how much the key of a row is longer than that of its owner: the prefix, and a hash.
+  /// How much longer a row's key is than its owner's: the prefix, and a hash in 16 hexadecimal
+  /// digits.
   static final int MORE_BYTES = PREFIX.length() + 2 * Long.BYTES;
 
   private IdempotencyRow() {}
@@ -25,17 +28,20 @@ public final class IdempotencyRow {
     return key.text().startsWith(PREFIX);
   }
 
-  /// Whether a record is that of a row: it was never written, and yet it expires.
+  /// Whether a record is that of a row. Only a row has an expiry but no version.
   public static boolean isRow(Record record) {
     return record.expiresAtMillis() != 0 && record.version().equals(Version.NONE);
   }
 
-  /// The key of the row for an Idempotency-Key of a key.
+  /// The key of the row for one Idempotency-Key.
+  ///
+  /// @param idempotency the hash of the Idempotency-Key, as in [StoredOutcome]
   public static Key keyOf(Key owner, long idempotency) {
     return new Key(PREFIX + HexFormat.of().toHexDigits(idempotency) + owner.text());
   }
 
-  /// The bytes that place a key on the ring: its own, or for a row those of its owner.
+  /// The bytes that are hashed to place a key on the ring. For a row these are its owner's, so that
+  /// both are in the same partition.
   public static byte[] placementOf(Key key) {
     byte[] utf8 = key.utf8();
     return isRow(key) && utf8.length > MORE_BYTES
@@ -43,8 +49,8 @@ public final class IdempotencyRow {
         : utf8;
   }
 
-  /// The row of an outcome, the same on every voter. A later use of the same Idempotency-Key has a
-  /// higher ballot.
+  /// The register that stores an idempotency record. Its ballot is derived from the expiry, so it
+  /// is the same on every voter, and a later use of the same Idempotency-Key has a higher ballot.
   public static Register of(StoredOutcome outcome) {
     long until = outcome.untilMillis();
     return Register.accepting(

@@ -11,9 +11,8 @@ public record Key(String text) implements Comparable<Key> {
   /// The longest key, in bytes of UTF-8.
   public static final int MAX_BYTES = 512;
 
-  /// Refuses an invalid key.
-  ///
-  /// @throws IllegalArgumentException with a message that names the error
+  /// @throws IllegalArgumentException if the text is empty, is too long, or has an unpaired
+  ///   surrogate. The message is meant for the user
   public Key {
     int bytes = utf8Length(text);
     if (bytes == 0) {
@@ -51,7 +50,7 @@ public record Key(String text) implements Comparable<Key> {
     return bytes;
   }
 
-  /// The last of all possible keys that begin with this one.
+  /// The greatest possible key that has this key as its prefix.
   public Key lastWithPrefix() {
     int room = MAX_BYTES + moreBytes(text) - bytes();
     String rest =
@@ -64,7 +63,7 @@ public record Key(String text) implements Comparable<Key> {
     return new Key(text + Character.toString(Character.MAX_CODE_POINT).repeat(room / 4) + rest);
   }
 
-  /// The bytes that are hashed, stored and sent.
+  /// The key in UTF-8, as a new array. These are the bytes that are hashed, stored and sent.
   public byte[] utf8() {
     return text.getBytes(StandardCharsets.UTF_8);
   }
@@ -74,8 +73,9 @@ public record Key(String text) implements Comparable<Key> {
     return utf8Length(text);
   }
 
-  /// The order of the UTF-8 bytes, which is also that of code points and of listings. The order of
-  /// UTF-16 units differs only for surrogates, which stand for the highest code points.
+  /// Orders keys by their UTF-8 bytes, which is also the order of code points and of listings.
+  /// Java's order of UTF-16 units differs from that only for surrogates, which stand for the
+  /// highest code points.
   @Override
   public int compareTo(Key other) {
     int shorter = Math.min(text.length(), other.text.length());

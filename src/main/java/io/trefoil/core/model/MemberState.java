@@ -3,15 +3,15 @@ package io.trefoil.core.model;
 /// The state of a node in the membership protocol. Within one incarnation, a later constant
 /// overrides an earlier one.
 public enum MemberState {
-  /// It answers.
+  /// The node answers.
   ALIVE,
-  /// It announced that it will be back within a stated time: requests avoid it, and no partition
-  /// moves.
+  /// The node has announced that it will be back within a stated time. Requests avoid it, but its
+  /// partitions do not move.
   RESTARTING,
-  /// It did not answer a probe, and has some seconds to refute.
+  /// The node did not answer a probe, and has a few seconds to refute the suspicion.
   SUSPECT,
-  /// It did not refute in time.
+  /// The node did not refute a suspicion in time.
   DEAD,
-  /// It announced that it left for good.
+  /// The node has announced that it left for good.
   LEFT
 }

@@ -16,7 +16,7 @@ public enum OperationKind {
   CALL,
   /// Reads the registers of all replicas, as the explain command does.
   INSPECT,
-  /// The store itself finishes a write that was not finished.
+  /// The store's own work on a key, such as completing a write that some voter missed.
   REPAIR;
 
   /// The name in lower case, as logged.

@@ -2,32 +2,33 @@ package io.trefoil.core.model;
 
 import java.util.Optional;
 
-/// A value that lost against another one after a split. It is kept as the value of a key of its
-/// own, so it can be listed, read and deleted like all others.
+/// Identifies a value that was overwritten by a writer who could not know it, because the partition
+/// had been forced to continue without the voters that held it. The value is saved under a key of
+/// its own, its *place*, so it can be listed, read and deleted like any other (decision 0036).
 ///
-/// @param key the key that it was written to
-/// @param version the write that made it
+/// @param key the key to which the value was originally written
+/// @param version the version that the value had there
 public record OtherVersion(Key key, Version version) {
 
-  /// All keys of such values begin with this.
+  /// The prefix of all places.
   public static final String PREFIX = "trefoil/other-versions/";
 
-  /// By how many bytes these keys may be longer than others.
+  /// By how many bytes a place may exceed [Key#MAX_BYTES], for the prefix and the version.
   static final int MORE_BYTES = 112;
 
   private static final char BEFORE_VERSION = '@';
 
-  /// Whether a key may hold such a value. It then has no other versions of its own.
+  /// Whether a key has the prefix of a place. No other versions are saved for such a key.
   public static boolean isPlace(Key key) {
     return key.text().startsWith(PREFIX);
   }
 
-  /// The key that the value is kept under.
+  /// The key under which the value is saved: `trefoil/other-versions/KEY@VERSION`.
   public Key place() {
     return new Key(PREFIX + key.text() + BEFORE_VERSION + version.tag());
   }
 
-  /// What is kept under a key; empty if it is an ordinary key.
+  /// The inverse of [#place]; empty if the key is not a well-formed place.
   public static Optional<OtherVersion> at(Key place) {
     int end = place.text().lastIndexOf(BEFORE_VERSION);
     if (!isPlace(place) || end <= PREFIX.length()) {

@@ -1,13 +1,15 @@
 package io.trefoil.core.model;
 
-/// The state of a partition's replicas, from best to worst. Messages and the API use the positions.
+/// The state of a partition's replicas, from best to worst. Messages and the API use the ordinals,
+/// so the order of the constants must not change.
 public enum PartitionCondition {
-  /// Its replicas are in their place, complete and equal.
+  /// The replicas are on the intended nodes, and are complete and equal.
   FULLY_REPLICATED,
-  /// It has enough replicas, but they are not all compared yet, or not all in their place.
+  /// There are enough replicas, but not all have been compared yet, or not all are on the intended
+  /// nodes.
   UNVERIFIED,
-  /// It has a quorum, but fewer complete replicas than wanted.
+  /// A quorum is available, but there are fewer complete replicas than the replication factor.
   UNDER_REPLICATED,
-  /// No quorum of its voters answers.
+  /// Too few voters answer for a quorum.
   UNAVAILABLE
 }

@@ -2,19 +2,19 @@ package io.trefoil.core.model;
 
 import java.util.Optional;
 
-/// What a register contains after a write: a value or a tombstone.
+/// What a write leaves in a register: a value, or a tombstone for a deleted key.
 ///
-/// @param version the write that made it
-/// @param value the value; empty for a tombstone
-/// @param expiresAtMillis the key counts as absent from this time on, in milliseconds since 1970; 0
-///   for never
-/// @param base the version that the key had before its partition went on without a voter that may
-///   still return; empty if the record was written while it waited for none. What that voter wrote
-///   since then is not known to the writer of this record
+/// @param version identifies the write
+/// @param value empty for a tombstone
+/// @param expiresAtMillis the cluster time from which the key counts as absent, in milliseconds
+///   since 1970; 0 for never
+/// @param base present only if the record was written while its partition was waiting for an absent
+///   voter. It is the version that the key had when the wait began, from which the returning voter
+///   can tell whether the writer knew its value (see [OtherVersion])
 public record Record(
     Version version, Optional<Value> value, long expiresAtMillis, Optional<Version> base) {
 
-  /// A record that was written while its partition waited for no voter.
+  /// A record without a base.
   public Record(Version version, Optional<Value> value, long expiresAtMillis) {
     this(version, value, expiresAtMillis, Optional.empty());
   }
@@ -29,26 +29,27 @@ public record Record(
     return new Record(version, Optional.empty(), 0);
   }
 
-  /// The same write once its value has expired: a tombstone that still says when.
+  /// The tombstone that replaces this record once its value has expired. It keeps the version and
+  /// the time of the expiry.
   public Record expired() {
     return new Record(version, Optional.empty(), expiresAtMillis, base);
   }
 
-  /// Whether a client does not see the value any more.
+  /// Whether the record has a value that has expired. False for a tombstone.
   ///
-  /// @param wallMillis the coordinator's wall clock, milliseconds since 1970
+  /// @param wallMillis the cluster time, in milliseconds since 1970
   public boolean isExpiredAt(long wallMillis) {
     return value.isPresent() && !visibleAt(wallMillis);
   }
 
-  /// The size of the value; 0 for a tombstone.
+  /// The size of the value in bytes; 0 for a tombstone.
   public int valueBytes() {
     return value.map(present -> present.bytes().length).orElse(0);
   }
 
-  /// Whether a client sees a value at that time.
+  /// Whether the record has a value that has not expired.
   ///
-  /// @param wallMillis the coordinator's wall clock, milliseconds since 1970
+  /// @param wallMillis the cluster time, in milliseconds since 1970
   public boolean visibleAt(long wallMillis) {
     return value.isPresent() && (expiresAtMillis == 0 || wallMillis < expiresAtMillis);
   }

@@ -2,50 +2,55 @@ package io.trefoil.core.model;
 
 import java.util.Optional;
 
-/// One key as one replica stores it: the state of an acceptor of Paxos.
+/// What one voter stores for one key: the state of a Paxos acceptor.
 ///
-/// @param promised no lower ballot is accepted; at least `accepted`
-/// @param accepted the ballot under which `record` was accepted; [Ballot#ZERO] if there is none
-/// @param record the last accepted record; empty if there never was one
-/// @param dedupState accepted with that record
+/// @param promised the voter accepts no lower ballot. It is at least `accepted`
+/// @param accepted the ballot under which `record` was accepted; [Ballot#ZERO] if there is no
+///   record
+/// @param record the record that was accepted last; empty if there is none
+/// @param dedupState accepted together with the record
 public record Register(
     Ballot promised, Ballot accepted, Optional<Record> record, DedupState dedupState) {
 
-  /// A key that was never written.
+  /// The register of a key for which nothing is stored.
   public static final Register EMPTY =
       new Register(Ballot.ZERO, Ballot.ZERO, Optional.empty(), DedupState.EMPTY);
 
-  /// About how many bytes its value and its dedup state take in memory.
+  /// The approximate memory of the value and the dedup state, in bytes.
   public int memoryBytes() {
     return record.map(Record::valueBytes).orElse(0) + dedupState.memoryBytes();
   }
 
-  /// The horizon that must stay if this register is removed: beyond its receipts and its version.
-  /// Milliseconds since 1970.
+  /// The horizon that must remain if this register is removed, in milliseconds since 1970. It
+  /// covers all receipts, so that no batch is applied twice, and lies after the version, so that
+  /// fencing tokens keep rising.
   public long lastMillis() {
     long written = record.map(held -> held.version().millis() + 1).orElse(0L);
     return Math.max(dedupState.receiptsUntilMillis(), written);
   }
 
-  /// The same register after a promise.
+  /// The same register with its promise replaced by `ballot`.
   public Register promising(Ballot ballot) {
     return new Register(ballot, accepted, record, dedupState);
   }
 
-  /// The same register as other voters copy it in an epoch. In the copy, a promise of that epoch
-  /// only forbids ballots of earlier epochs. Only the replica that made the promise refuses ballots
-  /// of that epoch.
+  /// This register as stabilization compares and copies it in an epoch.
+  ///
+  /// A voter that copies the register must refuse the same records of earlier epochs as this one.
+  /// But it has not made this voter's promises of the current epoch, and need not keep them. So
+  /// such a promise is lowered until it forbids only ballots of earlier epochs, or to the accepted
+  /// ballot if that is higher.
   public Register copiedIn(long epoch) {
     Ballot lowest = Ballot.lowestOf(epoch);
     return promised.above(lowest) ? promising(accepted.max(lowest)) : this;
   }
 
-  /// A register that accepted a record and an empty dedup state.
+  /// A register that has accepted a record with an empty dedup state.
   public static Register accepting(Ballot ballot, Record record) {
     return accepting(ballot, record, DedupState.EMPTY);
   }
 
-  /// A register that accepted a record and a dedup state.
+  /// A register that has accepted a record and a dedup state, and has promised nothing higher.
   public static Register accepting(Ballot ballot, Record record, DedupState dedupState) {
     return new Register(ballot, ballot, Optional.of(record), dedupState);
   }

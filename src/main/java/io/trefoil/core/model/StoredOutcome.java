@@ -1,9 +1,12 @@
 package io.trefoil.core.model;
 
-/// How a change with an Idempotency-Key ended.
+/// An idempotency record: the result of a change that had an Idempotency-Key. A retry with the same
+/// Idempotency-Key gets this result instead of being applied.
 ///
-/// @param idempotency 64-bit hash of the caller's name and the Idempotency-Key; never 0
-/// @param fingerprint 64-bit hash of what was asked for
-/// @param untilMillis how long it is kept at least, in milliseconds since 1970
+/// @param idempotency a 64-bit hash of the caller's name and the Idempotency-Key; never 0
+/// @param fingerprint a 64-bit hash of the request, which tells a retry from a different request
+///   with the same Idempotency-Key
+/// @param untilMillis the record is kept at least until this cluster time, in milliseconds since
+///   1970
 public record StoredOutcome(
     long idempotency, long fingerprint, long untilMillis, ChangeResult result) {}

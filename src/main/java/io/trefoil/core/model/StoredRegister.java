@@ -13,18 +13,18 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
 
   private static final byte[] NOTHING = {};
 
-  /// A whole register.
+  /// A register from which nothing is omitted.
   public StoredRegister(Key key, Register register) {
     this(key, register, 0);
   }
 
-  /// The same as other voters copy it in an epoch.
+  /// The same key with its register as [Register#copiedIn] returns it.
   public StoredRegister copiedIn(long epoch) {
     return new StoredRegister(key, register.copiedIn(epoch));
   }
 
-  /// The same with an empty value of the same media type if there is one. Its dedup state only says
-  /// how long outcomes are kept.
+  /// A small version of this register, for listings and sweeps. A value keeps its media type but
+  /// loses its bytes, and the dedup state keeps only the expiry of its last idempotency record.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register

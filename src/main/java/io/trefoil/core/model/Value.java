@@ -2,8 +2,8 @@ package io.trefoil.core.model;
 
 import java.util.Arrays;
 
-/// What a client stored: bytes and their media type. The array is shared and never copied, so
-/// nothing may change it.
+/// What a client has stored: bytes and their media type. The array is shared and never copied, so
+/// it must not be modified.
 ///
 /// @param bytes 0 to 1 MiB
 /// @param contentType the media type, exactly as the client sent it
@@ -17,13 +17,14 @@ public record Value(byte[] bytes, String contentType) {
 
   private static final int BYTES_PER_MILLI = 1_024;
 
-  /// How many milliseconds values of so many bytes may need to reach another node, if the nodes are
-  /// busy: one second for a MiB. They are not sent again within that time.
+  /// How long `bytes` bytes may take to reach another node when both nodes are busy: about one
+  /// second per MiB. Timeouts are extended by this time, so that a large value is not sent again
+  /// while it is still on its way (decision 0042).
   public static long transferMillis(long bytes) {
     return bytes / BYTES_PER_MILLI;
   }
 
-  /// A value of plain octets.
+  /// A value with the media type [#OCTETS]. The array is not copied.
   public static Value of(byte[] bytes) {
     return new Value(bytes, OCTETS);
   }

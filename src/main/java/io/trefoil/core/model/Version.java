@@ -1,7 +1,8 @@
 package io.trefoil.core.model;
 
-/// The write that made a record: its step in its proposer's term. It stays the same if the record
-/// is proposed again under a higher ballot. The versions of a key rise. Clients see them as ETags.
+/// Identifies the write that produced a record, by the ballot that the proposer gave to that write.
+/// A record keeps its version when it is accepted again under a higher ballot. The versions of a
+/// key rise with each write. Clients see them as ETags.
 public record Version(Ballot ballot) implements Comparable<Version> {
 
   /// The version of a key that was never written.
@@ -45,8 +46,9 @@ public record Version(Ballot ballot) implements Comparable<Version> {
     }
   }
 
-  /// The hybrid time of the write, as one positive number. It rises with each write of a key.
-  /// Unlike the epoch, it does not start over in another cluster (decision 0065).
+  /// The hybrid time of the write, as one positive number that rises with each write of a key. It
+  /// leaves out the epoch, because epochs start again from 1 in a new cluster, such as one that was
+  /// restored from a backup (decision 0065).
   public long fencingToken() {
     return ballot.time().bits();
   }

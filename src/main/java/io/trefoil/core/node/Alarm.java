@@ -7,10 +7,11 @@ import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 
-/// An alarm of one of the machines.
+/// An alarm of a node: the alarm of one of its machines, wrapped so that it can be routed back to
+/// that machine.
 public sealed interface Alarm {
 
-  /// Membership's.
+  /// An alarm of the membership protocol.
   record OfMembership(MembershipAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -18,7 +19,7 @@ public sealed interface Alarm {
     }
   }
 
-  /// The map's.
+  /// An alarm of the map machine.
   record OfMap(MapAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -26,7 +27,7 @@ public sealed interface Alarm {
     }
   }
 
-  /// The registers'.
+  /// An alarm of the register machine.
   record OfRegister(RegisterAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -34,7 +35,7 @@ public sealed interface Alarm {
     }
   }
 
-  /// Stabilization's.
+  /// An alarm of stabilization.
   record OfStabilization(StabilizationAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -42,7 +43,7 @@ public sealed interface Alarm {
     }
   }
 
-  /// The listings'.
+  /// An alarm of the listing machine.
   record OfListing(ListingAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -50,7 +51,7 @@ public sealed interface Alarm {
     }
   }
 
-  /// The watchers'.
+  /// An alarm of the watch machine.
   record OfWatch(WatchAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
@@ -58,8 +59,8 @@ public sealed interface Alarm {
     }
   }
 
-  /// Alarms without fields would all have the hash 0. A host's hash table of alarms would then be
-  /// searched from end to end for every input.
+  /// Includes the alarm's class in its hash. Records without fields all have the hash 0, so they
+  /// would collide in the host's table of alarms, and make every lookup a linear search.
   private static int hash(Object alarm) {
     return 31 * alarm.getClass().getName().hashCode() + alarm.hashCode();
   }

@@ -25,15 +25,15 @@ import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Turns the effects of one machine into effects of its node.
+/// Turns the effects of one machine into effects of its node, by wrapping their contents.
 ///
 /// @param <M> the machine's messages
 /// @param <A> its alarms
 /// @param <W> what it writes to disk
-/// @param messages makes the node's message of the machine's
-/// @param alarms makes the node's alarm of the machine's
-/// @param writes makes the node's write of the machine's
-/// @param requestIds makes the node's disk request id of the machine's
+/// @param messages wraps a message of the machine
+/// @param alarms wraps an alarm of the machine
+/// @param writes wraps a write of the machine
+/// @param requestIds tags a disk request id with the machine that owns it
 record EffectAdapter<M, A, W>(
     Function<M, Message> messages,
     Function<A, Alarm> alarms,
@@ -79,7 +79,8 @@ record EffectAdapter<M, A, W>(
     void announce(Event event);
   }
 
-  /// Of a machine that writes nothing and reads nothing.
+  /// Stands in for a conversion that a machine never needs, because it does not use the disk in
+  /// that way.
   private static <T> T none(Object what) {
     throw new IllegalStateException("this machine has no disk: " + what);
   }
@@ -89,7 +90,8 @@ record EffectAdapter<M, A, W>(
     return new Adapted<>(this, outlet);
   }
 
-  /// Not a lambda: one is made for every input, and Java's quick compiler makes those slowly.
+  /// A record instead of a lambda, because one is created for every input, and code from the JVM's
+  /// quick compiler creates lambdas slowly.
   private record Adapted<M, A, W>(EffectAdapter<M, A, W> adapter, Outlet outlet)
       implements Sink<M, A, W> {
     @Override

@@ -4,16 +4,17 @@ import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 
-/// A message with the header of every packet.
+/// A message between nodes, together with the header that every packet has.
 ///
-/// @param cluster hash of the cluster's name: packets of another cluster are rejected
+/// @param cluster the hash of the cluster's name. Packets of another cluster are rejected
 /// @param from the sender
-/// @param run the sender's run
-/// @param to the receiver; [NodeId#NONE] for any node at the address
-/// @param epoch the epoch of the sender's map; 0 without a map
+/// @param run the number of the sender's current run, which rises with each start
+/// @param to the receiver; [NodeId#NONE] for whichever node is at the address
+/// @param epoch the epoch of the sender's map, by which the receiver notices a newer map; 0 without
+///   a map
 /// @param at the sender's hybrid time
-/// @param clocks the sender's clocks
-/// @param message the message
+/// @param clocks the readings from which the receiver estimates the sender's clock
+/// @param message the content
 public record Envelope(
     long cluster,
     NodeId from,

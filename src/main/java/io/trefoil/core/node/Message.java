@@ -29,6 +29,6 @@ public sealed interface Message {
   /// Following changes.
   record OfWatch(WatchMessage message) implements Message {}
 
-  /// Reports for people. Hosts send and take these; no machine does.
+  /// Statistics and timelines for people. Only the hosts send and receive these; no machine does.
   record OfReport(ReportMessage message) implements Message {}
 }

@@ -22,7 +22,7 @@ record NodeRandom(long seed, NodeId id, long run) {
         mixed * 31 + RingPosition.hash(purpose.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /// The number of the run, with a random part.
+  /// An id of this run for the watch machine: the run's number, followed by random bits.
   long ownRun() {
     return (run << RANDOM_BITS) + of("watch").nextInt(1 << RANDOM_BITS);
   }

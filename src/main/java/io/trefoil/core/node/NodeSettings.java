@@ -63,7 +63,7 @@ public record NodeSettings(
     return MapMember.active(id, name, zone, weight, address);
   }
 
-  /// The settings of the registers.
+  /// The settings of the register machine.
   RegisterSettings registers(
       RecoveredState recoveredState, Interpreter interpreter, Set<Rule> rules) {
     return new RegisterSettings(

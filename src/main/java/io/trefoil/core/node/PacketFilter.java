@@ -10,29 +10,32 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Says which packets a node does not take: those of another cluster, those for another node, and
-/// those from before a restart of their sender.
+/// Decides which incoming packets a node drops: those of another cluster, those addressed to
+/// another node, and those that their sender sent before its last restart.
 ///
-/// Somebody may record such a packet and send it again. A cluster key does not prevent that. An old
-/// report would make the council think that the sender's disk has gone back in time.
+/// A packet from before a restart may have been recorded and replayed, which peer encryption does
+/// not prevent. An old report would make the council believe that the sender's disk has been rolled
+/// back (`Rule.REFUSE_REPLAYS`).
 ///
-/// A process with an earlier run can also be real: it was started on an old disk. It shows this by
-/// [ClockReading#echoNanos], a time of this node from after the later run was first heard.
+/// A packet with an earlier run can also come from a live process that was started on an old disk,
+/// and the council must hear of that. Such a process proves that it is live by echoing a recent
+/// time of this node ([ClockReading#echoNanos]), which a recording cannot contain.
 ///
-/// Membership gets all packets of its cluster. It checks runs itself, and answers which node is at
-/// this address.
+/// The membership protocol gets all packets of its cluster. It checks runs itself, and must be able
+/// to tell a sender which node is now at this address.
 final class PacketFilter {
 
-  /// The reason for a packet from before a restart.
+  /// The reason for rejecting a packet from before a restart of its sender.
   static final String REPLAYED = "replayed";
 
-  /// The answer to such a packet. It means nothing, but its header has the time of this node.
+  /// The answer to such a packet. The message itself means nothing, but its header gives a live
+  /// sender a time of this node to echo.
   static final Message CHALLENGE = new Message.OfMembership(new MembershipMessage.Nack(0));
 
-  /// How many senders are remembered. For a further one, the one unheard for longest is forgotten.
+  /// How many senders are remembered. Beyond that, the least recently heard sender is forgotten.
   static final int MAX_SENDERS = 16_384;
 
-  /// How long the packets of an earlier run are accepted after it has proven that it is a real
+  /// How long the packets of an earlier run are accepted after it has proved that it is a live
   /// process.
   private static final long PROOF_NANOS = 10_000_000_000L;
 
@@ -42,9 +45,10 @@ final class PacketFilter {
   private final boolean refusesReplays;
   private final LinkedHashMap<NodeId, Runs> senders = new LinkedHashMap<>(16, 0.75f, true);
 
-  /// @param latest the highest run of a sender
-  /// @param earlier a lower run that has since proven to be a real process; at first the same
-  /// @param shownNanos the time of its last proof; at first, when the highest run was first heard
+  /// @param latest the sender's highest known run
+  /// @param earlier a lower run that has since proved to be a live process; initially equal to
+  ///   `latest`
+  /// @param shownNanos the time of that run's last proof; initially when `latest` was first heard
   private record Runs(long latest, long earlier, long shownNanos) {
 
     long lowest(Now now) {
@@ -53,7 +57,7 @@ final class PacketFilter {
   }
 
   /// @param run this node's run
-  /// @param stores what this node's disk says about the runs of others
+  /// @param stores the runs of other nodes, as this node's disk remembers them
   PacketFilter(long cluster, NodeId self, long run, List<Remembered> stores, Set<Rule> rules) {
     this.cluster = cluster;
     this.self = self;
@@ -62,7 +66,7 @@ final class PacketFilter {
     stores.forEach(store -> remember(store.node(), store.progress().run(), Long.MIN_VALUE));
   }
 
-  /// Why a packet is dropped, as a label for the metric; empty if it is taken.
+  /// Why a packet must be dropped, as a label for the metric; empty if it is accepted.
   Optional<String> rejection(Envelope packet, Now now) {
     if (packet.cluster() != cluster) {
       return Optional.of("foreign-cluster");
@@ -75,13 +79,14 @@ final class PacketFilter {
     return isOfMembership || !isReplayed(packet, now) ? Optional.empty() : Optional.of(REPLAYED);
   }
 
-  /// If a packet is for another node, the time that it echoes is that node's.
+  /// Whether a packet is addressed to this node, or to any node at this address. If not, the time
+  /// that it echoes is another node's, and must not be compared with this node's clock.
   boolean isForThisNode(Envelope packet) {
     return packet.to().equals(NodeId.NONE) || packet.to().equals(self);
   }
 
-  /// Remembers the run of a sender. Only a packet that echoes this node's present run counts: any
-  /// other may be an old recording.
+  /// Remembers a sender's run. Only a packet that echoes this node's current run counts, because
+  /// any other may be an old recording.
   private void learn(Envelope packet, Now now) {
     if (!packet.to().equals(self) || packet.clocks().echoRun() != run) {
       return;

@@ -8,17 +8,18 @@ import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.List;
 import java.util.Optional;
 
-/// What the host found in the data directory. Registers stay on disk and are read one by one.
+/// What the host found in the data directory at the start. Registers are not included: they stay on
+/// disk, and are read on demand.
 ///
 /// @param id the node's id, drawn when the directory was first used
-/// @param run the number of this start, 1 for the first; on disk before the first packet is sent
-/// @param writes how many writes the store holds, of all starts
-/// @param isSynced whether a write that the host calls persisted survives a loss of power
-/// @param persistedVotes the node's votes on maps, and what it remembers of other nodes
-/// @param map the last map
-/// @param replicas the partitions of which the node has a replica
+/// @param run the number of this start, from 1. It must be durable before the first packet is sent
+/// @param writes how many writes the store holds from all runs, as [WriteCounter] counts them
+/// @param isSynced whether a write that the host reports as persisted survives a power failure
+/// @param persistedVotes the node's votes on maps, and what it remembers of other nodes' disks
+/// @param map the last map that the node adopted; empty if it has none yet
+/// @param replicas the metadata of the node's replicas
 /// @param damaged the partitions with unreadable data
-/// @param saved what a clean stop has saved, maybe not that of the last run
+/// @param saved what the last clean stop saved. It may be from an older run, and is then ignored
 public record RecoveredState(
     NodeId id,
     long run,
@@ -30,7 +31,7 @@ public record RecoveredState(
     List<Integer> damaged,
     Optional<SavedReplicas> saved) {
 
-  /// A new directory.
+  /// The state of a new, empty data directory.
   public static RecoveredState fresh(NodeId id) {
     return new RecoveredState(
         id,
@@ -44,7 +45,8 @@ public record RecoveredState(
         Optional.empty());
   }
 
-  /// The same, hosted so that the last writes before a loss of power are lost.
+  /// The same state for a host that does not sync its writes, so that a power failure can lose the
+  /// last ones.
   public RecoveredState unsynced() {
     return new RecoveredState(
         id, run, writes, false, persistedVotes, map, replicas, damaged, saved);

@@ -1,25 +1,21 @@
 package io.trefoil.core.node;
 
-/// The machine that a disk request id belongs to. The lowest bits of the node's request id contain
-/// it.
+/// The machine that a disk request belongs to. Each machine numbers its own requests, so the node
+/// stores the owner in the lowest bits of the request id, and can route the result back.
 enum RequestOwner {
-  /// The map machine's.
   MAP,
-  /// The registers'.
   REGISTER,
-  /// Stabilization's.
   STABILIZATION,
-  /// The listings'.
   LISTING;
 
   private static final int BITS = 2;
 
-  /// The node's request id for a machine's.
+  /// The node's request id for a request id of this machine.
   long outer(long requestId) {
     return requestId << BITS | ordinal();
   }
 
-  /// The machine's request id for a node's.
+  /// The machine's own request id within a request id of the node.
   static long inner(long requestId) {
     return requestId >>> BITS;
   }

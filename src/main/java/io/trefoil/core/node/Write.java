@@ -7,8 +7,8 @@ import io.trefoil.core.stabilization.protocol.SavedReplicas;
 /// What a node writes to disk.
 public sealed interface Write {
 
-  /// Whether the write is counted. What a council member remembers of other nodes is not: else the
-  /// members would keep each other writing.
+  /// Whether [WriteCounter] counts this write. Council members store each other's counts. If those
+  /// writes were counted too, each would change a count and cause the next write, without end.
   default boolean isCounted() {
     return switch (this) {
       case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _ -> false;
@@ -19,9 +19,9 @@ public sealed interface Write {
   /// Maps, and votes on maps.
   record OfMap(MapWrite write) implements Write {}
 
-  /// The last write of a run.
+  /// What a clean stop saves. It is the last write of a run.
   record AtStop(SavedReplicas saved) implements Write {}
 
-  /// A register.
+  /// Registers, and the metadata of replicas.
   record OfRegister(RegisterWrite write) implements Write {}
 }

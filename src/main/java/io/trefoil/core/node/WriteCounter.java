@@ -2,12 +2,13 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.map.protocol.MapWrite;
 
-/// Counts what a store holds. Council members remember the count, and so recognize an earlier copy
-/// of the disk.
+/// Counts the writes that a store holds. Council members remember each node's count. If a node
+/// returns with a lower count, its disk has been rolled back, for example from a snapshot, and it
+/// must not vote (`Rule.REFUSE_OLD_DISKS`).
 ///
-/// A process may run on such a copy until the council has found it current. If its writes counted,
-/// the copy would soon hold as many as the others remember. So they count only when
-/// [MapWrite.Confirmed] is among them.
+/// A process can run on such a disk for a while before the council has checked it. If its writes
+/// were counted, it could soon reach the remembered count and hide the rollback. So the writes of a
+/// run are counted only once they include [MapWrite.Confirmed].
 public final class WriteCounter {
 
   private long held;
@@ -22,14 +23,14 @@ public final class WriteCounter {
     this.counted = counted;
   }
 
-  /// The store holds one more write.
+  /// Records that the store holds one more write.
   public void add(Write write) {
     held += write.isCounted() ? 1 : 0;
     isConfirmed |= write instanceof Write.OfMap(MapWrite.Confirmed _);
     counted = isConfirmed ? held : counted;
   }
 
-  /// The count, which is to be stored together with the writes.
+  /// The count, which the host must store atomically with the writes.
   public long counted() {
     return counted;
   }

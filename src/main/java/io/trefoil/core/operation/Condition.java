@@ -5,13 +5,14 @@ import io.trefoil.core.model.Version;
 import java.util.List;
 import java.util.Optional;
 
-/// The condition of a change.
+/// What must be true of a key for a change to be applied. An expired value counts as absent.
 public sealed interface Condition {
 
-  /// Whether the condition holds.
+  /// Whether the condition holds for a key.
   ///
-  /// @param record what the register contains
-  /// @param wallMillis the wall clock, by which a record may have expired
+  /// @param record the key's record; empty if it has none
+  /// @param wallMillis the cluster time in milliseconds since 1970, which decides whether the value
+  ///   has expired
   default boolean holdsFor(Optional<Record> record, long wallMillis) {
     Optional<Record> seen = record.filter(r -> r.visibleAt(wallMillis));
     return switch (this) {
@@ -32,7 +33,7 @@ public sealed interface Condition {
   /// The key has a value: update, delete.
   record Present() implements Condition {}
 
-  /// The key has a value made by one of these writes: compare and set.
+  /// The key has a value with one of these versions: compare and set.
   ///
   /// @param versions at least one
   record VersionIn(List<Version> versions) implements Condition {}

@@ -2,8 +2,10 @@ package io.trefoil.core.operation;
 
 /// The guarantee for a read.
 public enum Consistency {
-  /// As if all operations on the key ran one after another: the default.
+  /// The read sees every change that was acknowledged before it began, as if all operations on the
+  /// key ran one after another. This is the default.
   LINEARIZABLE,
-  /// The value at the nearest replica, which may be stale. Only a quorum says that there is none.
+  /// The read returns the value of the nearest replica, which may be stale. If that replica has no
+  /// value, the read continues as a linearizable one.
   ONE
 }

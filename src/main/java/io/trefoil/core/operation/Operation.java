@@ -24,7 +24,7 @@ public sealed interface Operation {
     };
   }
 
-  /// Its name in the operation log and the metrics.
+  /// The kind under which the operation appears in the operation log and the metrics.
   default OperationKind kind() {
     return switch (this) {
       case Get _ -> OperationKind.READ;
@@ -47,34 +47,37 @@ public sealed interface Operation {
   /// @param consistency the guarantee for the answer
   record Get(Key key, Consistency consistency) implements Operation {}
 
-  /// Asks every voter for its register, for users who want to see how the store works.
+  /// Asks every voter for its register, for users who want to see how the store works. The result
+  /// is not linearizable.
   record Inspect(Key key) implements Operation {}
 
-  /// A function from what a key holds to what it holds next. It is data, so that it can travel to
-  /// the key's proposer. It may run more than once, and has no side effects.
+  /// A function from a key's current record to its next one. It is plain data, so that it can be
+  /// sent to the key's proposer. A proposer may evaluate it more than once, so it has no side
+  /// effects.
   ///
-  /// Source: Rystsov, CASPaxos, 2018.
+  /// Source: Rystsov, CASPaxos: Replicated State Machines without logs, 2018.
   sealed interface Change extends Operation {
 
-    /// What must hold before. Otherwise the change is refused, and its function does not run.
+    /// The condition on the key's current record. If it does not hold, the change is refused
+    /// without being evaluated.
     Condition condition();
   }
 
-  /// A change whose function the core knows.
+  /// A change whose function is part of the core, unlike the program of a [Call].
   sealed interface BuiltIn extends Change {
 
-    /// The function.
+    /// Computes the key's next record.
     ///
-    /// @param current the key's record; empty if it has no value
-    /// @param expiresAtMillis the end of the request's time to live, in milliseconds since 1970; 0
-    ///   if it has none
+    /// @param current the key's record; empty if it has no value or the value has expired
+    /// @param expiresAtMillis the expiry that follows from the request's time to live, in
+    ///   milliseconds since 1970; 0 if the request has none
     Update apply(Optional<Record> current, long expiresAtMillis);
   }
 
   /// What the function of a change returns.
   sealed interface Update {
 
-    /// The size of its reply; 0 if it has none.
+    /// The size of the reply in bytes; 0 if there is none.
     default int replyBytes() {
       return switch (this) {
         case To(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
@@ -83,11 +86,12 @@ public sealed interface Operation {
       };
     }
 
-    /// The key's next record.
+    /// The key gets a new record.
     ///
     /// @param value empty to delete the key
     /// @param expiresAtMillis milliseconds since 1970; 0 for never
-    /// @param reply for the client. It is stored in a receipt
+    /// @param reply data for the client. It is stored in the batch's receipt, so that it survives a
+    ///   failure of the proposer
     record To(Optional<Value> value, long expiresAtMillis, Optional<Value> reply)
         implements Update {}
 
@@ -150,7 +154,8 @@ public sealed interface Operation {
     }
   }
 
-  /// Gives the value the request's time to live, or none.
+  /// Sets the expiry of the key's value from the request's time to live, or removes the expiry if
+  /// the request has none.
   ///
   /// @param condition [Condition.Present] or [Condition.VersionIn]
   record Expire(Key key, Condition condition) implements BuiltIn {
@@ -160,13 +165,14 @@ public sealed interface Operation {
     }
   }
 
-  /// Adds to the decimal number that the key holds, and replies with the sum's digits. The expiry
-  /// stays. A key without a value counts as 0, and gets the request's time to live.
+  /// Adds to the decimal integer that the key holds, and replies with the sum in decimal digits.
+  /// The value keeps its expiry. A key without a value counts as 0, and gets the request's time to
+  /// live. The change is invalid if the value is not a 64-bit integer, or if the sum overflows.
   ///
   /// @param maxBytes the size limit for values
   record Add(Key key, long amount, int maxBytes, Condition condition) implements BuiltIn {
 
-    /// With spaces around it.
+    /// The longest value that is parsed as a number, including the whitespace around it.
     private static final int MAX_NUMBER_LENGTH = 100;
 
     @Override
@@ -189,9 +195,9 @@ public sealed interface Operation {
       }
     }
 
-    /// The number in a value or in a reply.
+    /// Parses a value or a reply as a decimal integer. Surrounding whitespace is ignored.
     ///
-    /// @throws NumberFormatException if it is no whole number of 64 bits
+    /// @throws NumberFormatException if it is not an integer that fits into 64 bits
     public static long number(Value value) {
       if (value.bytes().length > MAX_NUMBER_LENGTH) {
         throw new NumberFormatException("it has too many characters");

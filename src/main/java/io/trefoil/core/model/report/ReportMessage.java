@@ -2,24 +2,24 @@ package io.trefoil.core.model.report;
 
 import java.util.List;
 
-/// A question for a node's report, or the answer (decision 0070).
+/// A request for a node's statistics and timeline, or the answer to it (decision 0070).
 public sealed interface ReportMessage {
 
-  /// Asks for what the sender does not have yet.
+  /// Asks a node for the part of its report that the sender does not have yet.
   ///
-  /// @param nonce a random number, which the report repeats
-  /// @param from the first interval that is wanted, as in [IntervalCounts]
-  /// @param until the first one that is not
-  /// @param after entries with higher numbers are wanted
+  /// @param nonce a random number, which the answer repeats
+  /// @param from the first interval to report, numbered as in [IntervalCounts]
+  /// @param until the first interval not to report
+  /// @param after only timeline entries with a higher number are wanted
   record ReportWanted(long nonce, long from, long until, long after) implements ReportMessage {}
 
-  /// What only its sender knows.
+  /// Answers [ReportWanted] with what only the answering node knows.
   ///
-  /// @param clockOffsetMillis its wall clock minus the cluster's time
+  /// @param clockOffsetMillis the node's wall clock minus the cluster time
   /// @param until the first interval that is not reported
-  /// @param intervals those that had operations, in order
-  /// @param entries what happened to the sender, in order
-  /// @param last the number of its latest entry in this run
+  /// @param intervals the reported intervals that had operations, oldest first
+  /// @param entries the node's timeline entries, oldest first
+  /// @param last the number of the node's latest entry in this run
   record NodeReport(
       long nonce,
       String release,
@@ -30,7 +30,7 @@ public sealed interface ReportMessage {
       long last)
       implements ReportMessage {
 
-    /// The most entries in a report.
+    /// The maximum number of timeline entries in one report.
     public static final int MAX_ENTRIES = 100;
   }
 }

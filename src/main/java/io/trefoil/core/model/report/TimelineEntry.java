@@ -4,16 +4,16 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// One line of the timeline.
+/// One line of the cluster's timeline.
 ///
-/// @param millis the cluster's time, since 1970
-/// @param kind what happened, in one word
-/// @param message the same for people. It names no key and no client
+/// @param millis the cluster time, in milliseconds since 1970
+/// @param kind what happened, as one word for programs
+/// @param message what happened, as a text for people. It never names a key or a client
 /// @param fields details for programs, by name
 public record TimelineEntry(
     long millis, String kind, Severity severity, String message, Map<String, String> fields) {
 
-  /// The most characters of a text.
+  /// The maximum number of characters in each text. Longer texts are cut.
   public static final int MAX_TEXT_LENGTH = 400;
 
   /// How much an entry matters.

@@ -1,2 +1,3 @@
-/// What the hosts of nodes tell each other for people to look at. The core only carries it.
+/// The statistics and timelines that nodes exchange for display to people. The core only transports
+/// them; the hosts produce and read them.
 package io.trefoil.core.model.report;

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// One value for each partition, made when it is first needed. Every write looks up several of
-/// these, and a hash table of thousands of partitions misses the processor's cache more often.
+/// One value for each partition, created on first use. It is backed by a list, because every write
+/// looks up several such values, and a hash table with thousands of partitions causes more CPU
+/// cache misses.
 public final class ByPartition<T> {
 
   private final List<T> values = new ArrayList<>();
@@ -15,7 +16,9 @@ public final class ByPartition<T> {
     this.initial = initial;
   }
 
-  /// The value of a partition, from 0 on.
+  /// The value of a partition, which is created if necessary.
+  ///
+  /// @param partition the partition's number, from 0
   public T of(int partition) {
     while (values.size() <= partition) {
       values.add(null);

@@ -8,13 +8,13 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Version;
 import java.util.Optional;
 
-/// What a voter holds of a key, without the value.
+/// What a voter holds for a key, without the value itself. Listings and watches work with these.
 ///
-/// @param accepted the ballot that it accepted last
+/// @param accepted the ballot that the voter accepted last
 /// @param version the version of the record
 /// @param isDeleted whether the record is a tombstone
 /// @param expiresAtMillis when the value expires, in milliseconds since 1970; 0 for never
-/// @param summary of the value; only listings have it
+/// @param summary the value's size and media type; present only in listings
 public record HeldKey(
     Key key,
     Ballot accepted,
@@ -23,13 +23,15 @@ public record HeldKey(
     long expiresAtMillis,
     Optional<ValueSummary> summary) {
 
-  /// Without a summary.
+  /// A held key without a summary.
   public HeldKey(
       Key key, Ballot accepted, Version version, boolean isDeleted, long expiresAtMillis) {
     this(key, accepted, version, isDeleted, expiresAtMillis, Optional.empty());
   }
 
-  /// With a summary, from a register that has a record and was read without its content.
+  /// Describes a register, including a summary of its value.
+  ///
+  /// @param stored must have a record, and come from [StoredRegister#withoutContent]
   public static HeldKey summarizing(StoredRegister stored) {
     HeldKey held = of(stored);
     Optional<ValueSummary> summary =
@@ -42,7 +44,9 @@ public record HeldKey(
         held.key, held.accepted, held.version, held.isDeleted, held.expiresAtMillis, summary);
   }
 
-  /// Leaves out the value of a register that has a record.
+  /// Describes a register, without a summary.
+  ///
+  /// @param stored must have a record
   public static HeldKey of(StoredRegister stored) {
     Register register = stored.register();
     Record record = register.record().orElseThrow();
@@ -54,7 +58,8 @@ public record HeldKey(
         record.expiresAtMillis());
   }
 
-  /// The same value when it has expired and is forgotten: deleted, but with the time of its expiry.
+  /// The same key after its expired value has been removed: marked as deleted, but still with the
+  /// time of its expiry.
   public HeldKey expired() {
     return new HeldKey(key, accepted, version, true, expiresAtMillis);
   }

@@ -12,20 +12,19 @@ import java.util.function.UnaryOperator;
 /// @param last whether the selection ends with this page
 public record ScanPage(List<StoredRegister> registers, boolean last) {
 
-  /// Takes registers up to a size, but at least one if there is any.
+  /// Takes registers from an iterator until the page has reached a size. It takes at least one, if
+  /// there is any.
   ///
-  /// @param from the registers in their order
-  /// @param maxBytes approximate size of the page; a single register may be larger
+  /// @param maxBytes the approximate size of the page. The last register may exceed it
   public static ScanPage take(Iterator<StoredRegister> from, int maxBytes) {
     return take(from, Integer.MAX_VALUE, maxBytes, UnaryOperator.identity());
   }
 
-  /// Takes registers up to a number and a size, but at least one if there is any. Keeps nothing of
-  /// their values, so that many pages can wait to be sent.
+  /// Like [#take], but also limits the number of registers, and keeps each one [without its
+  /// content][StoredRegister#withoutContent], so that many pages fit into memory.
   ///
-  /// @param from the registers in their order
-  /// @param most how many registers
-  /// @param maxBytes about how much is read, values included
+  /// @param most the maximum number of registers
+  /// @param maxBytes approximately how much is read, including the values
   public static ScanPage takeKeys(Iterator<StoredRegister> from, int most, int maxBytes) {
     return take(from, most, maxBytes, StoredRegister::withoutContent);
   }

@@ -15,22 +15,24 @@ public sealed interface Selection {
     int partition();
   }
 
-  /// The registers of some keys, as far as there are any. Nothing else is read.
+  /// The registers of the named keys. A key without a register is left out, and nothing else is
+  /// read.
   ///
-  /// @param keys in their order
+  /// @param keys in ascending order
   record OfKeys(int partition, List<Key> keys) implements InPartition {
 
-    /// Those of some keys that come behind another one, if that is given.
+    /// Selects those of the keys that come after `after`, or all of them if `after` is empty.
     public static OfKeys behind(int partition, Collection<Key> keys, Optional<Key> after) {
       Predicate<Key> isLeft = key -> after.isEmpty() || key.compareTo(after.get()) > 0;
       return new OfKeys(partition, keys.stream().filter(isLeft).sorted().toList());
     }
   }
 
-  /// Registers of a partition, by key.
+  /// The registers of a partition, in the order of their keys.
   ///
-  /// @param after begin behind this key; empty to begin with the first
-  /// @param wanted which keys; any thread may ask it. The other registers are not decoded
+  /// @param after start after this key; empty to start with the first
+  /// @param wanted filters the keys, and may be called on any thread. Other registers are not
+  ///   decoded
   /// @param before end before this key; empty to end with the last
   record OfPartition(
       int partition, Optional<Key> after, Predicate<Key> wanted, Optional<Key> before)
@@ -52,17 +54,20 @@ public sealed interface Selection {
     }
   }
 
-  /// By key, and without their content. Over several partitions, only the registers that have a
-  /// value are read, and the deleted ones whose deletion is not known to be chosen.
+  /// Registers in the order of their keys, [without their
+  /// content][io.trefoil.core.model.StoredRegister#withoutContent]. A scope over several partitions
+  /// uses the index, so it finds only values, and tombstones whose deletion is not yet known to be
+  /// chosen.
   ///
-  /// @param after begin behind this key; empty to begin with the first
-  /// @param most how many registers are read at most
+  /// @param after start after this key; empty to start with the first
+  /// @param most the maximum number of registers
   record ByKey(KeyScope scope, Optional<Key> after, int most) implements Selection {}
 
-  /// The registers whose records expire, by time of expiry, and without their content.
+  /// The registers whose records have an expiry, in the order of that expiry, and without their
+  /// content.
   ///
-  /// @param untilMillis those that expire later are left out; milliseconds since 1970
-  /// @param after begin behind this one; empty to begin with the first
-  /// @param most how many registers are read at most
+  /// @param untilMillis records that expire later are left out; milliseconds since 1970
+  /// @param after start after this position; empty to start with the first
+  /// @param most the maximum number of registers
   record ByExpiry(long untilMillis, Optional<Expiry> after, int most) implements Selection {}
 }

@@ -5,22 +5,22 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a partial listing lacks: all keys of some partitions.
+/// The partitions that a partial listing has left out, because they had no quorum.
 ///
-/// @param partitions those without a quorum; must not be changed
-/// @param total how many partitions there are; 0 if nothing is lacking
-/// @param missing their voters that are down
+/// @param partitions their numbers. The set must not be modified
+/// @param total the number of partitions in the cluster; 0 if nothing was left out
+/// @param missing the voters of these partitions that are down
 public record Unavailable(BitSet partitions, int total, List<NodeId> missing) {
 
-  /// That of a complete listing.
+  /// Nothing was left out.
   public static final Unavailable NONE = new Unavailable(new BitSet(), 0, List.of());
 
-  /// Whether nothing is lacking.
+  /// Whether nothing was left out.
   public boolean isEmpty() {
     return partitions.isEmpty();
   }
 
-  /// What either of two parts of a listing lacks.
+  /// The union of what two pages of a listing have left out.
   public Unavailable plus(Unavailable other) {
     var both = (BitSet) partitions.clone();
     both.or(other.partitions);

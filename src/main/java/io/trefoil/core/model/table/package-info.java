@@ -1,3 +1,3 @@
-/// The registers of a node as a table: what can be asked of it, and what its index says. A disk and
-/// [RegisterTable] in memory answer alike.
+/// A node's registers seen as a table: the ways to read them, and the index that serves listings
+/// and expiry. The real disk and the in-memory [RegisterTable] give the same answers.
 package io.trefoil.core.model.table;
