@@ -105,7 +105,7 @@ public final class RegisterMachine
   private final Retention retention;
   private final TombstoneCollector collector;
   private final ReplicaTable replicaTable;
-  private final FreezeDetector stalls = new FreezeDetector();
+  private final FreezeDetector freezeDetector = new FreezeDetector();
   private final Set<Rule> rules;
   private final Pacer pacer;
 
@@ -237,7 +237,7 @@ public final class RegisterMachine
   /// methods of this class that have no such parameters.
   public void begin(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {
     turn = new RegisterTurn(now, out);
-    if (stalls.observe(now)) {
+    if (freezeDetector.observe(now)) {
       trips.thawed(now);
     }
   }
@@ -376,7 +376,7 @@ public final class RegisterMachine
   /// request with no time left is refused (`Rule.STOP_AT_DEADLINE`).
   private void asked(long number, Request request) {
     pacer.clientServed(turn.now());
-    long left = request.timeoutMillis() - stalls.waitedMillis();
+    long left = request.timeoutMillis() - freezeDetector.waitedMillis();
     if (!rules.contains(Rule.STOP_AT_DEADLINE)) {
       coordinator.asked(number, request, turn);
     } else if (left > 0) {
@@ -414,7 +414,7 @@ public final class RegisterMachine
       case Ask ask -> replica.asked(from, ask, turn);
       case Settle settle -> replica.settled(settle, turn);
       case Answer answer -> trips.heard(from, answer, turn);
-      case Submit batch -> proposer.submitted(from, batch, stalls.waitedMillis(), turn);
+      case Submit batch -> proposer.submitted(from, batch, freezeDetector.waitedMillis(), turn);
       case Applied applied -> batcher.applied(from.id(), applied, turn);
       case Delayed delayed -> batcher.delayed(from.id(), delayed);
       case Declined declined -> batcher.declined(from.id(), declined, turn);
@@ -434,7 +434,7 @@ public final class RegisterMachine
       case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
-        stalls.pulsed(lateNanos);
+        freezeDetector.pulsed(lateNanos);
         retention.observe(turn.now());
         turn.wake(due, FreezeDetector.PULSE);
       }

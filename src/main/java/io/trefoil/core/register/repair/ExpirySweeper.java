@@ -83,7 +83,7 @@ public final class ExpirySweeper {
   private Optional<Expiry> after = Optional.empty();
 
   /// How many keys the sweep must read to stay ahead of the writers.
-  private long owed;
+  private long keysOwed;
 
   private long idleKeys;
 
@@ -120,8 +120,8 @@ public final class ExpirySweeper {
   /// Records that this voter was asked to store `count` expiring values or rows, and reads the next
   /// page at once if the sweep has fallen a page behind.
   public void written(int count, RegisterTurn turn) {
-    owed += 2L * count;
-    if (after.isPresent() && owed >= PAGE) {
+    keysOwed += 2L * count;
+    if (after.isPresent() && keysOwed >= PAGE) {
       due(turn);
     }
   }
@@ -131,10 +131,10 @@ public final class ExpirySweeper {
   public void due(RegisterTurn turn) {
     if (turn.nanos() >= restNanos
         && !steps.isUnderWay()
-        && (owed >= PAGE || steps.mayBegin(turn))) {
-      owed = after.isPresent() ? Math.min(owed, LARGEST_PAGE) : 0;
+        && (keysOwed >= PAGE || steps.mayBegin(turn))) {
+      keysOwed = after.isPresent() ? Math.min(keysOwed, LARGEST_PAGE) : 0;
       reading = steps.begin(turn);
-      int keys = (int) Math.max(owed, PAGE);
+      int keys = (int) Math.max(keysOwed, PAGE);
       turn.scan(REQUEST_ID, new Selection.ByExpiry(dueMillis(turn.now()), after, keys), PAGE_BYTES);
     }
   }
@@ -149,7 +149,7 @@ public final class ExpirySweeper {
       hasWork |=
           IdempotencyRow.isRow(stored.key()) ? removeRow(stored, turn) : remove(stored, turn);
     }
-    owed = Math.max(0, owed - registers.size());
+    keysOwed = Math.max(0, keysOwed - registers.size());
     idleKeys += hasWork ? 0 : registers.size();
     after = last ? Optional.empty() : Optional.of(expiryOf(registers.getLast()));
     if (last) {
@@ -180,7 +180,7 @@ public final class ExpirySweeper {
 
   /// Whether something that expired at `untilMillis` has waited long enough for this voter to take
   /// care of it. Each voter waits longer than the one before it.
-  private boolean isMine(ReplicaSet voters, long untilMillis, Now now) {
+  private boolean isDueHere(ReplicaSet voters, long untilMillis, Now now) {
     int rank = voters.all().indexOf(self);
     return rank >= 0 && dueMillis(now) - untilMillis >= rank * DELAY_PER_RANK.toMillis();
   }
@@ -205,22 +205,23 @@ public final class ExpirySweeper {
     int partition = directory.partitionOf(key);
     long expiry = expiryOf(stored).atMillis();
     Optional<ReplicaSet> voters = directory.replicaSet(partition).filter(set -> !set.isMoving());
-    if (voters.isEmpty() || !isMine(voters.get(), expiry, turn.now())) {
+    if (voters.isEmpty() || !isDueHere(voters.get(), expiry, turn.now())) {
       return false;
     }
     Ballot accepted = register.accepted();
-    boolean isOfToday =
+    boolean isUnderCurrentBallot =
         voters.get().epoch() == accepted.epoch() && accepted.equals(register.promised());
     boolean canForget =
         proposer.canRepair(partition)
             && register.record().orElseThrow().version().millis() <= clock.wallMillis(turn.now());
-    if (!isOfToday || !canForget && accepted.at().millis() < expiry) {
+    if (!isUnderCurrentBallot || !canForget && accepted.at().millis() < expiry) {
       proposer.rewrite(key, turn);
       proposer.await(key, steps.begin(turn), turn);
       return true;
     }
     boolean isDue =
-        canForget && isMine(voters.get(), register.dedupState().outcomesUntilMillis(), turn.now());
+        canForget
+            && isDueHere(voters.get(), register.dedupState().outcomesUntilMillis(), turn.now());
     if (isDue) {
       proposer.repair(key, steps.begin(turn), turn);
     }

@@ -43,7 +43,7 @@ public final class OrphanSweeper {
 
   /// The age at which a promise, a tombstone of the current epoch, or an expired receipt counts as
   /// an orphan. Younger ones are probably still being handled in the normal way.
-  private static final Duration OLD = Duration.ofMinutes(1);
+  private static final Duration MIN_ORPHAN_AGE = Duration.ofMinutes(1);
 
   /// The maximum number of queued orphans. The next scrub finds the others.
   static final int CAPACITY = 10_000;
@@ -95,7 +95,7 @@ public final class OrphanSweeper {
   }
 
   private boolean isOrphan(Receipt receipt, Now now) {
-    return clock.wallMillis(now) - receipt.untilMillis() > OLD.toMillis()
+    return clock.wallMillis(now) - receipt.untilMillis() > MIN_ORPHAN_AGE.toMillis()
         && Receipt.areLarge(receipt.results());
   }
 
@@ -104,7 +104,7 @@ public final class OrphanSweeper {
   }
 
   private boolean isOld(Ballot ballot, Now now) {
-    return clock.wallMillis(now) - ballot.millis() > OLD.toMillis();
+    return clock.wallMillis(now) - ballot.millis() > MIN_ORPHAN_AGE.toMillis();
   }
 
   /// The number of queued orphans.

@@ -205,8 +205,8 @@ public final class PartitionReplicas {
     }
     Register merged = merged(entry.latest, theirs);
     // Either our promise forbids their record, or their promise forbids ours.
-    if (isPromisedAway(entry.latest, merged)
-        || isOfEarlierVoters(merged, merge.partition) && isPromisedAway(theirs, merged)) {
+    if (isForbiddenByPromise(entry.latest, merged)
+        || isOfEarlierVoters(merged, merge.partition) && isForbiddenByPromise(theirs, merged)) {
       stall(stored, merge, turn);
       // A plain rewrite could choose the survivors' older record, which we would refuse to accept.
       // So offer our own record to the round.
@@ -253,7 +253,7 @@ public final class PartitionReplicas {
 
   /// Whether the voter that holds `one` lacks the merged record, and has promised a ballot that
   /// forbids accepting it.
-  private static boolean isPromisedAway(Register one, Register merged) {
+  private static boolean isForbiddenByPromise(Register one, Register merged) {
     return merged.accepted().above(one.accepted()) && one.promised().above(merged.accepted());
   }
 

@@ -67,7 +67,7 @@ public final class PendingRepair {
 
   /// Whether a backlog remained at the last tick, so that steps may follow each other without
   /// waiting for the next tick.
-  private boolean mayGoOn;
+  private boolean hasOldBacklog;
 
   public PendingRepair(
       NodeId self,
@@ -85,14 +85,14 @@ public final class PendingRepair {
   /// Handles the regular tick. A new backlog gets only one step until the next tick, because a
   /// voter that has just returned may be about to fetch these keys through stabilization.
   public void repairDue(RegisterTurn turn) {
-    mayGoOn = hasMore;
+    hasOldBacklog = hasMore;
     hasMore = true;
     step(turn);
   }
 
   /// Starts the next step after a step or a pause has ended, unless the backlog is new.
   public void backlogDue(RegisterTurn turn) {
-    if (mayGoOn) {
+    if (hasOldBacklog) {
       step(turn);
     }
   }

@@ -236,9 +236,13 @@ public final class Replica {
           && store.find(each.key()).isEmpty()
           && replicaTable.votesFor(each)) {
         store.load(
-            each.partition(), each.key(), 0, later -> release(each, settle.holders(), later), turn);
+            each.partition(),
+            each.key(),
+            0,
+            later -> handleSettled(each, settle.holders(), later),
+            turn);
       } else {
-        release(each, settle.holders(), turn);
+        handleSettled(each, settle.holders(), turn);
       }
       if (settle.holders() == Holders.ALL) {
         pending.settle(each.key(), each.ballot());
@@ -248,7 +252,7 @@ public final class Replica {
 
   /// Acts on a settled tombstone: if all voters hold it, it can be removed. If only a quorum does,
   /// it can only be hidden from listings.
-  private void release(Settled settled, Holders holders, RegisterTurn turn) {
+  private void handleSettled(Settled settled, Holders holders, RegisterTurn turn) {
     Optional<Entry> entry = store.find(settled.key());
     if (holders == Holders.QUORUM) {
       entry.ifPresent(held -> unlist(held, settled.ballot(), turn));

@@ -89,7 +89,7 @@ public final class ReplicaDigest {
   void read(List<StoredRegister> registers) {
     for (StoredRegister stored : registers) {
       if (!written.contains(stored.key())) {
-        take(stored.key(), stored.register());
+        countInitialState(stored.key(), stored.register());
       }
     }
     passed = PartitionScanner.lastKey(registers);
@@ -97,7 +97,7 @@ public final class ReplicaDigest {
 
   void writeBegan(Key key, Register before, Register after) {
     if (passed.filter(last -> key.compareTo(last) <= 0).isEmpty() && written.add(key)) {
-      take(key, before);
+      countInitialState(key, before);
     }
     addToLatest(key, before, -1);
     addToLatest(key, after, 1);
@@ -106,7 +106,7 @@ public final class ReplicaDigest {
   /// Accounts for the state that a key had when the digest began. A whole scan starts from zero and
   /// adds each key that is not left out. Otherwise the digest starts from the known checksums and
   /// subtracts each key that is left out.
-  private void take(Key key, Register register) {
+  private void countInitialState(Key key, Register register) {
     int times = (isWhole ? 1 : 0) - (without.contains(key) ? 1 : 0);
     sums[BucketSums.bucket(key)] += times * addToLatest(key, register, 1);
   }

@@ -58,7 +58,7 @@ public final class SyncServer {
   /// If this node has itself compared with a voter within this time, a difference in that voter's
   /// checksums does not start another session. Under load, two replicas always differ by the writes
   /// in flight, so two voters would otherwise trigger each other forever.
-  private static final Duration RECENT = Duration.ofSeconds(10);
+  private static final Duration MIN_COMPARISON_INTERVAL = Duration.ofSeconds(10);
 
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
@@ -187,8 +187,8 @@ public final class SyncServer {
       switch (question.message()) {
         case Compare compare -> {
           if (!answerFromMemory(question, compare, turn)) {
-            ReplicaDigest none = table.beginDigest(question.state(), compare.without());
-            sum(question, compare, none, turn.nanos(), turn);
+            ReplicaDigest digest = table.beginDigest(question.state(), compare.without());
+            sum(question, compare, digest, turn.nanos(), turn);
           }
         }
         case Fetch fetch -> sendPage(question, fetch, turn);
@@ -277,7 +277,7 @@ public final class SyncServer {
         question.from(),
         new Compared(compare.number(), settings.run(), own, floor, suspects(state, mask)));
     if (mask != 0 || !compare.without().isEmpty()) {
-      if (!state.wasComparedAfter(client, turn.nanos() - RECENT.toNanos())) {
+      if (!state.wasComparedAfter(client, turn.nanos() - MIN_COMPARISON_INTERVAL.toNanos())) {
         state.markOutOfSync(client);
       }
       letAskerGoFirst(state, turn);
