@@ -126,7 +126,7 @@ function isWell({ state, status, diskUsePercent }) {
 
 function name(text, { id }, { steward }) {
   return html`${memberName(text)}
-    <small class="muted" title="Proposes changes of the cluster map" ?hidden=${id !== steward}
+    <small class="muted" title="The council member that proposes changes of the cluster map. It has no special role in reads and writes." ?hidden=${id !== steward}
       >steward</small
     >`;
 }

@@ -127,7 +127,7 @@ class RingPage extends View {
 function introduction(ring) {
   if (!ring?.partitions) return "Which members hold which keys.";
   const partitions = plural(ring.partitions, "partition");
-  return `Keys are spread over ${partitions}, each meant to have ${ring.replication} replicas.`;
+  return `Keys are spread over ${partitions}, each with a target of ${ring.replication} replicas.`;
 }
 
 customElements.define("ring-page", RingPage);

@@ -7,7 +7,7 @@ import { cluster } from "../shared/cluster.js";
 export const CONDITIONS = [
   { name: "fullyReplicated", words: "fully replicated", level: "ok" },
   { name: "unverified", words: "not yet verified", level: "info" },
-  { name: "underReplicated", words: "short of a replica", level: "warning" },
+  { name: "underReplicated", words: "under-replicated", level: "warning" },
   { name: "unavailable", words: "unavailable", level: "critical" },
 ];
 

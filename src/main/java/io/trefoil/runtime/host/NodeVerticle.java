@@ -265,7 +265,7 @@ public final class NodeVerticle extends AbstractVerticle {
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
                 "%s came back with an earlier copy of its disk. It serves no data, and starts over"
-                    + " with an empty disk as soon as the others can do without it.",
+                    + " with an empty disk as soon as the other nodes no longer need its data.",
                 nameOf(id));
         case Event.IdentityVoid _ ->
             fail(

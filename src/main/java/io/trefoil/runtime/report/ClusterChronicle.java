@@ -28,7 +28,9 @@ final class ClusterChronicle {
 
   /// From good to bad.
   private enum Phase {
-    STABLE(Severity.INFO, "The cluster is stable: all replicas are complete and in their places."),
+    STABLE(
+        Severity.INFO,
+        "The cluster is stable: all replicas are complete and on the right members."),
     MOVING(Severity.INFO, "Data is moving between the members."),
     LACKING(Severity.WARNING, "Some keys lack a replica; all keys are available."),
     UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their replicas are away.");

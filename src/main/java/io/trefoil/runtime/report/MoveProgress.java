@@ -68,14 +68,17 @@ final class MoveProgress {
             all.add(
                 job.show(
                     "decommission",
-                    name + " hands its data over to the others.",
+                    name + " is handing its data over to the other members.",
                     Optional.of(name),
                     nanos)));
     copying.ifPresent(
         job ->
             all.add(
                 job.show(
-                    "copying", "Partitions are copied and checked.", Optional.empty(), nanos)));
+                    "copying",
+                    "Partitions are being copied and checked.",
+                    Optional.empty(),
+                    nanos)));
     return all;
   }
 }

@@ -19,7 +19,8 @@ public record ClusterSummary(String level, String message, String reason, String
 
   private static final int MAX_NAMES = 3;
   private static final int FULL_PERCENT = 100;
-  private static final String WAIT = "Nothing; 'trefoil await-stable' waits for the end.";
+  private static final String WAIT =
+      "No action is needed. To wait until the cluster is stable, run 'trefoil await-stable'.";
 
   /// Sums up a view.
   static ClusterSummary of(ClusterView view) {
@@ -51,9 +52,9 @@ public record ClusterSummary(String level, String message, String reason, String
   private static Optional<ClusterSummary> unavailable(ClusterView view) {
     if (view.id().isEmpty()) {
       return critical(
-          "This node is in no cluster yet; it serves no keys.",
+          "This node has not joined a cluster yet; it serves no keys.",
           "It has no cluster map.",
-          "Start all seeds, and check that they reach each other. The log says what it waits for.");
+          "Start all seeds, and check that they can reach each other. The node's log says what it is waiting for.");
     }
     double share =
         view.outage()
@@ -73,7 +74,8 @@ public record ClusterSummary(String level, String message, String reason, String
             + (view.waitingFor().isEmpty() ? "." : "; " + are(view.waitingFor()) + " away."),
         view.outage()
             .map(Outage::message)
-            .orElse("By the council's last report, their partitions have no majority of replicas."),
+            .orElse(
+                "According to the council's last report, most replicas of these keys do not answer."),
         "Start the members that are away, or fix the network between the members.");
   }
 
@@ -87,7 +89,7 @@ public record ClusterSummary(String level, String message, String reason, String
         ? Optional.empty()
         : critical(
             are(names) + " out of disk space; writes may be refused.",
-            "A member with a full disk takes no new values.",
+            "A member with a full disk cannot store new values.",
             "Delete keys, enlarge the disks, or add nodes.");
   }
 
@@ -104,24 +106,24 @@ public record ClusterSummary(String level, String message, String reason, String
             .orElse("away");
     return warning(
         are(away.stream().map(Member::name).toList()) + " " + state,
-        "Each key still has a majority of its replicas, but fewer failures are survived now.",
+        "Each key still has a majority of its replicas, but another failure could make some keys unavailable.",
         state.equals("restarting")
             ? WAIT
-            : "Start what has stopped, or fix the network. Until then, stop no other node.");
+            : "Start the nodes that have stopped, or fix the network. Until then, do not stop another node.");
   }
 
   private static Optional<ClusterSummary> badDisks(ClusterView view) {
     if (!view.awaited().isEmpty()) {
       return warning(
-          are(view.awaited()) + " awaited",
-          "Partitions went on without a majority, so their latest writes may be missing.",
-          "Start these members with their disks, which brings the writes back.");
+          are(view.awaited()) + " missing after a forced recovery",
+          "Some partitions continued without most of their replicas, so their latest writes may be missing.",
+          "Start these members with their old disks to get the writes back.");
     }
     if (!view.outdated().isEmpty()) {
       return warning(
-          are(view.outdated()) + " outdated",
+          are(view.outdated()) + " running on an outdated disk",
           "A member came back with an earlier copy of its disk, so it serves no data.",
-          "Wait until it ends, and follow the last lines of its log.");
+          "Wait until its process exits, then follow the instructions at the end of its log.");
     }
     return view.damaged().isEmpty()
         ? Optional.empty()
@@ -137,8 +139,8 @@ public record ClusterSummary(String level, String message, String reason, String
         ? Optional.empty()
         : warning(
             "Each key has at most %d of %d replicas".formatted(count, view.replication()),
-            "There are too few members. 'Fully replicated' only means that each member has a replica.",
-            "Start more nodes, until there are %d.".formatted(view.replication()));
+            "The cluster has fewer members than its replication factor. Partitions count as fully replicated when every member has a replica.",
+            "Add nodes until the cluster has %d members.".formatted(view.replication()));
   }
 
   private static Optional<ClusterSummary> unstable(ClusterView view) {
@@ -146,13 +148,17 @@ public record ClusterSummary(String level, String message, String reason, String
       return Optional.empty();
     }
     if (view.partitions().moving() > 0) {
-      return warning("Data is moving", "The members or the replication factor have changed.", WAIT);
+      return warning(
+          "Data is moving",
+          "A member has joined or left, or the replication factor has changed.",
+          WAIT);
     }
     return view.partitions().underReplicated() > 0
-        ? warning("Some keys lack a replica", "A member does not have all its data yet.", WAIT)
+        ? warning(
+            "Some keys lack a replica", "A member has not received all of its data yet.", WAIT)
         : warning(
             "Replicas are being checked",
-            "Not all replicas are known to be equal and in their places yet.",
+            "The nodes have not yet confirmed that all replicas are equal and stored on the right members.",
             WAIT);
   }
 

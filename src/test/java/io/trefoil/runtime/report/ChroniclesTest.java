@@ -84,7 +84,7 @@ class ChroniclesTest {
     assertEquals(
         List.of(
             "Some keys lack a replica; all keys are available.",
-            "The cluster is stable: all replicas are complete and in their places."),
+            "The cluster is stable: all replicas are complete and on the right members."),
         told);
   }
 }

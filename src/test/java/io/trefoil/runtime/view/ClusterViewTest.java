@@ -221,6 +221,7 @@ class ClusterViewTest {
         new KeyView.Replica(
             C, "n3", false, false, Optional.empty(), Optional.empty(), Optional.of(false), false);
     assertEquals(List.of(a, b, c), inOrderOfId(view.replicas()));
+    assertEquals(voters, view.replicas().stream().map(KeyView.Replica::id).toList());
   }
 
   private static List<KeyView.Replica> inOrderOfId(List<KeyView.Replica> replicas) {
