@@ -71,12 +71,12 @@ class OperatorCommandsTest {
     assertEquals(0, captured.run("preview", "--join", "node-4", "-e", store.endpoint()));
     assertEquals(
         """
-        epoch       3
-        partitions  9
-        replicas      10
-        total       48
-        bytes       4096
-        peakToMean  before 1.0, after 1.25
+        epoch        3
+        partitions   9
+        newReplicas  10
+        total        48
+        bytes        4096
+        peakToMean   before 1.0, after 1.25
 
         NAME    BEFORE  AFTER
         node-1      16     11

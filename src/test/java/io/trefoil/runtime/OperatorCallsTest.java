@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;

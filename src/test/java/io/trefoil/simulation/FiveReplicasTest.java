@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Event;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.Partitions;

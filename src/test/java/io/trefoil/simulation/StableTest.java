@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;

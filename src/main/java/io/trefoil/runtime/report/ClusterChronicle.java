@@ -2,8 +2,8 @@ package io.trefoil.runtime.report;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.report.TimelineEntry.Severity;

@@ -1,7 +1,7 @@
 package io.trefoil.runtime.report;
 
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;

@@ -1,7 +1,7 @@
 package io.trefoil.runtime.view;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.runtime.view.ClusterView.Member;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;

@@ -1,7 +1,7 @@
 package io.trefoil.simulation.fault;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
 import java.time.Duration;

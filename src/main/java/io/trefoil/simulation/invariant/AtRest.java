@@ -2,7 +2,7 @@ package io.trefoil.simulation.invariant;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Ring;
 import io.trefoil.core.ring.RingMember;

@@ -1,6 +1,6 @@
 package io.trefoil.simulation.world;
 
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.util.List;
 

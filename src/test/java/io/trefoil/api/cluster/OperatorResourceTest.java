@@ -11,7 +11,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.view.ClusterView;

@@ -1,10 +1,10 @@
 package io.trefoil.api.description;
 
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Version;

@@ -9,7 +9,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Liveness.Presence;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.trefoil.runtime.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;

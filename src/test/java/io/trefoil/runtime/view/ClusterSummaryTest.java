@@ -3,8 +3,8 @@ package io.trefoil.runtime.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
@@ -15,6 +14,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.Record;

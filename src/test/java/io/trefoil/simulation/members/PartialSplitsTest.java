@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.world.Fault;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.MapMessage;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Message;
 import io.trefoil.simulation.Cluster;

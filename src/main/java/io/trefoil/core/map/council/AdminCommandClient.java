@@ -11,7 +11,7 @@ import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

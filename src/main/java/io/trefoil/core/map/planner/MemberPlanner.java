@@ -3,7 +3,7 @@ package io.trefoil.core.map.planner;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.util.Collection;
 import java.util.Map;

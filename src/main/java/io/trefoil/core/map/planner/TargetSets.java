@@ -2,7 +2,7 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.MemberStatus;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.Ring;

@@ -1,5 +1,6 @@
 package io.trefoil.core.map.protocol;
 
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;

@@ -1,6 +1,7 @@
 package io.trefoil.core.map.protocol;
 
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 
 /// A node as the cluster map records it.

@@ -1,6 +1,7 @@
 package io.trefoil.core.map.protocol;
 
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.PartitionCondition;

@@ -1,9 +1,8 @@
-package io.trefoil.core.map.protocol;
+package io.trefoil.core.model;
 
 /// What the cluster map plans for a member. The API shows the same values in lower case.
 ///
-/// Whether the member answers at the moment is a different question: see
-/// [io.trefoil.core.model.MemberState].
+/// Whether the member answers at the moment is a different question: see [MemberState].
 public enum MemberStatus {
   /// The member has its share of the ring.
   ACTIVE,
