@@ -129,13 +129,13 @@ final class BatchCodec {
   static RegisterProto.Delayed encode(Delayed delayed) {
     return RegisterProto.Delayed.newBuilder()
         .setBatch(delayed.batch())
-        .setValueBytes(delayed.valueBytes())
+        .setWaitMillis(delayed.waitMillis())
         .build();
   }
 
   static Delayed decode(RegisterProto.Delayed wire) throws UndecodableException {
-    unless(wire.getValueBytes() >= 0 && wire.getValueBytes() <= WireLimits.VALUE_BYTES, "value");
-    return new Delayed(wire.getBatch(), wire.getValueBytes());
+    unless(wire.getWaitMillis() >= 0, "wait");
+    return new Delayed(wire.getBatch(), wire.getWaitMillis());
   }
 
   static RegisterProto.Declined encode(Declined declined) {

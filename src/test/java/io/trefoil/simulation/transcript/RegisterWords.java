@@ -47,7 +47,7 @@ record RegisterWords(Names names) {
       case RegisterMessage.TooFarAhead _ -> "TooFarAhead";
       case RegisterMessage.WrongEpoch m -> "WrongEpoch, here it is " + m.epoch();
       case RegisterMessage.Applied m -> applied(m);
-      case RegisterMessage.Delayed m -> "Delayed by " + m.valueBytes() + " bytes";
+      case RegisterMessage.Delayed m -> "Delayed by " + m.waitMillis() + " ms";
       case RegisterMessage.Declined _ -> "Declined";
     };
   }

@@ -229,8 +229,7 @@ public final class Batcher {
     KeyBatch batch = byNumber.get(delayed.batch());
     if (batch != null && batch.proposers.getLast().equals(from)) {
       batch.isDelayed = true;
-      long waitNanos =
-          choice.timeoutNanos(from) + Value.transferMillis(delayed.valueBytes()) * 1_000_000;
+      long waitNanos = choice.timeoutNanos(from) + delayed.waitMillis() * 1_000_000L;
       batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
     }
   }

@@ -50,8 +50,8 @@ final class KeyQueue implements SlowLane.Waiter {
   /// A backoff grows with each round that fails in a row, up to about so many round trips.
   private static final int MAX_BACKOFF_TRIPS = 4;
 
-  /// A coordinator waits for the slow lane as for a value of this size: half a second.
-  private static final int SLOW_LANE_BYTES = 512 << 10;
+  /// How much longer a coordinator is asked to wait while the key waits for the slow lane.
+  private static final int SLOW_LANE_WAIT_MILLIS = 500;
 
   /// What the queues of a node share.
   ///
@@ -124,7 +124,7 @@ final class KeyQueue implements SlowLane.Waiter {
   void add(Submission submission, RegisterTurn turn) {
     Submission before = batches.get(submission.coordinator().id());
     if (before != null && before.batch().number() >= submission.batch().number()) {
-      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), delayBytes()));
+      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), delayMillis()));
       return;
     }
     batches.put(submission.coordinator().id(), submission);
@@ -133,11 +133,10 @@ final class KeyQueue implements SlowLane.Waiter {
     proceed(turn);
   }
 
-  private int delayBytes() {
-    return Math.clamp(
-        state == State.RUNNING ? attempt.valueBytes() : 0,
-        lane.isInLine() ? SLOW_LANE_BYTES : 0,
-        Value.MAX_BYTES);
+  private int delayMillis() {
+    int valueBytes = state == State.RUNNING ? Math.min(attempt.valueBytes(), Value.MAX_BYTES) : 0;
+    return (int)
+        Math.max(Value.transferMillis(valueBytes), lane.isInLine() ? SLOW_LANE_WAIT_MILLIS : 0);
   }
 
   /// Queues a repair. One repair waits at most. A repair that restores a record also writes the key

@@ -135,10 +135,12 @@ public sealed interface RegisterMessage {
   record Declined(long batch, long horizonMillis, long unappliedMillis)
       implements RegisterMessage {}
 
-  /// Answers a repeated [Submit] for now: the proposer works on it.
+  /// Answers a repeated [Submit] for the time being: the proposer is working on the batch, so the
+  /// coordinator should not turn to another proposer.
   ///
-  /// @param valueBytes it takes about as long as a value of this size needs to travel
-  record Delayed(long batch, int valueBytes) implements RegisterMessage {}
+  /// @param waitMillis how much longer than usual the batch is expected to take, because its value
+  ///   is large or its program waits for the slow lane
+  record Delayed(long batch, int waitMillis) implements RegisterMessage {}
 
   /// Tells a voter how widely the listed ballots have been accepted. It is neither answered nor
   /// repeated. If it is lost, the keys stay pending until they are repaired.
