@@ -1,6 +1,8 @@
 package io.trefoil.core.register.proposer;
 
-/// Counts bytes against a limit. The last one to take some may exceed it.
+/// Counts bytes of memory against a limit. Callers check [#isUsedUp] before they start work, and
+/// take what the work needs afterwards. So the last piece of work may exceed the limit, and a value
+/// that is larger than the whole allowance can still be written.
 final class Allowance {
 
   private long freeBytes;

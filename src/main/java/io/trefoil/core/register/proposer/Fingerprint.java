@@ -8,8 +8,8 @@ import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 
 /// A hash of what a change asks for: its kind, condition, arguments and time to live. It tells a
-/// repeated request from another one with the same Idempotency-Key. It is stored, so it must stay
-/// the same from one release to the next.
+/// retry from a different request with the same Idempotency-Key. The hash is stored, so it must
+/// stay the same from one release to the next.
 final class Fingerprint {
 
   private Fingerprint() {}

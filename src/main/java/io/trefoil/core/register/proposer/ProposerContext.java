@@ -12,10 +12,15 @@ import io.trefoil.core.register.replica.Retention;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The parts of a node with which its proposer works.
+/// The parts of a node that its proposer works with.
 ///
+/// @param trips the node's open questions to voters
+/// @param settler tells voters which ballots all of them hold
 /// @param replica this node's own replica
-/// @param random for the pauses after a higher ballot won
+/// @param retention decides when the outcome of an Idempotency-Key may be forgotten
+/// @param random for the length of a backoff
+/// @param interpreter runs programs, such as Redis commands
+/// @param rules the rules that are switched on; all of them, except in tests
 public record ProposerContext(
     NodeId self,
     ClusterDirectory directory,

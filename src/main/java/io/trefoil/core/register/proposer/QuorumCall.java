@@ -12,17 +12,19 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/// A question of a proposer that a quorum must grant. It fails if too many voters refuse, if the
-/// voters change, or at its deadline.
+/// A question of the proposer that a quorum must grant, such as a prepare. It fails if too many
+/// voters refuse, if the voters change, or at its deadline. Exactly one of its two callbacks is
+/// called.
 final class QuorumCall extends RoundTrip {
 
   /// Which voters are asked and waited for.
   enum Audience {
-    /// The nearest quorum, and the others if it is late. One refusal ends the poll.
+    /// The nearest quorum, and the other voters only if it is late. One refusal ends the call.
     NEAREST,
     /// All live voters. A quorum is enough.
     LIVE,
-    /// All live voters. They are waited for until they are late, and none may refuse.
+    /// All live voters, for a repair. The call waits for all of them until they are late, and one
+    /// refusal ends it.
     EVERYONE
   }
 

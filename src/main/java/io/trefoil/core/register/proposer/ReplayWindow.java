@@ -1,6 +1,7 @@
 package io.trefoil.core.register.proposer;
 
-/// The last batches of one coordinator. They may arrive twice, and out of order.
+/// Remembers the numbers of the last batches from one coordinator, to tell a first arrival from a
+/// duplicate. Batches may arrive twice, and out of order.
 final class ReplayWindow {
   private static final int SIZE = 64;
 
@@ -10,7 +11,7 @@ final class ReplayWindow {
   /// The highest number that has left the window.
   private long forgotten;
 
-  /// Notes a number, and says whether it surely has not come before.
+  /// Notes a number, and returns true if it certainly has not arrived before.
   boolean add(long number) {
     boolean isFirst = number > forgotten;
     for (long known : numbers) {

@@ -6,28 +6,34 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.quorum.Deadline;
 
-/// A batch at its proposer.
+/// A batch that waits at its proposer.
 ///
-/// @param deadline when the last of its clients stops waiting
+/// @param coordinator the node that gets the answer
+/// @param deadline when the last of the batch's clients stops waiting
 public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate gate) {
 
-  /// About what a batch or a round takes in memory, beside its values.
+  /// About how much memory a batch or a round takes apart from its values, in bytes.
   static final int BYTES = 1_000;
 
-  /// Is asked just before each change of a batch is applied.
+  /// Is asked just before each change of a batch is applied, so that no change is applied after its
+  /// client has been told that it was not done.
   @FunctionalInterface
   public interface Gate {
 
-    /// Whether the client of the change at this place still waits.
+    /// Whether the client of a change still waits. After `true`, the change may have been applied.
+    ///
+    /// @param place the index of the change in the batch
     boolean admits(int place, Now now);
 
-    /// For how long no change of the batch has been admitted here, in any copy; 0 if not known.
+    /// For how many milliseconds up to now this proposer has certainly applied no change of the
+    /// batch, or of a duplicate of it; 0 if it cannot tell. If that is longer than the batch has
+    /// existed, its coordinator may safely put the changes into a new batch.
     default long unappliedMillis(Now now) {
       return 0;
     }
   }
 
-  /// About how much memory it takes.
+  /// About how much memory the batch takes, in bytes.
   int bytes() {
     int bytes = BYTES;
     for (Request change : batch.changes()) {

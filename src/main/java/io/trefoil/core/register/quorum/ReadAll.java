@@ -8,7 +8,8 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import java.util.function.BiConsumer;
 
-/// Asks every voter what it holds. After a few repetitions, the answers so far must do.
+/// Asks every voter of a key what it holds, for a repair or for an operator. If some voter has not
+/// answered after a few repetitions, the caller gets the answers of the others.
 public final class ReadAll extends RoundTrip {
 
   private static final int MAX_REPEATS = 3;
