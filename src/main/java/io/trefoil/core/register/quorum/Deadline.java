@@ -2,18 +2,20 @@ package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.machine.Now;
 
-/// When a client's time is over, by both clocks of this machine. A machine can be suspended with
-/// its monotonic clock, so the wall clock counts too (decision 0027).
+/// The moment at which a client stops waiting, by both clocks of this machine. The monotonic clock
+/// stands still while a machine is suspended, so the wall clock counts too (decision 0027).
 ///
-/// @param sinceNanos when the time began, on the monotonic clock
+/// @param nanos the deadline on the monotonic clock
+/// @param wallMillis the deadline on this machine's wall clock, in milliseconds since 1970
+/// @param sinceNanos when the wait began, on the monotonic clock
 public record Deadline(long nanos, long wallMillis, long sinceNanos) {
 
-  /// So many milliseconds from now.
+  /// The deadline that is so many milliseconds from now.
   public static Deadline after(long millis, Now now) {
     return new Deadline(now.nanos() + millis * 1_000_000, now.wallMillis() + millis, now.nanos());
   }
 
-  /// Whether one of the clocks has reached it.
+  /// Whether either clock has reached the deadline.
   public boolean isOver(Now now) {
     return now.nanos() >= nanos || now.wallMillis() > wallMillis;
   }

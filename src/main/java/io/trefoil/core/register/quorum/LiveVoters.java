@@ -10,8 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The voters that membership holds to be alive. They are asked first, and they decide whether a
-/// put is refused for lack of space. That never changes which answers make a quorum.
+/// The voters that the membership protocol considers alive. They are asked first, and they decide
+/// whether a put is refused for lack of disk space. Membership can be wrong, so this class never
+/// decides which answers make a quorum.
 public final class LiveVoters {
 
   private final NodeId self;
@@ -19,7 +20,8 @@ public final class LiveVoters {
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
 
-  /// By how long they take to answer. This node needs no message, so it is first unless it is late.
+  /// Sorts voters by how long they take to answer. This node needs no message, so it comes first
+  /// unless its own answers have been late.
   private final Comparator<NodeId> nearestFirst;
 
   LiveVoters(NodeId self, ClusterDirectory directory, AnswerTimes answerTimes) {
@@ -40,7 +42,7 @@ public final class LiveVoters {
     return Quorum.isMet(voters, of(voters));
   }
 
-  /// Whether the live voters are a quorum without some of them.
+  /// Whether the live voters are still a quorum if the given ones are left out.
   public boolean areQuorumWithout(ReplicaSet voters, List<NodeId> some) {
     return Quorum.isMet(voters, of(voters).stream().filter(v -> !some.contains(v)).toList());
   }
@@ -50,8 +52,8 @@ public final class LiveVoters {
     return of(voters).size() == voters.all().size() && voters.where(isFull).isEmpty();
   }
 
-  /// The voters with a full disk, if no quorum is left without them: then no value can be stored.
-  /// Else none. Only the voters of [#quorumOf] count.
+  /// The voters whose disks are full, if no quorum is left without them, so that no value can be
+  /// stored. Otherwise an empty list. Only the voters of [#quorumOf] count towards that quorum.
   public List<NodeId> tooManyFull(ReplicaSet voters) {
     List<NodeId> full = voters.where(isFull);
     if (full.isEmpty()) {
@@ -97,7 +99,7 @@ public final class LiveVoters {
     return voters.all();
   }
 
-  /// Some nodes without this one.
+  /// The given nodes without this node.
   public List<NodeId> othersOf(List<NodeId> nodes) {
     List<NodeId> others = new ArrayList<>(nodes);
     others.remove(self);

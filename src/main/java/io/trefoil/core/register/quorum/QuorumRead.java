@@ -12,11 +12,15 @@ import io.trefoil.core.register.protocol.RoundId;
 import java.util.List;
 import java.util.Optional;
 
-/// A linearizable read that writes nothing. If a quorum reports the same accepted ballot, its
-/// record is chosen, and nothing later was acknowledged before the read began.
+/// A linearizable read that writes nothing.
 ///
-/// Only the nearest quorum is asked at first, and only its first voter for the record. The other
-/// voters are asked if these differ, refuse or are late (decision 0047).
+/// If a quorum reports the same accepted ballot, the record of that ballot is chosen. And no later
+/// write was acknowledged before the read began, because the quorum of such a write would share a
+/// voter with ours, and that voter would have reported the later ballot.
+///
+/// At first only the nearest quorum is asked, and only its first voter sends the record; the others
+/// send their ballots. The remaining voters are asked if these disagree or are late (decision
+/// 0047).
 public abstract class QuorumRead extends RoundTrip {
 
   private final OperationKind kind;
@@ -58,7 +62,9 @@ public abstract class QuorumRead extends RoundTrip {
     long wallMillis = trips.wallMillis(turn.now());
     Optional<Record> newest = tally.newestRecord();
     Ballot highest = tally.highestAccepted();
-    // A ballot without its record does not say that the key is absent (!).
+    // A quorum may agree on a ballot although the one voter that was asked for the record has not
+    // answered. That does not mean that the key is absent, so we ask the others for the record
+    // (LargeValuesTest.ballotsOfAQuorumDoNotSayThatTheKeyIsAbsent).
     boolean isChosen =
         tally.isChosen(highest) && (newest.isPresent() || highest.equals(Ballot.ZERO));
     if (isChosen && newest.filter(record -> record.isExpiredAt(wallMillis)).isEmpty()) {

@@ -19,15 +19,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// One question to the voters of a key. It is repeated until it is closed, or its deadline has
-/// passed. A subclass says what is asked, and which answers are enough.
+/// One question to the voters of a key, with its repetitions and its answers. A subclass says what
+/// is asked, and which answers are enough.
+///
+/// Messages may be lost, so the question is repeated to the voters that have not answered, until
+/// the subclass closes the round trip or the deadline passes. The wait before a repetition follows
+/// each voter's measured answer times as in TCP (RFC 6298), and doubles with each repetition.
 public abstract class RoundTrip {
 
   private static final int RETRY_DOUBLINGS = 4;
 
-  /// What a question is about, and for how long it is asked.
+  /// The key that a question is about, and until when it is asked.
   ///
-  /// @param client the number of the request in whose trace it shows, if there is one
+  /// @param client the number of the client's request whose trace shows the question; empty if it
+  ///   serves many requests or none
   public record Topic(Key key, int partition, Deadline deadline, OptionalLong client) {}
 
   protected final RoundTrips trips;
@@ -36,7 +41,7 @@ public abstract class RoundTrip {
   /// The answers of the present voters.
   protected Tally tally;
 
-  /// How often the question was repeated to them.
+  /// How many times the question was repeated to the present voters.
   protected int repeats;
 
   RoundId id;
@@ -52,20 +57,22 @@ public abstract class RoundTrip {
   /// What is asked.
   protected abstract Ask question(RoundId roundId, KeyLocation location);
 
-  /// What all but the first voter are asked, as long as others are left out.
+  /// A cheaper form of the question. While only some voters are asked, all but the first of them
+  /// get this form.
   protected Ask shortQuestion(Ask question) {
     return question;
   }
 
   /// Looks at the answers so far, and closes the round trip if they are enough.
   ///
-  /// @param late whether it has lasted long enough to go on without the missing answers
+  /// @param late true if a timeout has passed, so that it may be better to go on without the
+  ///   missing answers
   protected abstract void advance(boolean late, RegisterTurn turn);
 
   /// The deadline has passed, and the round trip is closed.
   protected abstract void expired(RegisterTurn turn);
 
-  /// The partition has other voters. They are asked again.
+  /// The partition has other voters now. By default the question starts again with them.
   protected void votersChanged(RegisterTurn turn) {
     ask(turn);
   }
@@ -85,8 +92,9 @@ public abstract class RoundTrip {
     return 0;
   }
 
-  /// Asks the present voters. The first wait depends only on the other nodes, because this one
-  /// usually answers sooner. Voters that were left out get half of the time at least.
+  /// Starts the question, or starts it again and forgets all earlier answers. The first timeout
+  /// depends only on the other nodes, because this node usually answers sooner. If some voters are
+  /// left out at first, at least half of the remaining time is kept for them.
   public final void ask(RegisterTurn turn) {
     id = new RoundId(id.operation(), id.round() + 1);
     tally = new Tally(trips.voters(topic.partition));
@@ -100,7 +108,7 @@ public abstract class RoundTrip {
     wake(areAllAsked ? wait : Math.min(wait, topic.deadline.leftNanos(turn.now()) / 2), turn);
   }
 
-  /// Why it has not ended so far.
+  /// Why the round trip has not succeeded so far, for a client whose time is over.
   public final Outcome.Reason failureReason() {
     if (tally.isRefused() && Quorum.isPossibleWithout(tally.voters(), tally.missing())) {
       return tally.isTooFarAhead() ? new Outcome.Reason.ClockOff() : new Outcome.Reason.Contended();
@@ -109,14 +117,14 @@ public abstract class RoundTrip {
         List.of(tally.voters()), voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
   }
 
-  /// Asks no more.
+  /// Stops asking. Later answers are ignored.
   protected final void close(RegisterTurn turn) {
     trips.remove(this);
     turn.cancel(new RegisterAlarm.RepeatDue(id));
   }
 
-  /// Asks the voters that were left out, and waits for them again. That counts as a repetition:
-  /// their answers do not show how long they take.
+  /// Asks the voters that were left out, and starts a new timeout for them. This counts as a
+  /// repetition, so that their answers are not mistaken for slow ones.
   protected final void askOthers(RegisterTurn turn) {
     List<NodeId> others = takeLeftOut();
     if (!others.isEmpty()) {
@@ -200,8 +208,8 @@ public abstract class RoundTrip {
     turn.wake(new RegisterAlarm.RepeatDue(id), Duration.ofNanos(nanos));
   }
 
-  /// How long the next answer is waited for: the shortest timeout of the awaited voters, and each
-  /// time at least twice as long. Large values get longer, for their transfer.
+  /// How long to wait for the next answer: the shortest timeout of the awaited voters, with a lower
+  /// limit that doubles at each repetition. A large value gets extra time for its transfer.
   private long waitNanos(List<NodeId> awaited) {
     int doublings = Math.min(repeats, RETRY_DOUBLINGS);
     long shortest = trips.answerTimes().shortestTimeoutNanos(awaited);

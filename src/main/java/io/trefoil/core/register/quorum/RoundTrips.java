@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The open round trips of a node, and what they all know of the voters.
+/// The open round trips of a node, and what they share: the voters, their answer times, and the
+/// node's view of the time.
 public final class RoundTrips {
 
   private final ClusterDirectory directory;
@@ -37,17 +38,17 @@ public final class RoundTrips {
     this.live = new LiveVoters(self, directory, answerTimes);
   }
 
-  /// An answer arrived.
+  /// Passes an answer to its round trip. An answer to a closed one is ignored.
   public void heard(Peer from, Answer answer, RegisterTurn turn) {
     find(answer.roundId()).ifPresent(trip -> trip.heard(from.id(), answer, turn));
   }
 
-  /// A round trip has waited long enough.
+  /// Handles the timeout of a round trip.
   public void due(RoundId id, RegisterTurn turn) {
     find(id).ifPresent(trip -> trip.due(turn));
   }
 
-  /// A map came into force.
+  /// A new cluster map is in force. Tells the round trips whose voters have changed.
   public void mapAdopted(RegisterTurn turn) {
     for (RoundTrip trip : List.copyOf(open.values())) {
       if (isOpen(trip) && trip.tally.voters().epoch() != voters(trip.topic.partition()).epoch()) {
@@ -66,23 +67,26 @@ public final class RoundTrips {
     return directory.replicaSet(partition).isEmpty() ? NotReady.NO_MAP : NotReady.NO_LEASE;
   }
 
-  /// Whether nothing may be done for a client any more. So a node that was frozen does not continue
-  /// an operation that its client has given up (!).
+  /// Whether nothing more may be done for a client. A node that was frozen would otherwise continue
+  /// an operation long after its client has given up, and perhaps written something else
+  /// ([Rule#STOP_AT_DEADLINE]).
   public boolean isTooLate(Deadline deadline, Now now) {
     return isOver(deadline, now) && rules.contains(Rule.STOP_AT_DEADLINE);
   }
 
-  /// The voters as the map has them now.
+  /// The voters of a partition in the present cluster map.
+  ///
+  /// @throws java.util.NoSuchElementException if this node has no map; see [#mayAsk]
   public ReplicaSet voters(int partition) {
     return directory.replicaSet(partition).orElseThrow();
   }
 
-  /// Which of them are alive.
+  /// Which voters are considered alive.
   public LiveVoters live() {
     return live;
   }
 
-  /// How long they take to answer.
+  /// How long each voter takes to answer.
   public AnswerTimes answerTimes() {
     return answerTimes;
   }
@@ -92,22 +96,25 @@ public final class RoundTrips {
     return clock.wallMillis(now);
   }
 
-  /// This process goes on after it stood still.
+  /// Notes that this process continues after it was paused or suspended.
   public void thawed(Now now) {
     thaw = now;
   }
 
-  /// What was over after a suspension stays over, also if the wall clock is then set back.
+  /// Whether a deadline has passed. After a suspension only the wall clock shows that, and the wall
+  /// clock may be set back afterwards. So a deadline that had passed when the process continued
+  /// stays passed.
   public boolean isOver(Deadline deadline, Now now) {
     return deadline.isOver(now) || deadline.sinceNanos() <= thaw.nanos() && deadline.isOver(thaw);
   }
 
-  /// Whether a request sets an expiry, and this node cannot tell the time for it (!).
+  /// Whether a request sets an expiry while this node does not know the cluster's time. With a
+  /// wrong clock, the value would expire too early or too late ([Rule#EXPIRE_BY_AGREED_TIME]).
   public boolean lacksTimeFor(Request request, Now now) {
     return request.ttlMillis() != 0 && lacksTime(now);
   }
 
-  /// Whether this node cannot tell the time.
+  /// Whether this node does not know the cluster's time.
   public boolean lacksTime(Now now) {
     return !clock.knowsTime(now) && rules.contains(Rule.EXPIRE_BY_AGREED_TIME);
   }

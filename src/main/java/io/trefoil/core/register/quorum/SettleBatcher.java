@@ -33,7 +33,8 @@ public final class SettleBatcher {
     this.directory = directory;
   }
 
-  /// These voters hold this ballot.
+  /// Notes that these voters hold a ballot. They are told with the next [#flush], which is due
+  /// within [#DELAY].
   public void add(Holders holders, Collection<NodeId> voters, Settled settled, RegisterTurn turn) {
     if (collected.isEmpty()) {
       turn.wake(new RegisterAlarm.SettleDue(), DELAY);

@@ -55,18 +55,23 @@ public final class Tally {
     }
   }
 
+  /// The answers that are not refusals, by voter.
   public Map<NodeId, Answer> granted() {
     return granted;
   }
 
+  /// Whether a quorum has granted the question. While a partition moves, that takes a majority of
+  /// the old voters and a majority of the new ones.
   public boolean isQuorum() {
     return Quorum.isMet(voters, granted.keySet());
   }
 
+  /// Whether every voter has granted the question.
   public boolean isUnanimous() {
     return granted.size() == voters.all().size();
   }
 
+  /// Whether at least one voter has refused.
   public boolean isRefused() {
     return !refused.isEmpty();
   }
@@ -108,12 +113,12 @@ public final class Tally {
     return highest;
   }
 
-  /// The ballot that the next one must exceed to succeed: the highest of those that refusals named
-  /// and that lie within reach, or the highest of all if the voters that named the others are
-  /// needed for a quorum.
+  /// The ballot that the next prepare has to exceed: the highest one that a refusal named. Ballots
+  /// whose time is beyond `reachMillis` come from a wrong clock, and are ignored if the live voters
+  /// are a quorum without those that named them.
   ///
-  /// @param reachMillis every replica follows ballots up to this time, milliseconds since 1970
-  /// @param live only these voters can make a quorum
+  /// @param reachMillis the latest ballot time that voters with a correct clock grant, in
+  ///   milliseconds since 1970
   public Ballot bidToBeat(long reachMillis, LiveVoters live) {
     Ballot within = Ballot.ZERO;
     List<NodeId> beyond = new ArrayList<>(voters.all().size());
@@ -160,7 +165,7 @@ public final class Tally {
     return highest;
   }
 
-  /// The record that was reported under that ballot.
+  /// The record of [#highestAccepted]; empty if no voter has sent it.
   public Optional<Record> newestRecord() {
     Ballot highest = highestAccepted();
     for (Answer answer : granted.values()) {
@@ -173,8 +178,11 @@ public final class Tally {
     return Optional.empty();
   }
 
-  /// The newest state in the promises for a ballot. If no voter has a record, the latest horizon
-  /// counts.
+  /// The state on which a proposer must build after its prepare: the one with the highest accepted
+  /// ballot among the promises. Voters that have no record all report the same ballot. Among those
+  /// the latest horizon counts, because it stands for receipts that were removed with a tombstone.
+  ///
+  /// @param ballot the ballot that was promised
   public Register newestState(Ballot ballot) {
     Register newest = Register.EMPTY.promising(ballot);
     for (Answer answer : granted.values()) {
