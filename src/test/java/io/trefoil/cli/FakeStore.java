@@ -28,6 +28,7 @@ public final class FakeStore implements AutoCloseable {
 
   private final HttpServer server;
   private final Map<String, byte[]> values = new ConcurrentHashMap<>();
+  private final Map<String, Reply> failingOperations = new ConcurrentHashMap<>();
   private final Queue<Reply> scripted = new ArrayDeque<>();
   private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
 
@@ -83,6 +84,11 @@ public final class FakeStore implements AutoCloseable {
   /// The stored values, by path and query.
   public Map<String, byte[]> values() {
     return values;
+  }
+
+  /// The operations of batches that fail, such as `PUT key`, each with its problem.
+  public Map<String, Reply> failingOperations() {
+    return failingOperations;
   }
 
   /// The requests in order: method, path with query, and the important headers.
@@ -152,7 +158,12 @@ public final class FakeStore implements AutoCloseable {
               ? operation.get("base64").binaryValue()
               : operation.path("value").asText().getBytes(StandardCharsets.UTF_8);
       boolean isWrite = operation.path("method").asText().equals("PUT");
-      if (isWrite && operation.has("ifNoneMatch") && values.containsKey(at)) {
+      Reply failure =
+          failingOperations.get(
+              operation.path("method").asText() + " " + operation.path("key").asText());
+      if (failure != null) {
+        outcomes.add(mapper.readTree(failure.body()));
+      } else if (isWrite && operation.has("ifNoneMatch") && values.containsKey(at)) {
         String exists = Reply.problem(412, "precondition-failed", "refused", "It exists.").body();
         outcomes.add(mapper.readTree(exists));
       } else if (isWrite) {

@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.FakeStore;
+import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What backup and restore do with several clusters, and with folders that lack something.
 class CopyCommandsTest {
@@ -101,6 +106,70 @@ class CopyCommandsTest {
     assertTrue(captured.out().startsWith("1 records written, 0 keys kept"), captured.out());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "503, quorum-unavailable, none, 3",
+    "503, outcome-unknown, unknown, 4",
+    "413, value-too-large, none, 1"
+  })
+  void aRestoreStopsAtTheFirstFailureAndTheNextOneContinuesThere(
+      int status, String problem, String outcome, int exitCode) throws IOException {
+    ForeignBackup.write(folder, "small", List.of("a", "b", "c"), 0);
+    store.failingOperations().put("PUT b", Reply.problem(status, problem, outcome, "It failed."));
+    assertEquals(exitCode, restore("--patience", "0"));
+    assertTrue(captured.err().contains("key 'b': It failed. Missing: node-2"), captured.err());
+    assertFalse(store.values().containsKey("/v1/kv/c"));
+
+    store.failingOperations().clear();
+    store
+        .failingOperations()
+        .put("PUT a", Reply.problem(403, "forbidden", "none", "It was sent again."));
+    store.values().put("/v1/kv/c", new byte[] {'x'});
+    assertEquals(0, restore(), captured.err());
+    assertTrue(captured.out().startsWith("2 records written, 1 keys kept"), captured.out());
+    assertFalse(Files.exists(folder.resolve(STATE)));
+  }
+
+  @Test
+  void aConflictInTheLastFileIsFoundBeforeTheFirstFileIsWritten() throws IOException {
+    ForeignBackup.write(folder, "small", List.of("a", "b"), 0);
+    store.values().put("/v1/kv/b", new byte[] {'x'});
+    assertEquals(1, restore("--existing", "refuse"));
+    assertTrue(captured.err().contains("key 'b' has a different value"), captured.err());
+    assertFalse(store.values().containsKey("/v1/kv/a"));
+
+    store.values().put("/v1/kv/b", new byte[1]);
+    assertEquals(0, restore("--existing", "refuse"), captured.err());
+    assertTrue(captured.out().startsWith("1 records written, 1 keys kept"), captured.out());
+  }
+
+  /// The write finds a value that the comparison before it did not find: another client was faster.
+  @Test
+  void aConflictThatArisesDuringARestoreStopsIt() throws IOException {
+    ForeignBackup.write(folder, "small", List.of("a", "b"), 0);
+    store
+        .failingOperations()
+        .put("PUT a", Reply.problem(412, "precondition-failed", "refused", "-"));
+    assertEquals(1, restore("--existing", "refuse"));
+    assertTrue(captured.err().contains("key 'a' has a different value"), captured.err());
+    assertFalse(store.values().containsKey("/v1/kv/b"));
+  }
+
+  @Test
+  void aKeyThatCannotBeReadFailsTheVerification() throws IOException {
+    ForeignBackup.write(folder, "small", "key");
+    store.failingOperations().put("GET key", Reply.problem(503, "quorum-unavailable", "none", "-"));
+    assertEquals(3, restore("--verify", "--patience", "0"));
+  }
+
+  @Test
+  void aKeptValueIsEqualWhateverItsExpiry() throws IOException {
+    ForeignBackup.write(folder, "small", "key", System.currentTimeMillis() + 3_600_000);
+    store.values().put("/v1/kv/key", new byte[1]);
+    assertEquals(0, restore("--existing", "refuse", "--verify"), captured.err());
+    assertTrue(captured.out().endsWith("1 equal, 0 different, 0 missing\n"), captured.out());
+  }
+
   @Test
   void aLockIsNotRestored() throws IOException {
     ForeignBackup.write(folder, "small", "locks/job", System.currentTimeMillis() + 3_600_000);
@@ -127,8 +196,9 @@ class CopyCommandsTest {
     return captured.run("backup", folder.resolve("saved").toString(), "-e", cluster.endpoint());
   }
 
-  private int restore() {
-    return captured.run("restore", folder.toString(), "-e", store.endpoint());
+  private int restore(String... options) {
+    Stream<String> command = Stream.of("restore", folder.toString(), "-e", store.endpoint());
+    return captured.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   private static FakeStore cluster(String id) throws IOException {
