@@ -54,13 +54,13 @@ record LoadPhases(
     try (Progress progress = Progress.ofBytes(console, task, Files.size(file));
         RecordSource records = RecordFile.open(file, format, isText, progress::step);
         KeyLog log = KeyLog.create(acknowledged)) {
-      Consumer<LineResult> done =
+      Consumer<RecordResult> done =
           result -> {
             logIfDone(log, result);
             report.add(result);
             progress.note(report::progress);
           };
-      new RecordWorkers(clients, groupSize, new Screening(step, isLossy, report), selected, done)
+      new RecordPipeline(clients, groupSize, new Screening(step, isLossy, report), selected, done)
           .processAll(records);
       report.carriageReturns(records.carriageReturns());
     }
@@ -68,8 +68,8 @@ record LoadPhases(
     return report;
   }
 
-  private static void logIfDone(KeyLog log, LineResult result) {
-    if (result.outcome() == LineOutcome.DONE) {
+  private static void logIfDone(KeyLog log, RecordResult result) {
+    if (result.outcome() == RecordOutcome.DONE) {
       log.add(result.key());
     }
   }

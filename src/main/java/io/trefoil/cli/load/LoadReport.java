@@ -22,8 +22,8 @@ public final class LoadReport {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final String participle;
-  private final Map<LineOutcome, Long> counts = new EnumMap<>(LineOutcome.class);
-  private final Map<LineOutcome, List<String>> examples = new EnumMap<>(LineOutcome.class);
+  private final Map<RecordOutcome, Long> counts = new EnumMap<>(RecordOutcome.class);
+  private final Map<RecordOutcome, List<String>> examples = new EnumMap<>(RecordOutcome.class);
   private final Map<String, Long> lost = new TreeMap<>();
   private final Histogram micros = new Histogram(MAX_MICROS, 3);
   private final long started = System.nanoTime();
@@ -40,10 +40,10 @@ public final class LoadReport {
   }
 
   /// Counts one line.
-  public synchronized void add(LineResult result) {
+  public synchronized void add(RecordResult result) {
     counts.merge(result.outcome(), 1L, Long::sum);
     repetitions += result.repetitions();
-    if (result.outcome() == LineOutcome.DONE) {
+    if (result.outcome() == RecordOutcome.DONE) {
       micros.recordValue(Math.min(result.micros(), MAX_MICROS));
       return;
     }
@@ -70,14 +70,14 @@ public final class LoadReport {
   }
 
   /// How many lines had this outcome.
-  public synchronized long count(LineOutcome outcome) {
+  public synchronized long count(RecordOutcome outcome) {
     return counts.getOrDefault(outcome, 0L);
   }
 
   /// The exit code for the worst outcome.
   public synchronized ExitCode exitCode() {
     ExitCode worst = ExitCode.OK;
-    for (LineOutcome outcome : counts.keySet()) {
+    for (RecordOutcome outcome : counts.keySet()) {
       worst = outcome.exitCode();
     }
     return worst;
@@ -85,7 +85,7 @@ public final class LoadReport {
 
   /// A short text for the progress bar.
   public synchronized String progress() {
-    long done = count(LineOutcome.DONE);
+    long done = count(RecordOutcome.DONE);
     return String.format("%,d records, %,.0f/s", done, done / seconds());
   }
 
@@ -95,10 +95,10 @@ public final class LoadReport {
     lines.add(
         String.format(
             "%,d records %s in %.1f s: %,.0f/s, p50 %.1f ms, p99 %.1f ms, longest %.1f ms",
-            count(LineOutcome.DONE),
+            count(RecordOutcome.DONE),
             participle,
             seconds(),
-            count(LineOutcome.DONE) / seconds(),
+            count(RecordOutcome.DONE) / seconds(),
             millis(micros.getValueAtPercentile(50)),
             millis(micros.getValueAtPercentile(99)),
             millis(micros.getMaxValue())));
@@ -107,7 +107,7 @@ public final class LoadReport {
     }
     lost.forEach(
         (field, records) -> lines.add("%,d records lost their '%s'".formatted(records, field)));
-    if (empty > 0 && empty == count(LineOutcome.DONE)) {
+    if (empty > 0 && empty == count(RecordOutcome.DONE)) {
       lines.add("all values are empty; was the file exported with keys only?");
     }
     if (carriageReturns > 0) {
@@ -126,15 +126,15 @@ public final class LoadReport {
         JsonNodeFactory.instance
             .objectNode()
             .put("seconds", seconds())
-            .put("recordsPerSecond", count(LineOutcome.DONE) / seconds())
+            .put("recordsPerSecond", count(RecordOutcome.DONE) / seconds())
             .put("p50Ms", millis(micros.getValueAtPercentile(50)))
             .put("p99Ms", millis(micros.getValueAtPercentile(99)))
             .put("maxMs", millis(micros.getMaxValue()))
             .put("repetitions", repetitions)
             .put("empty", empty)
             .put("carriageReturns", carriageReturns);
-    for (LineOutcome outcome : LineOutcome.values()) {
-      json.put(outcome == LineOutcome.DONE ? participle : outcome.word(), count(outcome));
+    for (RecordOutcome outcome : RecordOutcome.values()) {
+      json.put(outcome == RecordOutcome.DONE ? participle : outcome.word(), count(outcome));
     }
     lost.forEach(json.putObject("lost")::put);
     ObjectNode allExamples = json.putObject("examples");
@@ -142,7 +142,7 @@ public final class LoadReport {
     return json;
   }
 
-  private void addFailures(List<String> lines, LineOutcome outcome, List<String> kept) {
+  private void addFailures(List<String> lines, RecordOutcome outcome, List<String> kept) {
     lines.add(String.format("%,d %s:", count(outcome), outcome.word()));
     kept.forEach(example -> lines.add("  " + example));
     if (count(outcome) > kept.size()) {

@@ -10,5 +10,5 @@ public interface RecordStep {
   ///
   /// @return one result for each
   /// @throws InterruptedException if this thread is interrupted
-  List<LineResult> apply(List<RecordLine.Entry> entries) throws InterruptedException;
+  List<RecordResult> apply(List<RecordLine.Entry> entries) throws InterruptedException;
 }

@@ -21,17 +21,17 @@ public final class RecordSteps {
   private RecordSteps() {}
 
   /// The judgement about the result of one operation.
-  private record Verdict(LineOutcome outcome, String reason) {
+  private record Verdict(RecordOutcome outcome, String reason) {
 
-    static final Verdict DONE = new Verdict(LineOutcome.DONE, "");
+    static final Verdict DONE = new Verdict(RecordOutcome.DONE, "");
 
     /// An invalid request counts as refused, because repeating it cannot help.
     static Verdict of(RequestProblem problem) {
-      LineOutcome outcome =
+      RecordOutcome outcome =
           switch (problem.outcome()) {
-            case REFUSED -> LineOutcome.REFUSED;
-            case UNKNOWN -> LineOutcome.UNKNOWN;
-            case NONE -> problem.isWorthRepeating() ? LineOutcome.NONE : LineOutcome.REFUSED;
+            case REFUSED -> RecordOutcome.REFUSED;
+            case UNKNOWN -> RecordOutcome.UNKNOWN;
+            case NONE -> problem.isWorthRepeating() ? RecordOutcome.NONE : RecordOutcome.REFUSED;
           };
       return new Verdict(outcome, problem.detail());
     }
@@ -78,7 +78,7 @@ public final class RecordSteps {
               case KeyResult.Done done -> compared(entry, done);
               case KeyResult.Failed(RequestProblem problem, _)
                   when problem.name().equals("not-found") ->
-                  new Verdict(LineOutcome.MISSING, "the key has no value");
+                  new Verdict(RecordOutcome.MISSING, "the key has no value");
               case KeyResult.Failed(RequestProblem problem, _) -> Verdict.of(problem);
             });
   }
@@ -93,13 +93,13 @@ public final class RecordSteps {
       List<ObjectNode> operations = entries.stream().map(operation).toList();
       List<KeyResult> results = client.apply(operations);
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - started);
-      List<LineResult> lines = new ArrayList<>(entries.size());
+      List<RecordResult> lines = new ArrayList<>(entries.size());
       for (int i = 0; i < entries.size(); i++) {
         RecordLine.Entry entry = entries.get(i);
         Verdict verdict = check.verdictOf(entry, results.get(i));
         int repetitions = results.get(i).repetitions();
         lines.add(
-            new LineResult(
+            new RecordResult(
                 entry.number(),
                 entry.key().text(),
                 verdict.outcome(),
@@ -123,17 +123,17 @@ public final class RecordSteps {
             value.length,
             entry.value().length,
             Arrays.mismatch(value, entry.value()));
-    return new Verdict(LineOutcome.DIFFERENT, difference);
+    return new Verdict(RecordOutcome.DIFFERENT, difference);
   }
 
   /// Compares what the file says besides the value. The moment of an expiry shifts with each copy.
   private static Verdict comparedProperties(RecordLine.Entry entry, JsonNode stored) {
     String type = stored.path("contentType").asText();
     if (!entry.contentType().orElse(type).equals(type)) {
-      return new Verdict(LineOutcome.DIFFERENT, "the stored media type is " + type);
+      return new Verdict(RecordOutcome.DIFFERENT, "the stored media type is " + type);
     }
     return entry.expires().isPresent() && !stored.hasNonNull("expires")
-        ? new Verdict(LineOutcome.DIFFERENT, "the stored value never expires")
+        ? new Verdict(RecordOutcome.DIFFERENT, "the stored value never expires")
         : Verdict.DONE;
   }
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
 record Screening(RecordStep step, boolean isLossy, LoadReport report) implements RecordStep {
 
   @Override
-  public List<LineResult> apply(List<RecordLine.Entry> entries) throws InterruptedException {
-    List<LineResult> results = new ArrayList<>();
+  public List<RecordResult> apply(List<RecordLine.Entry> entries) throws InterruptedException {
+    List<RecordResult> results = new ArrayList<>();
     Map<Long, RecordLine.Entry> passed = new LinkedHashMap<>();
     for (RecordLine.Entry entry : entries) {
       objection(entry).ifPresentOrElse(results::add, () -> passed.put(entry.number(), entry));
@@ -26,31 +26,31 @@ record Screening(RecordStep step, boolean isLossy, LoadReport report) implements
       results.addAll(step.apply(List.copyOf(passed.values())));
     }
     results.stream()
-        .filter(result -> result.outcome() == LineOutcome.DONE)
+        .filter(result -> result.outcome() == RecordOutcome.DONE)
         .forEach(result -> report.note(passed.get(result.line())));
-    results.sort(Comparator.comparingLong(LineResult::line));
+    results.sort(Comparator.comparingLong(RecordResult::line));
     return results;
   }
 
-  private Optional<LineResult> objection(RecordLine.Entry entry) {
+  private Optional<RecordResult> objection(RecordLine.Entry entry) {
     if (!isLossy && !entry.lost().isEmpty()) {
       String fields = String.join("' and '", entry.lost());
       return result(
           entry,
-          LineOutcome.REFUSED,
+          RecordOutcome.REFUSED,
           "its '" + fields + "' cannot be carried over; --lossy loads the record without");
     }
     if (entry.expires().filter(Instant.now()::isAfter).isPresent()) {
-      return result(entry, LineOutcome.SKIPPED, "it has expired");
+      return result(entry, RecordOutcome.SKIPPED, "it has expired");
     }
     if (LockKeys.isLock(entry.key(), entry.expires().map(Instant::toEpochMilli).orElse(0L))) {
-      return result(entry, LineOutcome.SKIPPED, "it is a lock, which only its holder may write");
+      return result(entry, RecordOutcome.SKIPPED, "it is a lock, which only its holder may write");
     }
     return Optional.empty();
   }
 
-  private static Optional<LineResult> result(
-      RecordLine.Entry entry, LineOutcome outcome, String reason) {
-    return Optional.of(new LineResult(entry.number(), entry.key().text(), outcome, reason, 0, 0));
+  private static Optional<RecordResult> result(
+      RecordLine.Entry entry, RecordOutcome outcome, String reason) {
+    return Optional.of(new RecordResult(entry.number(), entry.key().text(), outcome, reason, 0, 0));
   }
 }

@@ -14,21 +14,21 @@ class LoadReportTest {
   @Test
   void theWorstThatHappenedDecidesTheExitCode() {
     assertEquals(ExitCode.OK, report.exitCode());
-    report.add(verdict(1, LineOutcome.DONE));
+    report.add(verdict(1, RecordOutcome.DONE));
     assertEquals(ExitCode.OK, report.exitCode());
-    report.add(verdict(2, LineOutcome.MALFORMED));
+    report.add(verdict(2, RecordOutcome.MALFORMED));
     assertEquals(ExitCode.REFUSED, report.exitCode());
-    report.add(verdict(3, LineOutcome.UNKNOWN));
-    report.add(verdict(4, LineOutcome.NONE));
+    report.add(verdict(3, RecordOutcome.UNKNOWN));
+    report.add(verdict(4, RecordOutcome.NONE));
     assertEquals(ExitCode.UNKNOWN, report.exitCode());
   }
 
   @Test
   void failuresAreCountedByFateWithTheFirstExamples() {
     for (int line = 1; line <= 7; line++) {
-      report.add(verdict(line, LineOutcome.NONE));
+      report.add(verdict(line, RecordOutcome.NONE));
     }
-    report.add(new LineResult(8, "", LineOutcome.MALFORMED, "no tab", 0, 0));
+    report.add(new RecordResult(8, "", RecordOutcome.MALFORMED, "no tab", 0, 0));
     report.finish();
     List<String> lines = report.lines();
     assertEquals(
@@ -50,14 +50,14 @@ class LoadReportTest {
 
   @Test
   void latencyIsThatOfRecordsThatWereDone() {
-    report.add(new LineResult(1, "a", LineOutcome.DONE, "", 0, 2_000));
-    report.add(new LineResult(2, "b", LineOutcome.NONE, "why", 0, 9_000_000));
+    report.add(new RecordResult(1, "a", RecordOutcome.DONE, "", 0, 2_000));
+    report.add(new RecordResult(2, "b", RecordOutcome.NONE, "why", 0, 9_000_000));
     report.finish();
     assertEquals(2.0, report.json().path("maxMs").asDouble(), 0.01);
     assertTrue(report.lines().getFirst().startsWith("1 records written in "));
   }
 
-  private static LineResult verdict(long line, LineOutcome lineOutcome) {
-    return new LineResult(line, "k" + line, lineOutcome, "why", 2, 1_000);
+  private static RecordResult verdict(long line, RecordOutcome outcome) {
+    return new RecordResult(line, "k" + line, outcome, "why", 2, 1_000);
   }
 }

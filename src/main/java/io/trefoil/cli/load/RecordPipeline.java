@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 
 /// Processes the records of a file with a fixed number of workers. Each of them takes a group of
 /// records. The next group is sent only when a worker is free.
-public final class RecordWorkers {
+public final class RecordPipeline {
 
   private final int workers;
   private final int groupSize;
   private final RecordStep step;
   private final Predicate<Key> selected;
-  private final Consumer<LineResult> done;
+  private final Consumer<RecordResult> done;
 
   /// Workers for one step.
   ///
@@ -28,12 +28,12 @@ public final class RecordWorkers {
   /// @param step what is done with each
   /// @param selected selects records by their keys
   /// @param done takes the result of each line, on many threads
-  public RecordWorkers(
+  public RecordPipeline(
       int workers,
       int groupSize,
       RecordStep step,
       Predicate<Key> selected,
-      Consumer<LineResult> done) {
+      Consumer<RecordResult> done) {
     this.groupSize = groupSize;
     this.workers = workers;
     this.step = step;
@@ -58,7 +58,7 @@ public final class RecordWorkers {
         lines = line.get().number();
         switch (line.get()) {
           case RecordLine.Malformed(long number, String what) ->
-              done.accept(new LineResult(number, "", LineOutcome.MALFORMED, what, 0, 0));
+              done.accept(new RecordResult(number, "", RecordOutcome.MALFORMED, what, 0, 0));
           case RecordLine.Entry entry when !selected.test(entry.key()) -> {}
           case RecordLine.Entry entry -> {
             bytes += entry.value().length;
@@ -82,7 +82,7 @@ public final class RecordWorkers {
       return file.next();
     } catch (IOException e) {
       String what = "the file cannot be read further: " + FileErrors.message(e);
-      done.accept(new LineResult(lines + 1, "", LineOutcome.MALFORMED, what, 0, 0));
+      done.accept(new RecordResult(lines + 1, "", RecordOutcome.MALFORMED, what, 0, 0));
       return Optional.empty();
     }
   }

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class RecordWorkersTest {
+class RecordPipelineTest {
 
-  private final List<LineResult> results = Collections.synchronizedList(new ArrayList<>());
+  private final List<RecordResult> results = Collections.synchronizedList(new ArrayList<>());
 
   @Test
   void asManyGroupsAreUnderWayAsThereArePlacesAndNeverMore()
@@ -36,7 +36,7 @@ class RecordWorkersTest {
           underWay.decrementAndGet();
           return done(group);
         };
-    new RecordWorkers(4, 5, step, _ -> true, results::add).processAll(records(100));
+    new RecordPipeline(4, 5, step, _ -> true, results::add).processAll(records(100));
     assertEquals(4, most.get());
     assertEquals(100, results.size());
   }
@@ -44,12 +44,12 @@ class RecordWorkersTest {
   @Test
   void onlyWantedKeysAreTakenAndMalformedLinesAreTold() throws IOException, InterruptedException {
     TsvReader reader = reader("a\t1\nnothing\nb\t2\n");
-    new RecordWorkers(2, 1, RecordWorkersTest::done, key -> key.text().equals("b"), results::add)
+    new RecordPipeline(2, 1, RecordPipelineTest::done, key -> key.text().equals("b"), results::add)
         .processAll(reader);
     assertEquals(
-        List.of(LineOutcome.MALFORMED, LineOutcome.DONE),
-        results.stream().map(LineResult::outcome).toList());
-    assertEquals(List.of("", "b"), results.stream().map(LineResult::key).toList());
+        List.of(RecordOutcome.MALFORMED, RecordOutcome.DONE),
+        results.stream().map(RecordResult::outcome).toList());
+    assertEquals(List.of("", "b"), results.stream().map(RecordResult::key).toList());
   }
 
   @Test
@@ -58,9 +58,9 @@ class RecordWorkersTest {
         _ -> {
           throw new IllegalStateException("disk full");
         };
-    RecordWorkers recordWorkers = new RecordWorkers(2, 1, step, _ -> true, results::add);
+    RecordPipeline pipeline = new RecordPipeline(2, 1, step, _ -> true, results::add);
     var thrown =
-        assertThrows(IllegalStateException.class, () -> recordWorkers.processAll(records(1000)));
+        assertThrows(IllegalStateException.class, () -> pipeline.processAll(records(1000)));
     assertEquals("disk full", thrown.getMessage());
   }
 
@@ -71,9 +71,9 @@ class RecordWorkersTest {
         _ -> {
           throw new StackOverflowError();
         };
-    RecordWorkers recordWorkers = new RecordWorkers(2, 1, step, _ -> true, results::add);
+    RecordPipeline pipeline = new RecordPipeline(2, 1, step, _ -> true, results::add);
     var thrown =
-        assertThrows(IllegalStateException.class, () -> recordWorkers.processAll(records(1000)));
+        assertThrows(IllegalStateException.class, () -> pipeline.processAll(records(1000)));
     assertTrue(thrown.getCause() instanceof StackOverflowError, thrown.toString());
   }
 
@@ -86,7 +86,7 @@ class RecordWorkersTest {
           return done(group);
         };
     String large = "x".repeat(Transport.MAX_BYTES + 1);
-    new RecordWorkers(1, 5, step, _ -> true, results::add)
+    new RecordPipeline(1, 5, step, _ -> true, results::add)
         .processAll(reader("a\t1\nb\t2\nc\t" + large + "\nd\t4\ne\t5\n"));
     assertEquals(List.of(2, 1, 2), sizes);
   }
@@ -103,9 +103,11 @@ class RecordWorkersTest {
     return new TsvReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), false);
   }
 
-  private static List<LineResult> done(List<RecordLine.Entry> group) {
+  private static List<RecordResult> done(List<RecordLine.Entry> group) {
     return group.stream()
-        .map(each -> new LineResult(each.number(), each.key().text(), LineOutcome.DONE, "", 0, 1))
+        .map(
+            each ->
+                new RecordResult(each.number(), each.key().text(), RecordOutcome.DONE, "", 0, 1))
         .toList();
   }
 }

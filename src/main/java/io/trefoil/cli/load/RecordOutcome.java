@@ -3,7 +3,7 @@ package io.trefoil.cli.load;
 import io.trefoil.cli.console.ExitCode;
 
 /// The outcome of one line of the file.
-public enum LineOutcome {
+public enum RecordOutcome {
   /// Written and acknowledged, or read back and equal.
   DONE("done", ExitCode.OK),
   /// Left out, because it has expired or is a lock.
@@ -24,7 +24,7 @@ public enum LineOutcome {
   private final String word;
   private final ExitCode exitCode;
 
-  LineOutcome(String word, ExitCode exitCode) {
+  RecordOutcome(String word, ExitCode exitCode) {
     this.word = word;
     this.exitCode = exitCode;
   }

@@ -10,8 +10,8 @@ import io.trefoil.cli.console.OneLine;
 /// @param reason what was wrong; empty text if nothing was
 /// @param repetitions how often the request was repeated
 /// @param micros how long it took, including repetitions and pauses
-public record LineResult(
-    long line, String key, LineOutcome outcome, String reason, int repetitions, long micros) {
+public record RecordResult(
+    long line, String key, RecordOutcome outcome, String reason, int repetitions, long micros) {
 
   /// The text for the list of examples.
   String example() {
