@@ -1,22 +1,19 @@
 package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.Failures;
-import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.load.RecordOutcome;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.Value;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.KeyResult;
-import io.trefoil.client.http.OutcomeKind;
 import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
@@ -27,11 +24,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Reads and writes the records of a running cluster, for backup and restore. Requests are repeated
-/// as the client says; after that they fail with a [CommandFailedException]. Safe for many threads.
+/// Reads the identity, the keys and the records of a running cluster. The client retries a failed
+/// request until its retry timeout; then a method throws a [CommandFailedException]. Safe for many
+/// threads.
 public final class ClusterRecords {
 
   private static final String CLUSTER = "/v1/cluster";
@@ -48,8 +45,7 @@ public final class ClusterRecords {
   /// @param epoch the epoch of the cluster map
   record ClusterState(SourceCluster origin, long epoch) {}
 
-  /// The records of the cluster that a client is connected to. Writes have an Idempotency-Key, so
-  /// they can be repeated even if their outcome is unknown.
+  /// The records of the cluster that a client is connected to.
   public ClusterRecords(Trefoil client) {
     this.client = client.transport();
   }
@@ -122,7 +118,7 @@ public final class ClusterRecords {
   /// The records of keys, by linearizable reads; empty for a key that has no value.
   List<Optional<SavedRecord>> read(List<Key> keys) {
     List<KeyResult> results =
-        run(keys.stream().map(key -> Operation.get(key.text()).json()).toList());
+        client.batch(keys.stream().map(key -> Operation.get(key.text()).json()).toList(), false);
     List<Optional<SavedRecord>> records = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
       Key key = keys.get(i);
@@ -148,47 +144,6 @@ public final class ClusterRecords {
         json.has("expires") ? Instant.parse(json.path("expires").asText()).toEpochMilli() : 0);
   }
 
-  /// Writes records, except those whose keys already have a value.
-  ///
-  /// @return those that were not written
-  List<SavedRecord> create(List<SavedRecord> records) {
-    return write(records, operation -> operation.put("ifNoneMatch", "*"));
-  }
-
-  /// Writes records, and replaces existing values.
-  void overwrite(List<SavedRecord> records) {
-    var _ = write(records, operation -> operation);
-  }
-
-  private List<SavedRecord> write(List<SavedRecord> records, UnaryOperator<ObjectNode> condition) {
-    List<ObjectNode> operations =
-        records.stream().map(ClusterRecords::operation).map(condition).toList();
-    List<KeyResult> results = run(operations);
-    List<SavedRecord> kept = new ArrayList<>();
-    for (int i = 0; i < records.size(); i++) {
-      if (results.get(i) instanceof KeyResult.Failed(RequestProblem problem, _)) {
-        if (!problem.name().equals("precondition-failed")) {
-          throw failure(problem, records.get(i).key().text());
-        }
-        kept.add(records.get(i));
-      }
-    }
-    return kept;
-  }
-
-  private static ObjectNode operation(SavedRecord saved) {
-    ObjectNode operation =
-        Transport.named(Operation.put(saved.key().text(), Value.of(saved.value())).json())
-            .put("contentType", saved.contentType());
-    return saved.expiresAtMillis() == 0
-        ? operation
-        : operation.put("timeLeft", TimeLeft.until(saved.expiresAtMillis()));
-  }
-
-  private List<KeyResult> run(List<ObjectNode> operations) {
-    return client.batch(operations, false);
-  }
-
   private static Answer.Done done(Answer answer) {
     return switch (answer) {
       case Answer.Done done -> done;
@@ -196,11 +151,11 @@ public final class ClusterRecords {
     };
   }
 
-  private static CommandFailedException failure(RequestProblem problem, String key) {
-    ExitCode code =
-        problem.isWorthRepeating()
-            ? ExitCode.NOT_DONE
-            : problem.outcome() == OutcomeKind.UNKNOWN ? ExitCode.UNKNOWN : ExitCode.REFUSED;
+  /// The exception that ends a backup or a restore after a failed request.
+  ///
+  /// @param key the key of the failed operation; empty text if there is none
+  static CommandFailedException failure(RequestProblem problem, String key) {
+    ExitCode code = RecordOutcome.of(problem).exitCode();
     String prefix = key.isEmpty() ? "" : "key '" + OneLine.of(key) + "': ";
     String advice =
         code == ExitCode.REFUSED ? "" : " (to continue, run it again; a backup with --resume)";

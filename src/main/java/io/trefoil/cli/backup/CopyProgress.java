@@ -3,7 +3,7 @@ package io.trefoil.cli.backup;
 import io.trefoil.cli.console.Progress;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Shows the progress of a backup or a restore. Safe for many threads.
+/// Shows the progress of a backup. Safe for many threads.
 final class CopyProgress {
 
   private final Progress progress;
@@ -15,7 +15,7 @@ final class CopyProgress {
     this.progress = progress;
   }
 
-  /// Counts partitions that were saved, or files that were restored.
+  /// Counts partitions that were saved.
   void partitions(int count) {
     progress.step(count);
   }

@@ -1,19 +1,23 @@
 package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.backup.RestoreRun.Restored;
-import io.trefoil.cli.backup.RestoreRun.Verified;
 import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.DamagedBackupException;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
+import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.cli.load.LoadReport;
+import io.trefoil.cli.load.RecordOutcome;
+import io.trefoil.cli.load.RecordPipeline;
+import io.trefoil.cli.load.RecordSteps;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Transport;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -128,77 +132,70 @@ public final class RestoreCommand extends ResultCommand {
 
   private ExitCode restore(Backup backup, int clients) throws IOException, InterruptedException {
     try (Trefoil client = nodes.bulk(options.retryTimeout())) {
-      return restore(backup, options.cluster(client), clients);
+      SourceCluster target = options.cluster(client).state().origin();
+      requireSameName(backup.manifest().origin(), target);
+      String prefix = options.prefix();
+      var settings =
+          new RecordPipeline.Settings(
+              clients, Transport.MAX_OPERATIONS, key -> key.text().startsWith(prefix), false);
+      RecordSteps steps = new RecordSteps(client.transport(), false);
+      return restore(new RestoreRun(console, backup, settings, steps), target);
     }
   }
 
-  private ExitCode restore(Backup backup, ClusterRecords cluster, int clients)
+  private void requireSameName(SourceCluster origin, SourceCluster target) {
+    if (!otherCluster && !origin.cluster().equals(target.cluster())) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          ("the backup is of cluster '%s', but this is cluster '%s'; to restore it anyway,"
+                  + " add --other-cluster")
+              .formatted(origin.cluster(), target.cluster()));
+    }
+  }
+
+  private ExitCode restore(RestoreRun run, SourceCluster target)
       throws IOException, InterruptedException {
-    ObjectNode json = document();
-    int files = backup.manifest().files().size();
-    Restored restored;
-    if (!otherCluster) {
-      RestoreRun.requireSameName(backup, cluster);
-    }
     if (conflictPolicy == ConflictPolicy.REFUSE) {
-      try (Progress progress = Progress.of(console, "Comparing", files)) {
-        new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress))
-            .requireNoConflict();
-      }
+      run.requireNoConflict();
     }
-    RestoreState state =
-        RestoreState.open(backup, cluster.state().origin(), options.prefix(), conflictPolicy);
+    RestoreState state = RestoreState.open(run.backup(), target, options.prefix(), conflictPolicy);
     state.remark().ifPresent(console::message);
     if (!state.isSaved()) {
       console.message(
           directory
               + " cannot be written: if this restore is interrupted, the next one starts over");
     }
-    try (Progress progress = Progress.of(console, "Restoring", files)) {
-      RestoreRun run =
-          new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress));
-      restored = run.restore(conflictPolicy, state);
-      print(restored, selected, json);
-    }
-    ExitCode end = verify ? verify(backup, cluster, clients, json) : ExitCode.OK;
+    run.restore(conflictPolicy, state);
+    ObjectNode json = document();
+    print(state, json);
+    ExitCode exitCode = verify ? verify(run, json) : ExitCode.OK;
     if (isJson()) {
       console.json(json);
     }
-    return end;
+    return exitCode;
   }
 
-  private ExitCode verify(Backup backup, ClusterRecords cluster, int clients, ObjectNode json)
-      throws IOException, InterruptedException {
-    int files = backup.manifest().files().size();
-    try (Progress progress = Progress.of(console, "Verifying", files)) {
-      var found =
-          new RestoreRun(backup, cluster, options.prefix(), clients, new CopyProgress(progress))
-              .verify();
-      print(found, json);
-      boolean isEqual = found.missing() == 0 && found.different() == 0;
-      return isEqual ? ExitCode.OK : ExitCode.REFUSED;
-    }
-  }
-
-  private void print(Restored restored, long records, ObjectNode json) {
-    long expired = records - restored.written() - restored.kept();
-    json.put("written", restored.written()).put("kept", restored.kept()).put("expired", expired);
+  private void print(RestoreState state, ObjectNode json) {
+    long expired = selected - state.written() - state.kept();
+    json.put("written", state.written()).put("kept", state.kept()).put("expired", expired);
     if (!isJson()) {
       console.print(
           "%,d records written, %,d keys kept their existing value"
-                  .formatted(restored.written(), restored.kept())
+                  .formatted(state.written(), state.kept())
               + (expired == 0 ? "" : ", %,d had expired or were locks".formatted(expired)));
     }
   }
 
-  private void print(Verified found, ObjectNode json) {
-    json.put("equal", found.equal())
-        .put("different", found.different())
-        .put("missing", found.missing());
+  private ExitCode verify(RestoreRun run, ObjectNode json)
+      throws IOException, InterruptedException {
+    LoadReport report = run.verify();
+    long equal = report.count(RecordOutcome.DONE);
+    long different = report.count(RecordOutcome.DIFFERENT);
+    long missing = report.count(RecordOutcome.MISSING);
+    json.put("equal", equal).put("different", different).put("missing", missing);
     if (!isJson()) {
-      console.print(
-          "%,d equal, %,d different, %,d missing"
-              .formatted(found.equal(), found.different(), found.missing()));
+      console.print("%,d equal, %,d different, %,d missing".formatted(equal, different, missing));
     }
+    return report.exitCode();
   }
 }

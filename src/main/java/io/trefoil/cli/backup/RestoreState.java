@@ -104,7 +104,7 @@ final class RestoreState {
     }
   }
 
-  /// What the user must know if files of the backup will be passed over.
+  /// The message for the user if this run skips files that an interrupted run has restored.
   Optional<String> remark() {
     return file.filter(_ -> !done.isEmpty())
         .map(

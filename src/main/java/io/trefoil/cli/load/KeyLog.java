@@ -28,12 +28,15 @@ public final class KeyLog implements AutoCloseable {
     return new KeyLog(path.isPresent() ? Files.newBufferedWriter(path.get()) : Writer.nullWriter());
   }
 
-  /// Adds a key.
+  /// Adds the key of a record, if a node has acknowledged it.
   ///
   /// @throws CommandFailedException if it cannot be written
-  public synchronized void add(String key) {
+  public synchronized void addIfDone(RecordResult result) {
+    if (result.outcome() != RecordOutcome.DONE) {
+      return;
+    }
     try {
-      writer.write(OneLine.of(key) + "\n");
+      writer.write(OneLine.of(result.key()) + "\n");
       writer.flush();
     } catch (IOException e) {
       throw new CommandFailedException(

@@ -24,7 +24,7 @@ public final class ListedLine {
   private static final List<String> FIELDS =
       List.of("key", "value", "base64", "contentType", "expires");
 
-  /// The store that takes the record finds these again.
+  /// Fields of a listing that are ignored, because the store that takes the record derives them.
   private static final List<String> DERIVED = List.of("version", "size");
 
   private ListedLine() {}

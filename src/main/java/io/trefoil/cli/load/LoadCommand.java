@@ -8,9 +8,9 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
+import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
@@ -23,12 +23,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -189,8 +187,8 @@ public final class LoadCommand extends ResultCommand {
     }
   }
 
-  /// Copies standard input or a pipe to a file first, because it may be read twice. The file must
-  /// not be replaced: only as it was created is it private.
+  /// Copies standard input or a pipe to a file first, because it may be read twice. The copy is
+  /// filled in place: a file that replaced it would not have its owner-only permissions.
   private ExitCode runOnCopy(Trefoil client) throws IOException, InterruptedException {
     Path copy = temporaryFile();
     copy.toFile().deleteOnExit();
@@ -240,39 +238,26 @@ public final class LoadCommand extends ResultCommand {
   }
 
   private ExitCode run(Path records, Trefoil client) throws IOException, InterruptedException {
-
     Set<String> listed = only == null ? Set.of() : keysIn(only);
     if (only != null && listed.isEmpty()) {
       throw empty(only.toString());
     }
     Set<String> unused = new TreeSet<>(listed);
-    LoadPhases phases =
-        new LoadPhases(
-            console,
-            records,
-            format,
-            text,
-            lossy,
-            clients,
-            batch,
-            key -> isSelected(key, listed, unused));
-    Function<List<ObjectNode>, List<KeyResult>> batches =
-        operations ->
-            client
-                .transport()
-                .batch(
-                    repeatUnknown ? operations : operations.stream().map(Transport::named).toList(),
-                    repeatUnknown);
+    var settings =
+        new RecordPipeline.Settings(clients, batch, key -> isSelected(key, listed, unused), lossy);
+    RecordSteps steps = new RecordSteps(client.transport(), repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
-      reports.put(
-          "written",
-          phases.write(
-              RecordSteps.writing(batches, Optional.ofNullable(ttl)),
-              Optional.ofNullable(acknowledged)));
+      Pass writing =
+          new Pass(
+              "Writing",
+              steps.overwriting(Optional.ofNullable(ttl)),
+              Optional.ofNullable(acknowledged));
+      reports.put("written", run(writing, records, settings));
     }
     if (verify || verifyOnly) {
-      reports.put("equal", phases.verify(RecordSteps.verifying(batches)));
+      Pass verifying = new Pass("Verifying", steps.comparingWithExpiry(), Optional.empty());
+      reports.put("equal", run(verifying, records, settings));
     }
     print(reports);
     ExitCode worst =
@@ -286,6 +271,28 @@ public final class LoadCommand extends ResultCommand {
     return worst;
   }
 
+  /// One pass over the file.
+  ///
+  /// @param task its name in the progress bar
+  /// @param keyLog the file for the keys of the records that were done
+  private record Pass(String task, RecordStep step, Optional<Path> keyLog) {}
+
+  /// The key log is created last, so that the log of an earlier load survives if the records cannot
+  /// be read.
+  private LoadReport run(Pass pass, Path records, RecordPipeline.Settings settings)
+      throws IOException, InterruptedException {
+    try (Progress progress = Progress.ofBytes(console, pass.task(), Files.size(records));
+        RecordSource source = RecordFile.open(records, format, text, progress::step);
+        KeyLog log = KeyLog.create(pass.keyLog())) {
+      RecordPipeline pipeline = new RecordPipeline(settings, pass.step(), progress, log::addIfDone);
+      pipeline.process(source);
+      LoadReport report = pipeline.report();
+      report.carriageReturns(source.carriageReturns());
+      report.finish();
+      return report;
+    }
+  }
+
   private boolean isSelected(Key key, Set<String> listed, Set<String> unused) {
     unused.remove(key.text());
     return only == null || listed.contains(key.text());
@@ -294,10 +301,10 @@ public final class LoadCommand extends ResultCommand {
   private void print(Map<String, LoadReport> reports) {
     if (isJson()) {
       ObjectNode json = document();
-      reports.forEach((participle, report) -> json.set(participle, report.json()));
+      reports.forEach((participle, report) -> json.set(participle, report.json(participle)));
       console.json(json);
     } else {
-      reports.values().forEach(report -> report.lines().forEach(console::print));
+      reports.forEach((participle, report) -> report.lines(participle).forEach(console::print));
     }
   }
 }

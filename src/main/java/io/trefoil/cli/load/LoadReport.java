@@ -5,13 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/// Counts the results of all lines. Safe for many threads.
+/// Counts the results of one pass over records, and keeps a few examples of those that failed. The
+/// time is measured from its creation. Safe for many threads.
 public final class LoadReport {
 
   /// How many examples are kept of each outcome.
@@ -21,7 +23,6 @@ public final class LoadReport {
   private static final double MICROS_PER_MILLI = 1000;
   private static final double NANOS_PER_SECOND = 1e9;
 
-  private final String participle;
   private final Map<RecordOutcome, Long> counts = new EnumMap<>(RecordOutcome.class);
   private final Map<RecordOutcome, List<String>> examples = new EnumMap<>(RecordOutcome.class);
   private final Map<String, Long> lost = new TreeMap<>();
@@ -32,19 +33,14 @@ public final class LoadReport {
   private long empty;
   private long carriageReturns;
 
-  /// An empty report. The time is measured from now on.
-  ///
-  /// @param participle what was done with a successful record, such as `written`
-  public LoadReport(String participle) {
-    this.participle = participle;
-  }
-
-  /// Counts one line.
-  public synchronized void add(RecordResult result) {
+  /// Counts one result.
+  synchronized void add(RecordResult result) {
     counts.merge(result.outcome(), 1L, Long::sum);
     repetitions += result.repetitions();
-    if (result.outcome() == RecordOutcome.DONE) {
+    if (result.outcome() == RecordOutcome.DONE && result.line() instanceof RecordLine.Entry entry) {
       micros.recordValue(Math.min(result.micros(), MAX_MICROS));
+      entry.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
+      empty += entry.value().length == 0 ? 1 : 0;
       return;
     }
     List<String> kept = examples.computeIfAbsent(result.outcome(), _ -> new ArrayList<>());
@@ -53,23 +49,17 @@ public final class LoadReport {
     }
   }
 
-  /// Notes what a record lacks that was done.
-  synchronized void note(RecordLine.Entry entry) {
-    entry.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
-    empty += entry.value().length == 0 ? 1 : 0;
-  }
-
   /// Notes how many values end with a carriage return, which is part of the value.
   synchronized void carriageReturns(long values) {
     carriageReturns = values;
   }
 
   /// Ends the measurement of the time.
-  public synchronized void finish() {
+  synchronized void finish() {
     nanos = System.nanoTime() - started;
   }
 
-  /// How many lines had this outcome.
+  /// How many records had this outcome.
   public synchronized long count(RecordOutcome outcome) {
     return counts.getOrDefault(outcome, 0L);
   }
@@ -84,13 +74,15 @@ public final class LoadReport {
   }
 
   /// A short text for the progress bar.
-  public synchronized String progress() {
-    long done = count(RecordOutcome.DONE);
+  synchronized String progress() {
+    long done = count(RecordOutcome.DONE) + count(RecordOutcome.KEPT);
     return String.format("%,d records, %,.0f/s", done, done / seconds());
   }
 
   /// The report as text.
-  public synchronized List<String> lines() {
+  ///
+  /// @param participle what was done with a successful record, such as `written`
+  synchronized List<String> lines(String participle) {
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
@@ -120,8 +112,10 @@ public final class LoadReport {
     return lines;
   }
 
-  /// The report as JSON.
-  public synchronized ObjectNode json() {
+  /// The report as JSON. It has no count of kept values, because a load replaces every value.
+  ///
+  /// @param participle the name for the count of successful records, such as `written`
+  synchronized ObjectNode json(String participle) {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
@@ -133,7 +127,7 @@ public final class LoadReport {
             .put("repetitions", repetitions)
             .put("empty", empty)
             .put("carriageReturns", carriageReturns);
-    for (RecordOutcome outcome : RecordOutcome.values()) {
+    for (RecordOutcome outcome : EnumSet.complementOf(EnumSet.of(RecordOutcome.KEPT))) {
       json.put(outcome == RecordOutcome.DONE ? participle : outcome.word(), count(outcome));
     }
     lost.forEach(json.putObject("lost")::put);

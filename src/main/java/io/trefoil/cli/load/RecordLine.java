@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// One line of a file of records.
+/// What a [RecordSource] has read: a record, or a line that should have been one.
 public sealed interface RecordLine {
 
-  /// The number of the line, from 1.
+  /// The number of the line, from 1. A file without lines numbers its records.
   long number();
 
   /// A key and its value.
@@ -30,6 +30,11 @@ public sealed interface RecordLine {
     /// A record that is only a key and a value.
     public Entry(long number, Key key, byte[] value) {
       this(number, key, value, Optional.empty(), Optional.empty(), List.of());
+    }
+
+    /// Whether the value has expired at that moment.
+    boolean isExpiredAt(Instant moment) {
+      return expires.filter(end -> !end.isAfter(moment)).isPresent();
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.client.http.RequestProblem;
 
-/// The outcome of one line of the file.
+/// What became of one record. Later constants are worse.
 public enum RecordOutcome {
   /// Written and acknowledged, or read back and equal.
   DONE("done", ExitCode.OK),
+  /// Not written, because the key has a value that must not be replaced.
+  KEPT("kept", ExitCode.OK),
   /// Left out, because it has expired or is a lock.
   SKIPPED("skipped", ExitCode.OK),
   /// The line is not a record.
@@ -29,12 +32,22 @@ public enum RecordOutcome {
     this.exitCode = exitCode;
   }
 
+  /// The outcome of a failed operation. An invalid request counts as refused, because repeating it
+  /// cannot help.
+  public static RecordOutcome of(RequestProblem problem) {
+    return switch (problem.outcome()) {
+      case REFUSED -> REFUSED;
+      case UNKNOWN -> UNKNOWN;
+      case NONE -> problem.isWorthRepeating() ? NONE : REFUSED;
+    };
+  }
+
   /// The name in reports.
   public String word() {
     return word;
   }
 
-  /// The exit code if this was the worst outcome. Later constants are worse.
+  /// The exit code if this was the worst outcome.
   public ExitCode exitCode() {
     return exitCode;
   }

@@ -1,95 +1,154 @@
 package io.trefoil.cli.load;
 
+import io.trefoil.cli.client.LockKeys;
+import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.client.Workers;
+import io.trefoil.cli.console.Progress;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Processes the records of a file with a fixed number of workers. Each of them takes a group of
-/// records. The next group is sent only when a worker is free.
+/// One pass over many records, such as writing them or verifying them.
+///
+/// The calling thread reads the records and forms groups. A fixed number of workers each apply the
+/// [RecordStep] to one group at a time. Reading waits while all workers are busy, so only one group
+/// per worker and the next group are in memory, however large the source is.
+///
+/// Every selected record gets exactly one [RecordResult], and so does every malformed one. A failed
+/// record does not stop the pass. To stop it, the listener throws an exception.
 public final class RecordPipeline {
 
-  private final int workers;
-  private final int groupSize;
+  private final Settings settings;
   private final RecordStep step;
-  private final Predicate<Key> selected;
-  private final Consumer<RecordResult> done;
+  private final Progress progress;
+  private final Consumer<RecordResult> listener;
+  private final LoadReport report = new LoadReport();
 
-  /// Workers for one step.
+  /// What all passes of one command have in common.
   ///
-  /// @param workers how many groups are processed at the same time, at least 1
-  /// @param groupSize how many records a group has at most, at least 1
-  /// @param step what is done with each
-  /// @param selected selects records by their keys
-  /// @param done takes the result of each line, on many threads
+  /// @param clients how many groups are processed at the same time, at least 1
+  /// @param groupSize how many records a group has at most, at least 1. Its values have at most
+  ///   [Transport#MAX_BYTES] together; a larger value is a group by itself
+  /// @param selected selects records by their keys, on the calling thread
+  /// @param isLossy whether to accept a record with fields that this store has no place for
+  public record Settings(int clients, int groupSize, Predicate<Key> selected, boolean isLossy) {}
+
+  /// Begins a pass. The time in its report is measured from now on.
+  ///
+  /// @param step what is done with each group
+  /// @param progress shows the number of records and their rate. The source moves the bar
+  /// @param listener takes each result before it is counted, on many threads
   public RecordPipeline(
-      int workers,
-      int groupSize,
-      RecordStep step,
-      Predicate<Key> selected,
-      Consumer<RecordResult> done) {
-    this.groupSize = groupSize;
-    this.workers = workers;
+      Settings settings, RecordStep step, Progress progress, Consumer<RecordResult> listener) {
+    this.settings = settings;
     this.step = step;
-    this.selected = selected;
-    this.done = done;
+    this.progress = progress;
+    this.listener = listener;
   }
 
-  /// Processes a file. Returns when every record has a result. If the file cannot be read to its
-  /// end, that is the result of its last line.
+  /// Processes all records of a source, and returns when each has its result. A pass may process
+  /// several sources, one after the other.
   ///
-  /// @throws IOException if not even its first line can be read
-  /// @throws InterruptedException if this thread is interrupted
-  public void processAll(RecordSource file) throws IOException, InterruptedException {
-    Workers sending = new Workers(workers);
-    List<RecordLine.Entry> group = new ArrayList<>();
-    long bytes = 0;
+  /// If the source breaks off, the records before that point are still processed, and the error is
+  /// reported as one malformed record. If the step or the listener throws an exception, no more
+  /// groups are started, and the exception is thrown here when the running groups have ended.
+  ///
+  /// @throws IOException if not even the first record can be read
+  public void process(RecordSource source) throws IOException, InterruptedException {
+    Workers workers = new Workers(settings.clients());
     try {
-      long lines = 0;
-      for (Optional<RecordLine> line = file.next();
-          line.isPresent() && !sending.haveFailed();
-          line = next(file, lines)) {
-        lines = line.get().number();
-        switch (line.get()) {
-          case RecordLine.Malformed(long number, String what) ->
-              done.accept(new RecordResult(number, "", RecordOutcome.MALFORMED, what, 0, 0));
-          case RecordLine.Entry entry when !selected.test(entry.key()) -> {}
-          case RecordLine.Entry entry -> {
-            bytes += entry.value().length;
-            if (group.size() == groupSize || bytes > Transport.MAX_BYTES) {
-              submit(group, sending);
-              group = new ArrayList<>();
-              bytes = entry.value().length;
-            }
-            group.add(entry);
-          }
-        }
-      }
-      submit(group, sending);
+      submitAll(source, workers);
     } finally {
-      sending.finish();
+      workers.finish();
     }
   }
 
-  private Optional<RecordLine> next(RecordSource file, long lines) {
+  /// The counts of all results so far.
+  public LoadReport report() {
+    return report;
+  }
+
+  private void submitAll(RecordSource source, Workers workers)
+      throws IOException, InterruptedException {
+    List<RecordLine.Entry> group = new ArrayList<>();
+    long bytes = 0;
+    for (Optional<RecordLine> line = source.next();
+        line.isPresent() && !workers.haveFailed();
+        line = next(source, line.get().number() + 1)) {
+      switch (line.get()) {
+        case RecordLine.Malformed malformed -> deliver(RecordResult.of(malformed));
+        case RecordLine.Entry entry when !settings.selected().test(entry.key()) -> {}
+        case RecordLine.Entry entry -> {
+          bytes += entry.value().length;
+          if (group.size() == settings.groupSize() || bytes > Transport.MAX_BYTES) {
+            submit(group, workers);
+            group = new ArrayList<>();
+            bytes = entry.value().length;
+          }
+          group.add(entry);
+        }
+      }
+    }
+    submit(group, workers);
+  }
+
+  private Optional<RecordLine> next(RecordSource source, long number) {
     try {
-      return file.next();
+      return source.next();
     } catch (IOException e) {
-      String what = "the file cannot be read further: " + FileErrors.message(e);
-      done.accept(new RecordResult(lines + 1, "", RecordOutcome.MALFORMED, what, 0, 0));
+      String reason = "the file cannot be read further: " + FileErrors.message(e);
+      deliver(RecordResult.of(new RecordLine.Malformed(number, reason)));
       return Optional.empty();
     }
   }
 
-  private void submit(List<RecordLine.Entry> group, Workers sending) throws InterruptedException {
+  private void submit(List<RecordLine.Entry> group, Workers workers) throws InterruptedException {
     if (!group.isEmpty()) {
-      sending.submit(() -> step.apply(group).forEach(done));
+      workers.submit(() -> send(group));
     }
+  }
+
+  /// Records are screened only now, because they may expire while their group waits for a worker.
+  private void send(List<RecordLine.Entry> group) throws InterruptedException {
+    List<RecordLine.Entry> passed = new ArrayList<>();
+    for (RecordLine.Entry entry : group) {
+      screen(entry).ifPresentOrElse(this::deliver, () -> passed.add(entry));
+    }
+    if (!passed.isEmpty()) {
+      step.apply(passed).forEach(this::deliver);
+    }
+  }
+
+  /// The result of a record that must not be sent; empty for all other records.
+  private Optional<RecordResult> screen(RecordLine.Entry entry) {
+    if (!settings.isLossy() && !entry.lost().isEmpty()) {
+      String reason =
+          "its '%s' cannot be carried over; --lossy loads the record without"
+              .formatted(String.join("' and '", entry.lost()));
+      return Optional.of(RecordResult.unsent(entry, RecordOutcome.REFUSED, reason));
+    }
+    // A node accepts no shorter time to live, so such a value would outlive its expiry.
+    if (entry.isExpiredAt(Instant.now().plusMillis(TimeLeft.MIN_MILLIS))) {
+      return Optional.of(RecordResult.unsent(entry, RecordOutcome.SKIPPED, "it has expired"));
+    }
+    // The holder may have released the lock since it was saved. Nobody would release a copy of it.
+    if (LockKeys.isLock(entry.key(), entry.expires().map(Instant::toEpochMilli).orElse(0L))) {
+      String reason = "it is a lock, which only its holder may write";
+      return Optional.of(RecordResult.unsent(entry, RecordOutcome.SKIPPED, reason));
+    }
+    return Optional.empty();
+  }
+
+  private void deliver(RecordResult result) {
+    listener.accept(result);
+    report.add(result);
+    progress.note(report::progress);
   }
 }

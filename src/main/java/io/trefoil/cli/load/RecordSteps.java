@@ -1,139 +1,168 @@
 package io.trefoil.cli.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Value;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// The two steps of `trefoil load`. Each sends its records in one request.
+/// The steps that write records to a cluster, or compare them with it. Each step sends its group as
+/// one batch. The client retries the operations that failed, until its retry timeout is over.
 public final class RecordSteps {
 
-  private RecordSteps() {}
+  private final Transport transport;
+  private final boolean repeatsUnknown;
 
-  /// The judgement about the result of one operation.
+  /// What the result of an operation means for its record.
   private record Verdict(RecordOutcome outcome, String reason) {
 
     static final Verdict DONE = new Verdict(RecordOutcome.DONE, "");
 
-    /// An invalid request counts as refused, because repeating it cannot help.
-    static Verdict of(RequestProblem problem) {
-      RecordOutcome outcome =
-          switch (problem.outcome()) {
-            case REFUSED -> RecordOutcome.REFUSED;
-            case UNKNOWN -> RecordOutcome.UNKNOWN;
-            case NONE -> problem.isWorthRepeating() ? RecordOutcome.NONE : RecordOutcome.REFUSED;
-          };
-      return new Verdict(outcome, problem.detail());
+    /// The verdict on an answer that needs no further look: done, or failed with its problem.
+    static Verdict of(KeyResult answer) {
+      return problemOf(answer)
+          .map(problem -> new Verdict(RecordOutcome.of(problem), problem.detail()))
+          .orElse(DONE);
     }
   }
 
-  /// Decides what a result means for its line.
-  private interface ResultCheck {
-    Verdict verdictOf(RecordLine.Entry entry, KeyResult result);
+  /// Steps for one cluster.
+  ///
+  /// @param repeatsUnknown false to give each write an Idempotency-Key, so that it takes effect
+  ///   only once. True to retry writes without one, which is safe only if no other client writes
+  ///   the same keys
+  public RecordSteps(Transport transport, boolean repeatsUnknown) {
+    this.transport = transport;
+    this.repeatsUnknown = repeatsUnknown;
   }
 
   /// Writes each record, and replaces any existing value.
   ///
-  /// @param ttl how long values without an expiry live, such as `1h`; empty for ever
-  public static RecordStep writing(
-      Function<List<ObjectNode>, List<KeyResult>> client, Optional<String> ttl) {
-    return step(
-        client,
-        entry -> {
-          ObjectNode operation = Operation.put(entry.key().text(), Value.of(entry.value())).json();
-          entry.contentType().ifPresent(type -> operation.put("contentType", type));
-          entry
-              .expires()
-              .map(Instant::toEpochMilli)
-              .map(TimeLeft::until)
-              .ifPresentOrElse(
-                  left -> operation.put("timeLeft", left),
-                  () -> ttl.ifPresent(time -> operation.put("ttl", time)));
-          return operation;
-        },
-        (_, result) ->
-            switch (result) {
-              case KeyResult.Done _ -> Verdict.DONE;
-              case KeyResult.Failed(RequestProblem problem, _) -> Verdict.of(problem);
-            });
+  /// @param ttl how long values without an expiry of their own live, such as `1h`; empty for ever
+  public RecordStep overwriting(Optional<String> ttl) {
+    return step(entry -> put(entry, ttl), (_, answer) -> Verdict.of(answer));
   }
 
-  /// Reads each record and compares it byte by byte.
-  public static RecordStep verifying(Function<List<ObjectNode>, List<KeyResult>> client) {
+  /// Writes each record whose key has no value. The other records are [RecordOutcome#KEPT].
+  public RecordStep creating() {
     return step(
-        client,
+        entry -> put(entry, Optional.empty()).put("ifNoneMatch", "*"),
+        (_, answer) ->
+            failedWith("precondition-failed", answer)
+                ? new Verdict(RecordOutcome.KEPT, "the key has a value")
+                : Verdict.of(answer));
+  }
+
+  /// Reads each key, and compares the value byte by byte, and the media type if the record has one.
+  /// A record is [RecordOutcome#DONE] if both are equal.
+  public RecordStep comparing() {
+    return reading(RecordSteps::compare);
+  }
+
+  /// Like [#comparing], but if the record expires, the stored value must expire too. The two times
+  /// are not compared, because an expiry shifts a little whenever a record is copied.
+  RecordStep comparingWithExpiry() {
+    return reading(RecordSteps::compareWithExpiry);
+  }
+
+  private RecordStep reading(BiFunction<RecordLine.Entry, KeyResult.Done, Verdict> comparison) {
+    return step(
         entry -> Operation.get(entry.key().text()).json(),
-        (entry, result) ->
-            switch (result) {
-              case KeyResult.Done done -> compared(entry, done);
-              case KeyResult.Failed(RequestProblem problem, _)
-                  when problem.name().equals("not-found") ->
-                  new Verdict(RecordOutcome.MISSING, "the key has no value");
-              case KeyResult.Failed(RequestProblem problem, _) -> Verdict.of(problem);
+        (entry, answer) ->
+            switch (answer) {
+              case KeyResult.Done stored -> comparison.apply(entry, stored);
+              case KeyResult.Failed _ ->
+                  failedWith("not-found", answer) ? absent(entry) : Verdict.of(answer);
             });
   }
 
-  private static RecordStep step(
-      Function<List<ObjectNode>, List<KeyResult>> client,
+  private RecordStep step(
       Function<RecordLine.Entry, ObjectNode> operation,
-      ResultCheck check) {
-
+      BiFunction<RecordLine.Entry, KeyResult, Verdict> judge) {
     return entries -> {
       long started = System.nanoTime();
-      List<ObjectNode> operations = entries.stream().map(operation).toList();
-      List<KeyResult> results = client.apply(operations);
+      List<KeyResult> answers =
+          transport.batch(entries.stream().map(operation).toList(), repeatsUnknown);
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - started);
-      List<RecordResult> lines = new ArrayList<>(entries.size());
+      List<RecordResult> results = new ArrayList<>(entries.size());
       for (int i = 0; i < entries.size(); i++) {
         RecordLine.Entry entry = entries.get(i);
-        Verdict verdict = check.verdictOf(entry, results.get(i));
-        int repetitions = results.get(i).repetitions();
-        lines.add(
+        KeyResult answer = answers.get(i);
+        Verdict verdict = judge.apply(entry, answer);
+        results.add(
             new RecordResult(
-                entry.number(),
-                entry.key().text(),
+                entry,
                 verdict.outcome(),
                 verdict.reason(),
-                repetitions,
+                problemOf(answer),
+                answer.repetitions(),
                 micros));
       }
-      return lines;
+      return results;
     };
   }
 
-  private static Verdict compared(RecordLine.Entry entry, KeyResult.Done done) {
-    byte[] value = done.value();
-    if (Arrays.equals(value, entry.value())) {
-      return comparedProperties(entry, done.outcome());
-    }
-    String difference =
-        String.format(
-            "%s has %,d bytes, the file has %,d; the first difference is at byte %,d",
-            done.answer().endpoint(),
-            value.length,
-            entry.value().length,
-            Arrays.mismatch(value, entry.value()));
-    return new Verdict(RecordOutcome.DIFFERENT, difference);
+  private ObjectNode put(RecordLine.Entry entry, Optional<String> ttl) {
+    ObjectNode operation = Operation.put(entry.key().text(), Value.of(entry.value())).json();
+    entry.contentType().ifPresent(type -> operation.put("contentType", type));
+    entry
+        .expires()
+        .ifPresentOrElse(
+            end -> operation.put("timeLeft", TimeLeft.until(end.toEpochMilli())),
+            () -> ttl.ifPresent(time -> operation.put("ttl", time)));
+    return repeatsUnknown ? operation : Transport.named(operation);
   }
 
-  /// Compares what the file says besides the value. The moment of an expiry shifts with each copy.
-  private static Verdict comparedProperties(RecordLine.Entry entry, JsonNode stored) {
-    String type = stored.path("contentType").asText();
-    if (!entry.contentType().orElse(type).equals(type)) {
-      return new Verdict(RecordOutcome.DIFFERENT, "the stored media type is " + type);
+  private static Optional<RequestProblem> problemOf(KeyResult answer) {
+    return answer instanceof KeyResult.Failed failed
+        ? Optional.of(failed.problem())
+        : Optional.empty();
+  }
+
+  private static boolean failedWith(String name, KeyResult answer) {
+    return answer instanceof KeyResult.Failed failed && failed.problem().name().equals(name);
+  }
+
+  /// The value may have expired while the read was retried. Then the key rightly has no value.
+  private static Verdict absent(RecordLine.Entry entry) {
+    return entry.isExpiredAt(Instant.now())
+        ? new Verdict(RecordOutcome.SKIPPED, "it has expired")
+        : new Verdict(RecordOutcome.MISSING, "the key has no value");
+  }
+
+  private static Verdict compare(RecordLine.Entry entry, KeyResult.Done stored) {
+    byte[] value = stored.value();
+    if (!Arrays.equals(value, entry.value())) {
+      String difference =
+          String.format(
+              "%s has %,d bytes, the file has %,d; the first difference is at byte %,d",
+              stored.answer().endpoint(),
+              value.length,
+              entry.value().length,
+              Arrays.mismatch(value, entry.value()));
+      return new Verdict(RecordOutcome.DIFFERENT, difference);
     }
-    return entry.expires().isPresent() && !stored.hasNonNull("expires")
+    String type = stored.outcome().path("contentType").asText();
+    return entry.contentType().orElse(type).equals(type)
+        ? Verdict.DONE
+        : new Verdict(RecordOutcome.DIFFERENT, "the stored media type is " + type);
+  }
+
+  private static Verdict compareWithExpiry(RecordLine.Entry entry, KeyResult.Done stored) {
+    Verdict verdict = compare(entry, stored);
+    boolean lostExpiry = entry.expires().isPresent() && !stored.outcome().hasNonNull("expires");
+    return verdict.outcome() == RecordOutcome.DONE && lostExpiry
         ? new Verdict(RecordOutcome.DIFFERENT, "the stored value never expires")
-        : Verdict.DONE;
+        : verdict;
   }
 }

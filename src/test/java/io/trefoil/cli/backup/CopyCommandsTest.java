@@ -116,7 +116,7 @@ class CopyCommandsTest {
       int status, String problem, String outcome, int exitCode) throws IOException {
     ForeignBackup.write(folder, "small", List.of("a", "b", "c"), 0);
     store.failingOperations().put("PUT b", Reply.problem(status, problem, outcome, "It failed."));
-    assertEquals(exitCode, restore("--patience", "0"));
+    assertEquals(exitCode, restore("--retry-timeout", "0"));
     assertTrue(captured.err().contains("key 'b': It failed. Missing: node-2"), captured.err());
     assertFalse(store.values().containsKey("/v1/kv/c"));
 
@@ -159,7 +159,7 @@ class CopyCommandsTest {
   void aKeyThatCannotBeReadFailsTheVerification() throws IOException {
     ForeignBackup.write(folder, "small", "key");
     store.failingOperations().put("GET key", Reply.problem(503, "quorum-unavailable", "none", "-"));
-    assertEquals(3, restore("--verify", "--patience", "0"));
+    assertEquals(3, restore("--verify", "--retry-timeout", "0"));
   }
 
   @Test

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.core.model.Key;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LoadReportTest {
 
-  private final LoadReport report = new LoadReport("written");
+  private final LoadReport report = new LoadReport();
 
   @Test
   void theWorstThatHappenedDecidesTheExitCode() {
@@ -28,9 +30,9 @@ class LoadReportTest {
     for (int line = 1; line <= 7; line++) {
       report.add(verdict(line, RecordOutcome.NONE));
     }
-    report.add(new RecordResult(8, "", RecordOutcome.MALFORMED, "no tab", 0, 0));
+    report.add(RecordResult.of(new RecordLine.Malformed(8, "no tab")));
     report.finish();
-    List<String> lines = report.lines();
+    List<String> lines = report.lines("written");
     assertEquals(
         List.of(
             "14 requests were repeated",
@@ -44,20 +46,25 @@ class LoadReportTest {
             "  line 5 (k5): why",
             "  and 2 more"),
         lines.subList(1, lines.size()));
-    assertEquals(7, report.json().path("none").asInt());
-    assertEquals(5, report.json().path("examples").path("none").size());
+    assertEquals(7, report.json("written").path("none").asInt());
+    assertEquals(5, report.json("written").path("examples").path("none").size());
   }
 
   @Test
   void latencyIsThatOfRecordsThatWereDone() {
-    report.add(new RecordResult(1, "a", RecordOutcome.DONE, "", 0, 2_000));
-    report.add(new RecordResult(2, "b", RecordOutcome.NONE, "why", 0, 9_000_000));
+    report.add(result(1, RecordOutcome.DONE, 2_000));
+    report.add(result(2, RecordOutcome.NONE, 9_000_000));
     report.finish();
-    assertEquals(2.0, report.json().path("maxMs").asDouble(), 0.01);
-    assertTrue(report.lines().getFirst().startsWith("1 records written in "));
+    assertEquals(2.0, report.json("written").path("maxMs").asDouble(), 0.01);
+    assertTrue(report.lines("written").getFirst().startsWith("1 records written in "));
   }
 
   private static RecordResult verdict(long line, RecordOutcome outcome) {
-    return new RecordResult(line, "k" + line, outcome, "why", 2, 1_000);
+    return result(line, outcome, 1_000);
+  }
+
+  private static RecordResult result(long line, RecordOutcome outcome, long micros) {
+    RecordLine entry = new RecordLine.Entry(line, new Key("k" + line), new byte[1]);
+    return new RecordResult(entry, outcome, "why", Optional.empty(), 2, micros);
   }
 }

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.console.Progress;
 import io.trefoil.client.http.Transport;
+import io.trefoil.core.model.Key;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +18,15 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RecordPipelineTest {
 
   private final List<RecordResult> results = Collections.synchronizedList(new ArrayList<>());
+
+  @AutoClose private final Progress progress = Progress.of(new TestConsole().console(), "Test", -1);
 
   @Test
   void asManyGroupsAreUnderWayAsThereArePlacesAndNeverMore()
@@ -36,7 +43,7 @@ class RecordPipelineTest {
           underWay.decrementAndGet();
           return done(group);
         };
-    new RecordPipeline(4, 5, step, _ -> true, results::add).processAll(records(100));
+    pipeline(4, 5, step, _ -> true).process(records(100));
     assertEquals(4, most.get());
     assertEquals(100, results.size());
   }
@@ -44,8 +51,7 @@ class RecordPipelineTest {
   @Test
   void onlyWantedKeysAreTakenAndMalformedLinesAreTold() throws IOException, InterruptedException {
     TsvReader reader = reader("a\t1\nnothing\nb\t2\n");
-    new RecordPipeline(2, 1, RecordPipelineTest::done, key -> key.text().equals("b"), results::add)
-        .processAll(reader);
+    pipeline(2, 1, RecordPipelineTest::done, key -> key.text().equals("b")).process(reader);
     assertEquals(
         List.of(RecordOutcome.MALFORMED, RecordOutcome.DONE),
         results.stream().map(RecordResult::outcome).toList());
@@ -58,9 +64,8 @@ class RecordPipelineTest {
         _ -> {
           throw new IllegalStateException("disk full");
         };
-    RecordPipeline pipeline = new RecordPipeline(2, 1, step, _ -> true, results::add);
-    var thrown =
-        assertThrows(IllegalStateException.class, () -> pipeline.processAll(records(1000)));
+    RecordPipeline pipeline = pipeline(2, 1, step, _ -> true);
+    var thrown = assertThrows(IllegalStateException.class, () -> pipeline.process(records(1000)));
     assertEquals("disk full", thrown.getMessage());
   }
 
@@ -71,9 +76,8 @@ class RecordPipelineTest {
         _ -> {
           throw new StackOverflowError();
         };
-    RecordPipeline pipeline = new RecordPipeline(2, 1, step, _ -> true, results::add);
-    var thrown =
-        assertThrows(IllegalStateException.class, () -> pipeline.processAll(records(1000)));
+    RecordPipeline pipeline = pipeline(2, 1, step, _ -> true);
+    var thrown = assertThrows(IllegalStateException.class, () -> pipeline.process(records(1000)));
     assertTrue(thrown.getCause() instanceof StackOverflowError, thrown.toString());
   }
 
@@ -86,9 +90,37 @@ class RecordPipelineTest {
           return done(group);
         };
     String large = "x".repeat(Transport.MAX_BYTES + 1);
-    new RecordPipeline(1, 5, step, _ -> true, results::add)
-        .processAll(reader("a\t1\nb\t2\nc\t" + large + "\nd\t4\ne\t5\n"));
+    pipeline(1, 5, step, _ -> true).process(reader("a\t1\nb\t2\nc\t" + large + "\nd\t4\ne\t5\n"));
     assertEquals(List.of(2, 1, 2), sizes);
+  }
+
+  @Test
+  void readingWaitsWhileAllWorkersAreBusy() throws IOException, InterruptedException {
+    AtomicInteger read = new AtomicInteger();
+    AtomicInteger ahead = new AtomicInteger();
+    Predicate<Key> counting =
+        _ -> {
+          ahead.accumulateAndGet(read.incrementAndGet() - results.size(), Math::max);
+          return true;
+        };
+    pipeline(2, 5, RecordPipelineTest::done, counting).process(records(2_000));
+    assertTrue(ahead.get() <= (2 + 1) * 5 + 1, () -> ahead + " records were in memory");
+  }
+
+  @Test
+  void aSourceThatBreaksOffIsReportedAndItsRecordsAreStillProcessed()
+      throws IOException, InterruptedException {
+    byte[] export = "[{\"key\":\"a\"},{\"key\":".getBytes(StandardCharsets.UTF_8);
+    RecordPipeline pipeline = pipeline(1, 5, RecordPipelineTest::done, _ -> true);
+    pipeline.process(new ExportReader(new ByteArrayInputStream(export), FileFormat.CONSUL));
+    assertEquals(1, pipeline.report().count(RecordOutcome.DONE));
+    assertEquals(1, pipeline.report().count(RecordOutcome.MALFORMED));
+  }
+
+  private RecordPipeline pipeline(
+      int clients, int groupSize, RecordStep step, Predicate<Key> selected) {
+    var settings = new RecordPipeline.Settings(clients, groupSize, selected, false);
+    return new RecordPipeline(settings, step, progress, results::add);
   }
 
   private static TsvReader records(int count) {
@@ -104,10 +136,6 @@ class RecordPipelineTest {
   }
 
   private static List<RecordResult> done(List<RecordLine.Entry> group) {
-    return group.stream()
-        .map(
-            each ->
-                new RecordResult(each.number(), each.key().text(), RecordOutcome.DONE, "", 0, 1))
-        .toList();
+    return group.stream().map(each -> RecordResult.unsent(each, RecordOutcome.DONE, "")).toList();
   }
 }

@@ -12,11 +12,6 @@ import java.util.Arrays;
 public record SavedRecord(
     Key key, String contentType, byte[] value, String etag, long expiresAtMillis) {
 
-  /// Whether the value has expired.
-  public boolean isExpiredAt(long millis) {
-    return expiresAtMillis != 0 && expiresAtMillis <= millis;
-  }
-
   /// The size of the key and the value.
   public long bytes() {
     return key.bytes() + (long) value.length;
