@@ -197,6 +197,13 @@ public final class CommandRunner {
         && !word.isUnknownOption()) {
       message = "there is no command '" + word.getUnmatched().getFirst() + "'";
     }
+    // picocli says this of a command that only groups others, such as `recovery`, without naming
+    // them.
+    if (message.equals("Missing required subcommand")) {
+      message =
+          "a command is missing: "
+              + String.join(", ", e.getCommandLine().getSubcommands().keySet());
+    }
     if (arguments.contains("--json")) {
       print(console, new CommandFailedException(ExitCode.USAGE, message));
     }

@@ -78,6 +78,14 @@ class CommandRunnerTest {
     assertTrue(captured.err().contains("only the help was printed"), captured.err());
   }
 
+  @ParameterizedTest
+  @CsvSource({"council, force", "lab, traces", "recovery, 'list, export, discard'"})
+  void aCommandThatOnlyGroupsOthersNamesThem(String group, String commands) {
+    assertEquals(2, captured.run(group));
+    assertTrue(captured.err().contains("a command is missing: " + commands + "\n"), captured.err());
+    assertEquals(0, captured.run(group, "--help"));
+  }
+
   /// Those that do something, and of those that only group others the others. The script of
   /// `completion` is for a program already.
   static List<String> deeds() {

@@ -1,9 +1,6 @@
 package io.trefoil.cli.cluster;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `trefoil council`: the parent of the commands for the council.
 @Command(
@@ -13,12 +10,4 @@ import picocli.CommandLine.Spec;
     description = "The council decides every change of the cluster map.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"  trefoil council force --help"})
-public final class CouncilCommand implements Runnable {
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "Missing command: force");
-  }
-}
+public final class CouncilCommand {}

@@ -1,9 +1,6 @@
 package io.trefoil.cli.recovery;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `trefoil recovery`: the parent of the commands for values that lost after a split.
 @Command(
@@ -24,13 +21,4 @@ import picocli.CommandLine.Spec;
       "  trefoil recovery export KEY VERSION > value",
       "  trefoil recovery discard KEY VERSION"
     })
-public final class RecoveryCommand implements Runnable {
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new CommandLine.ParameterException(
-        spec.commandLine(), "Missing command: list, export or discard");
-  }
-}
+public final class RecoveryCommand {}

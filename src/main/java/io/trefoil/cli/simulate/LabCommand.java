@@ -1,9 +1,6 @@
 package io.trefoil.cli.simulate;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /// `trefoil lab`: the parent of [LabTracesCommand]. It does nothing itself.
 @Command(
@@ -13,12 +10,4 @@ import picocli.CommandLine.Spec;
     description = "'lab traces' shows whether a change of the code altered what the protocols do.",
     synopsisSubcommandLabel = "COMMAND",
     footer = "  trefoil lab traces --seeds 1..20")
-public final class LabCommand implements Runnable {
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Missing command: traces");
-  }
-}
+public final class LabCommand {}

@@ -22,12 +22,6 @@ class LabCommandTest {
     assertNotEquals(first, traces("2..2"));
   }
 
-  @Test
-  void labAloneNamesItsCommand() {
-    assertEquals(2, captured.run("lab"));
-    assertTrue(captured.err().contains("Missing command: traces"), captured.err());
-  }
-
   private String traces(String seeds) {
     assertEquals(0, captured.run("lab", "traces", "--scenarios", "create", "--seeds", seeds));
     return captured.out();
