@@ -7,7 +7,7 @@ package io.trefoil.core.model;
 /// @param port 1 to 65,535
 public record Address(String host, int port) implements Comparable<Address> {
 
-  /// Parses `host:port`. An IPv6 literal is written in brackets, as in `[::1]:7946`.
+  /// Parses `host:port`. An IPv6 literal is written in brackets, as in `[::1]:7400`.
   ///
   /// @throws IllegalArgumentException if the host or the port is missing, or the port is out of
   ///   range. The message is meant for the user

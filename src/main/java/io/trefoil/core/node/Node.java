@@ -73,7 +73,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final Stabilizer stabilizer;
   private final WatchMachine watches;
   private final ListingMachine listings;
+
+  /// Messages that this node has sent to itself. They bypass the network, and are handled before
+  /// the current input ends.
   private final ArrayDeque<Envelope> toSelf = new ArrayDeque<>();
+
   private Now last = new Now(0, 0);
   private final long start;
   private long writes;
@@ -183,18 +187,21 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return clock;
   }
 
-  /// Whether this node should get requests from clients. To become ready, it must be in the map,
-  /// hold a lease, and have complete replicas of the partitions that it joined later than others.
-  /// After that it stays ready unless it is isolated or loses its lease. Failures of other nodes do
-  /// not matter.
+  /// Whether this node should get requests from clients.
+  ///
+  /// It first becomes ready when it is in the map, holds a lease, and has completely copied the
+  /// partitions that it joined after the cluster was founded. From then on, copying no longer
+  /// matters, so that a change of the map does not take healthy nodes out of service. It stops
+  /// being ready only while it has no lease, is isolated, or [is a second
+  /// cluster][#isSecondCluster].
   public boolean isReady() {
     hasBeenReady =
         hasBeenReady || mayVote() && directory.isListed() && stabilizer.partitionsToCopy() == 0;
     return hasBeenReady && mayVote() && !membership.isIsolated() && !isSecondCluster();
   }
 
-  /// Whether this node is a cluster of its own beside another one with the same name. It was
-  /// probably a member of that one and lost its disk.
+  /// Whether this node has founded a cluster of its own, although it has met another cluster with
+  /// the same name. It was probably a member of that cluster, and lost its disk.
   public boolean isSecondCluster() {
     return membership.hasMetOtherCluster(last)
         && maps.map().filter(map -> map.members().size() == 1).isPresent();
@@ -210,15 +217,18 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return stabilizer.progress(maps.epoch());
   }
 
-  /// A message with the header that this node gives it now.
+  /// Wraps a message in this node's current packet header.
+  ///
+  /// @param to the receiver; [NodeId#NONE] for whichever node is at the address
   public Envelope envelope(NodeId to, Message message, Now now) {
     long run = recoveredState.run();
     return new Envelope(
         cluster, id(), run, to, maps.epoch(), clock.read(now), clock.reading(to, now), message);
   }
 
-  /// How far the store has come, as [WriteCounter] counts. If a loss of power can lose the last
-  /// writes, only the writes that the store held at the start count.
+  /// How many writes the store holds, as [WriteCounter] counts them. The council uses this number
+  /// to recognize a disk that was rolled back. If the host does not sync its writes, a power
+  /// failure could lose the last ones, so only those from before this run are reported.
   private StoreProgress store() {
     long begun = recoveredState.writes();
     long now = maps.isConfirmationStored() ? writes : begun;
@@ -258,6 +268,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         toStabilizer(new Input.Persisted<>(requestId.get()), turn);
       }
       for (AcceptedChange change : registers.takeChanges()) {
+        // While a new replica is being filled, copied records are old data, not changes to report.
         if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {
           watches.changed(change.held(), turn.now, EffectAdapter.WATCHES.to(turn));
         }

@@ -8,10 +8,15 @@ import io.trefoil.core.model.Version;
 import java.util.List;
 import java.util.Optional;
 
-/// How an operation ended: exactly one of done, refused, not done, unknown.
+/// How a client's request ended. Each request has exactly one outcome. For a change there are four
+/// cases: it took effect ([Done], [Unchanged]); it was evaluated and rejected ([Refused],
+/// [Invalid]); it certainly had no effect ([NotDone]); or it may have had an effect ([Unknown]). A
+/// read is never unknown, because it changes nothing.
 public sealed interface Outcome {
 
-  /// The outcome of a change that so many voters have acknowledged.
+  /// The outcome that corresponds to a change's result.
+  ///
+  /// @param acknowledgements how many voters are known to have accepted the change
   static Outcome of(ChangeResult result, int acknowledgements) {
     return switch (result) {
       case ChangeResult.Written(var version, var reply) ->
@@ -36,20 +41,22 @@ public sealed interface Outcome {
     return this instanceof Found(var record, _) ? record.map(Record::valueBytes).orElse(0) : 0;
   }
 
-  /// A finished read.
+  /// The result of a read.
   ///
-  /// @param record what the client sees; empty if the key has no value
-  /// @param wallMillis the cluster's time, in milliseconds since 1970; before the record's expiry
+  /// @param record empty if the key has no value
+  /// @param wallMillis the cluster time of the read, in milliseconds since 1970. It is always
+  ///   before the record's expiry
   record Found(Optional<Record> record, long wallMillis) implements Outcome {
 
-    /// The value may have expired while the answer was on its way.
+    /// The value may have expired while the answer was on its way from the voters. The time is then
+    /// set to just before the expiry, so that the remaining time to live is never negative.
     public Found {
       if (record.isPresent() && record.get().isExpiredAt(wallMillis)) {
         wallMillis = record.get().expiresAtMillis() - 1;
       }
     }
 
-    /// A read whose time is of no interest.
+    /// A result for a caller that does not need the time of the read.
     public Found(Optional<Record> record) {
       this(record, 0);
     }
@@ -58,11 +65,12 @@ public sealed interface Outcome {
   /// The registers of the voters that answered in time.
   record Inspected(List<ReplicaState> replicaStates) implements Outcome {}
 
-  /// A finished write.
+  /// A change that wrote a new record.
   ///
-  /// @param version the new version
-  /// @param acknowledgements number of voters that had acknowledged it by then
-  /// @param reply what the change tells its client, such as a sum
+  /// @param version the version of the new record
+  /// @param acknowledgements how many voters were known to have accepted it
+  /// @param reply the data for the client, such as the sum of an addition; empty if the change has
+  ///   none
   record Done(Version version, int acknowledgements, Optional<Value> reply) implements Outcome {
 
     /// A write without a reply.
@@ -79,24 +87,25 @@ public sealed interface Outcome {
   /// @param current the version of the value that the key had; empty if it had none
   record Refused(Optional<Version> current) implements Outcome {}
 
-  /// Refused for another reason than its condition; nothing was changed.
+  /// The change was rejected for a reason other than its condition; nothing was changed.
   record Invalid(ChangeResult.Cause cause) implements Outcome {}
 
   /// Nothing was changed, and nothing will be. The client may repeat the operation.
   record NotDone(Reason reason) implements Outcome {}
 
-  /// The change was made or not, and nothing can tell which.
+  /// The change may have been applied, or may still be applied later. It is safe to retry only with
+  /// the same Idempotency-Key, or if applying it twice does no harm.
   record Unknown(Reason reason) implements Outcome {}
 
   /// Why an operation has no definite result.
   sealed interface Reason {
 
-    /// So many voters are down that the others are no quorum.
+    /// So many voters are down that the rest cannot form a quorum.
     ///
-    /// @param missing the voters that membership does not hold to be alive
+    /// @param missing the voters that the membership protocol does not consider alive
     record NoQuorum(List<NodeId> missing) implements Reason {}
 
-    /// The client's time ended, although enough voters seem to be alive.
+    /// The timeout expired, although enough voters seem to be alive.
     record TimedOut() implements Reason {}
 
     /// Voters answered, but another proposer interfered.
@@ -109,7 +118,7 @@ public sealed interface Outcome {
     enum NotReady implements Reason {
       /// It has no cluster map yet.
       NO_MAP,
-      /// The council has not confirmed it since its start.
+      /// The council has not confirmed the node since its start.
       NO_LEASE,
       /// It is stopping.
       STOPPING,
@@ -119,10 +128,11 @@ public sealed interface Outcome {
       SILENT
     }
 
-    /// The client's time was over before this node could begin.
+    /// The timeout had expired before this node could start the operation, for example because the
+    /// process was frozen.
     record Late() implements Reason {}
 
-    /// The clocks that this node hears cannot tell the time, so no expiry can be computed.
+    /// This node does not know the cluster time, so it cannot compute an expiry.
     record TimeUnknown() implements Reason {}
 
     /// Too many operations are open on this node.
@@ -133,7 +143,8 @@ public sealed interface Outcome {
     /// @param full the voters whose disk is full
     record DiskFull(List<NodeId> full) implements Reason {}
 
-    /// The write was tried, but the replicas no longer remember how it ended.
+    /// The change was sent to a proposer, but its receipt may have been dropped, so nobody can tell
+    /// whether it was applied.
     record Forgotten() implements Reason {}
   }
 }

@@ -17,10 +17,11 @@ public record Request(
     long timeoutMillis,
     boolean namesCondition) {
 
-  /// The default time for an answer.
+  /// The timeout of a request that names none.
   public static final long DEFAULT_TIMEOUT_MILLIS = 2_000;
 
-  /// About what a request takes in a message without its arguments, and what a version takes.
+  /// The approximate size in a message of a request without its arguments, and also of one version
+  /// in its condition.
   private static final int FRAME_BYTES = 56;
 
   /// An operation whose value never expires.
@@ -33,12 +34,12 @@ public record Request(
     return new Request(operation, ack, idempotency, ttlMillis, millis, namesCondition);
   }
 
-  /// The same request with a value that expires after some time.
+  /// The same request with a time to live, in milliseconds.
   public Request expiringAfter(long millis) {
     return new Request(operation, ack, idempotency, millis, timeoutMillis, namesCondition);
   }
 
-  /// About how many bytes it takes in a message.
+  /// The approximate size of the request in a message, in bytes.
   public int bytes() {
     int type = operation instanceof Operation.Put put ? put.value().contentType().length() : 0;
     int versions =
@@ -58,7 +59,8 @@ public record Request(
   public enum Ack {
     /// A majority of the voters.
     QUORUM,
-    /// Every voter. If the time ends before, a quorum is enough.
+    /// Every voter. If the timeout expires first, the write is still reported as done once a quorum
+    /// has it.
     ALL
   }
 }
