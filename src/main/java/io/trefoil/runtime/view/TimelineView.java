@@ -23,7 +23,7 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
   /// @param time in ISO 8601
   /// @param node the name of the node that recorded the event
   /// @param member the name of the member that the event is about
-  /// @param by the client that gave the order
+  /// @param by the client that gave the admin command
   /// @param outcome `done`, `refused` or `unknown`
   public record Line(
       long id,
@@ -33,7 +33,7 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
       String message,
       String node,
       Optional<String> member,
-      Optional<String> order,
+      Optional<String> command,
       Optional<String> by,
       Optional<String> outcome) {
 
@@ -47,14 +47,14 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
           entry.message(),
           node,
           Optional.ofNullable(entry.fields().get("member")),
-          Optional.ofNullable(entry.fields().get("order")),
+          Optional.ofNullable(entry.fields().get("command")),
           Optional.ofNullable(entry.fields().get("by")),
           Optional.ofNullable(entry.fields().get("outcome")));
     }
 
     private Line withoutClient() {
       return new Line(
-          id, time, kind, level, message, node, member, order, Optional.empty(), outcome);
+          id, time, kind, level, message, node, member, command, Optional.empty(), outcome);
     }
   }
 }

@@ -124,7 +124,7 @@ final class CouncilPaxosRunsTest {
     private final List<Seat> seats = new ArrayList<>();
     private final List<Packet> packets = new ArrayList<>();
     private long nanos;
-    private int orders;
+    private int changes;
 
     Run(long seed, int size, Set<Rule> rules) {
       random = new SplittableRandom(seed);
@@ -217,7 +217,7 @@ final class CouncilPaxosRunsTest {
     /// A map that nobody wanted before.
     private ClusterMap wish() {
       var members = new ArrayList<>(map.members());
-      members.set(0, member((int) members.getFirst().id().bits(), 2 + orders++ % 60));
+      members.set(0, member((int) members.getFirst().id().bits(), 2 + changes++ % 60));
       return map.next(members, map.council(), map.replicaSets());
     }
 
