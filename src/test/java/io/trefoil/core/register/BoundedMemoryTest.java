@@ -135,6 +135,21 @@ class BoundedMemoryTest {
     assertEquals(Register.EMPTY, network.site(0).register(key(0)));
   }
 
+  /// Redis commands delete keys this way. The reply is stored beside the tombstone.
+  @Test
+  void theTombstoneOfACallWithAReplyGoesAlthoughItHasLeftMemory() {
+    network = new RegisterNetwork(4, Rule.ALL, 2 << 20);
+    network.ask(3, ToyInterpreter.call(key(0), "count", 0, 1, 1));
+    network.run(100);
+    network.ask(3, ToyInterpreter.call(key(0), "delete", 0, 4, 1));
+    network.deliver(_ -> true);
+    writeLarge(1);
+    assertTrue(network.site(0).register(key(0)).record().orElseThrow().value().isEmpty());
+
+    network.run(10_000);
+    assertEquals(Register.EMPTY, network.site(0).register(key(0)));
+  }
+
   /// One voter is away, so the tombstone stays. Listings need not pass it.
   @Test
   void aTombstoneLeavesTheIndexAlthoughItHasLeftMemory() {

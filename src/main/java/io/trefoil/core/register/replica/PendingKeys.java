@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,13 @@ public final class PendingKeys {
   ///   further writes and repairs do not reset it, so a busy key that one voter lacks still becomes
   ///   [overdue][PendingKeys#overdue]
   public record Entry(
-      int partition, Key key, Ballot ballot, int valueBytes, long sinceNanos, long firstNanos) {
+      int partition,
+      Key key,
+      Ballot ballot,
+      int valueBytes,
+      boolean isTombstone,
+      long sinceNanos,
+      long firstNanos) {
 
     /// The extra time that a value of this size may need to reach the other voters.
     public long transferNanos() {
@@ -57,7 +64,7 @@ public final class PendingKeys {
     }
 
     private Entry at(long since, long first) {
-      return new Entry(partition, key, ballot, valueBytes, since, first);
+      return new Entry(partition, key, ballot, valueBytes, isTombstone, since, first);
     }
   }
 
@@ -80,15 +87,25 @@ public final class PendingKeys {
     this.suspects = new PackedKeys(capacityBytes / 2);
   }
 
-  /// Records that this node has accepted a ballot for a key. If the list is full, the oldest entry
-  /// overflows.
-  void add(int partition, Key key, Ballot ballot, int valueBytes, Now now) {
+  /// Records that this node has accepted a proposal for a key. If the list is full, the oldest
+  /// entry overflows.
+  void add(int partition, Key key, Proposal proposal, Now now) {
     Entry before = entries.remove(key);
     if (before == null) {
       keys.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).add(key);
     }
     long first = before == null ? now.nanos() : before.firstNanos;
-    entries.put(key, new Entry(partition, key, ballot, valueBytes, now.nanos(), first));
+    boolean isTombstone = proposal.record().value().isEmpty();
+    entries.put(
+        key,
+        new Entry(
+            partition,
+            key,
+            proposal.ballot(),
+            proposal.payloadBytes(),
+            isTombstone,
+            now.nanos(),
+            first));
     if (entries.size() > capacity) {
       Entry oldest = entries.firstEntry().getValue();
       overflowedNanos.merge(oldest.partition, oldest.sinceNanos, Math::max);
@@ -188,15 +205,15 @@ public final class PendingKeys {
     return entries.containsKey(key) && entries.get(key).sinceNanos >= nanos;
   }
 
-  /// Whether a settled record is worth loading from disk, because it may be ready for removal. An
-  /// entry with that ballot and no bytes suggests a tombstone. A key without an entry may be a
-  /// tombstone that has overflowed, or an expired value that the expiry sweeper has settled.
+  /// Whether a settled record is worth loading from disk, because it may be ready for removal. That
+  /// is so if its entry is a tombstone with that ballot. A key without an entry may be a tombstone
+  /// that has overflowed, or an expired value that the expiry sweeper has settled.
   boolean mayBeDeleted(Settled settled) {
     Entry entry = entries.get(settled.key());
     if (entry == null) {
       return true;
     }
-    return entry.valueBytes == 0
+    return entry.isTombstone
         && entry.partition == settled.partition()
         && entry.ballot.equals(settled.ballot());
   }

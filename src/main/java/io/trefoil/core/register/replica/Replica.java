@@ -499,7 +499,7 @@ public final class Replica {
     }
     DedupState known = entry.latest.dedupState();
     retention.learn(entry.key, known, proposal.dedupState(), turn.now());
-    pending.add(entry.partition, entry.key, proposal.ballot(), proposal.payloadBytes(), turn.now());
+    pending.add(entry.partition, entry.key, proposal, turn.now());
     store.persist(
         entry, Register.accepting(proposal.ballot(), record, proposal.dedupState()), isNews, turn);
     store.resize(entry);

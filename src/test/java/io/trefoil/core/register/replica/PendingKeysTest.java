@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.Allocation;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
+import io.trefoil.core.register.protocol.Proposal;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PendingKeysTest {
+
+  private static final Proposal PROPOSAL =
+      new Proposal(Ballot.ZERO, Record.tombstone(Version.NONE), DedupState.EMPTY, false);
 
   private final PendingKeys pending = new PendingKeys(8 * PendingKeys.ENTRY_BYTES, 100);
 
@@ -88,7 +95,7 @@ class PendingKeysTest {
   void settlingAPartitionCopiesNoKeysOfOthers() {
     PendingKeys many = new PendingKeys(Integer.MAX_VALUE, Integer.MAX_VALUE);
     for (int i = 0; i < 50_002; i++) {
-      many.add(Math.min(i, 2), new Key("k" + i), Ballot.ZERO, 0, new Now(0, 0));
+      many.add(Math.min(i, 2), new Key("k" + i), PROPOSAL, new Now(0, 0));
     }
     many.settle(0, Long.MAX_VALUE);
     long bytes = Allocation.bytesOf(() -> many.settle(1, Long.MAX_VALUE));
@@ -97,7 +104,7 @@ class PendingKeysTest {
   }
 
   private void add(int partition, String key, long nanos) {
-    pending.add(partition, new Key(key), Ballot.ZERO, 0, new Now(nanos, 0));
+    pending.add(partition, new Key(key), PROPOSAL, new Now(nanos, 0));
   }
 
   private List<String> keys() {
