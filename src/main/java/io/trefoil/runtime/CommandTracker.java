@@ -11,17 +11,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Matches commands for the node with the events that answer them: admin commands, surveys, and
-/// listings of keys. A command without an answer ends at its timeout.
+/// Matches commands for the node with the events that answer them: admin commands and surveys. A
+/// command without an answer ends at its timeout.
 ///
 /// Used on the node's event loop.
 public final class CommandTracker implements NodeListener {
 
   /// The longest timeout of an admin command; the node itself gives up after that.
   private static final long MAX_COMMAND_MILLIS = 25_000;
-
-  /// How much longer than the node itself tries to list keys its answer is waited for.
-  private static final long LIST_GRACE_MILLIS = 1_000;
 
   /// How many commands may wait for an answer. Further ones end at once without one, so that
   /// clients that ask faster than the cluster answers cannot fill the memory.
@@ -77,34 +74,12 @@ public final class CommandTracker implements NodeListener {
                 event.filter(Event.Surveyed.class::isInstance).map(Event.Surveyed.class::cast)));
   }
 
-  /// Lists keys.
-  ///
-  /// @param onEnd takes the answer, once: an [Event.KeysListed] or an [Event.ListingFailed]; empty
-  ///   if there was none
-  public void listKeys(NodeCall.ListKeys list, Consumer<Optional<Event>> onEnd) {
-    submit(
-        number ->
-            new Command.ListKeys(
-                number,
-                list.scope(),
-                list.after(),
-                list.most(),
-                list.timeoutMillis(),
-                list.isPartial()),
-        list.timeoutMillis() + LIST_GRACE_MILLIS,
-        onEnd);
-  }
-
   @Override
   public void announced(Event event) {
     if (event instanceof Event.CommandAnswered(long number, var _)) {
       answered(number, Optional.of(event));
     } else if (event instanceof Event.Surveyed surveyed) {
       answered(surveyed.number(), Optional.of(event));
-    } else if (event instanceof Event.KeysListed listed) {
-      answered(listed.number(), Optional.of(event));
-    } else if (event instanceof Event.ListingFailed failed) {
-      answered(failed.number(), Optional.of(event));
     }
   }
 

@@ -3,8 +3,8 @@ package io.trefoil.runtime;
 import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.PreviewView.Change;
@@ -38,13 +38,7 @@ public sealed interface NodeCall {
   record ExplainKey(Key key) implements NodeCall {}
 
   /// List keys; the answer is a [KeysView].
-  ///
-  /// @param after the page starts after this key; empty to start with the first
-  /// @param most how many keys the page may have
-  /// @param isPartial whether partitions without a quorum are left out
-  record ListKeys(
-      KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial)
-      implements NodeCall {}
+  record ListKeys(ListRequest request) implements NodeCall {}
 
   /// Carry out many independent operations at once; the answer is an array of `Outcome`s in the
   /// same order.

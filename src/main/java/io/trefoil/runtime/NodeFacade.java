@@ -10,6 +10,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.NotDone;
@@ -58,7 +59,7 @@ public class NodeFacade {
   public static final String ADDRESS = "trefoil.node";
 
   /// How many listings a node works on at once.
-  public static final int MAX_LISTINGS = Command.ListKeys.MAX_CONCURRENT;
+  public static final int MAX_LISTINGS = ListRequest.MAX_CONCURRENT;
 
   /// How much longer than its own timeout an operation's answer may take. After that the loop is
   /// considered stuck, and the answer is [Unknown].
@@ -190,7 +191,8 @@ public class NodeFacade {
   public Uni<KeysView> keys(
       KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
     long endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
-    NodeCall call = new NodeCall.ListKeys(scope, after, most, timeoutMillis, isPartial);
+    NodeCall call =
+        new NodeCall.ListKeys(new ListRequest(scope, after, most, timeoutMillis, isPartial));
     return call(call, timeoutMillis + GRACE_MILLIS, KeysView.class)
         .onFailure(ReplyException.class)
         .recoverWithItem(failure -> KeysView.failed(0, whyUnanswered(failure)))

@@ -311,7 +311,8 @@ public final class KeyCursor implements AutoCloseable {
           Outcome.Refused _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
-          Outcome.Inspected _ ->
+          Outcome.Inspected _,
+          Outcome.Listed _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };
   }

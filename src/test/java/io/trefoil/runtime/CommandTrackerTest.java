@@ -1,11 +1,9 @@
 package io.trefoil.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
-import io.trefoil.core.model.table.KeyScope;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,25 +14,6 @@ import org.junit.jupiter.api.Test;
 class CommandTrackerTest {
 
   private static final long LONG_MILLIS = 60_000;
-
-  /// The node tries for as long as the client waits.
-  @Test
-  void aListingMayTakeAMinute() {
-    Vertx vertx = Vertx.vertx();
-    try {
-      RecordedTimers timers = new RecordedTimers();
-      CommandTracker commands = new CommandTracker(timers.in(vertx), _ -> {}, 0);
-
-      commands.listKeys(
-          new NodeCall.ListKeys(
-              new KeyScope.OfPartition(1), Optional.empty(), 1, LONG_MILLIS, false),
-          _ -> {});
-
-      assertTrue(timers.millis.getFirst() > LONG_MILLIS, timers.millis.toString());
-    } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().join();
-    }
-  }
 
   @Test
   void aCommandAboveTheLimitEndsAtOnceWithoutAnAnswer() {

@@ -73,7 +73,7 @@ class NodeFacadeTest {
 
   private void answer(Message<NodeCall> call) {
     switch (call.body()) {
-      case NodeCall.ListKeys list ->
+      case NodeCall.ListKeys(var list) ->
           call.reply(
               new KeysView(1, Optional.empty(), disputed(list.most()), Optional.empty()),
               ReferenceCodec.options());

@@ -46,7 +46,8 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
           Outcome.Refused _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
-          Outcome.Inspected _ ->
+          Outcome.Inspected _,
+          Outcome.Listed _ ->
           throw new IllegalStateException("A read ended as only a write can: " + outcome);
     };
   }

@@ -7,7 +7,6 @@ import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.listing.protocol.ListingTurn;
 import io.trefoil.core.listing.server.KeyServer;
 import io.trefoil.core.machine.Check;
-import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -15,6 +14,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.operation.ListRequest;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.Set;
@@ -26,12 +27,17 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
   private final KeyLister lister;
   private final KeyServer server;
 
+  /// @param run a number that only this run of the node has
   /// @param directory the voters of each partition
   /// @param replicas this node's replicas
   /// @param clock decides which values have expired
   public ListingMachine(
-      ClusterDirectory directory, ReplicaDamage replicas, HybridClock clock, Set<Rule> rules) {
-    this.lister = new KeyLister(directory, clock, rules);
+      long run,
+      ClusterDirectory directory,
+      ReplicaDamage replicas,
+      HybridClock clock,
+      Set<Rule> rules) {
+    this.lister = new KeyLister(run, directory, clock, rules);
     this.server = new KeyServer(directory, replicas, rules);
   }
 
@@ -50,13 +56,13 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
           server.scanned(requestId, registers, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           server.unreadable(requestId, partition, turn);
-      case Input.Told(Notice.Commanded(Command.ListKeys command)) -> lister.begin(command, turn);
+      case Input.Asked(long number, ListRequest request) -> lister.begin(number, request, turn);
       case Input.Told(Notice.MapAdopted _) -> lister.mapAdopted(turn);
       case Input.Told(Notice _) -> {
         // Listings depend on the map alone.
       }
-      case Input.Persisted<?, ?> _, Input.Fetched<?, ?> _, Input.Asked<?, ?> _ ->
-          Check.that(false, "listings write nothing, read pages, and come as commands");
+      case Input.Persisted<?, ?> _, Input.Fetched<?, ?> _, Input.Asked(_, Request _) ->
+          Check.that(false, "listings only scan the disk, and serve no single keys");
     }
   }
 }

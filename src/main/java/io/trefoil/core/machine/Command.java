@@ -1,17 +1,14 @@
 package io.trefoil.core.machine;
 
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// A command of an operator, given to this node. Each is answered by one event with the same
-/// number: [Event.Surveyed] for a survey, [Event.KeysListed] or [Event.ListingFailed] for a list of
-/// keys, and [Event.CommandAnswered] for all others, and if there was no answer. A watch is
-/// answered by many events, and its end by none.
+/// number: [Event.Surveyed] for a survey, and [Event.CommandAnswered] for all others, and if there
+/// was no answer. A watch is answered by many events, and its end by none.
 public sealed interface Command {
 
   /// The number of the command, unique on this node.
@@ -51,31 +48,6 @@ public sealed interface Command {
   /// @param partition the partition; below 0 for none
   /// @param withConditions also asks for the condition of each partition
   record Survey(long number, int partition, boolean withConditions) implements OfSteward {}
-
-  /// Asks which keys have a value.
-  ///
-  /// @param after the page begins behind this key; empty for the first page
-  /// @param most how many keys the page may have
-  /// @param timeoutMillis the time for an answer of any kind
-  /// @param isPartial whether partitions without a quorum are left out. Otherwise the listing fails
-  record ListKeys(
-      long number,
-      KeyScope scope,
-      Optional<Key> after,
-      int most,
-      long timeoutMillis,
-      boolean isPartial)
-      implements Command {
-
-    /// A listing that leaves nothing out.
-    public ListKeys(
-        long number, KeyScope scope, Optional<Key> after, int most, long timeoutMillis) {
-      this(number, scope, after, most, timeoutMillis, false);
-    }
-
-    /// How many of these a node works on at once. It refuses further ones.
-    public static final int MAX_CONCURRENT = 256;
-  }
 
   /// Asks to be told when keys change, until [Unwatch] or [Event.WatchFailed].
   ///

@@ -11,8 +11,6 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.core.model.table.ListedKey;
-import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.Outcome;
 import java.util.Collections;
 import java.util.List;
@@ -75,21 +73,6 @@ public sealed interface Event {
       List<NodeId> outdated,
       List<PartitionCondition> conditions)
       implements Event {}
-
-  /// One page of a listing. Each key is shown as it was at some moment of the listing. It can have
-  /// fewer keys than were asked for, even none, and still not be the last one.
-  ///
-  /// @param number the command's number
-  /// @param keys in their order
-  /// @param next the next page begins behind this key; empty for the last page
-  /// @param unavailable what a partial listing has left out
-  record KeysListed(long number, List<ListedKey> keys, Optional<Key> next, Unavailable unavailable)
-      implements Event {}
-
-  /// A listing has no answer.
-  ///
-  /// @param number the command's number
-  record ListingFailed(long number, Outcome.Reason reason) implements Event {}
 
   /// News for watchers.
   sealed interface OfWatch extends Event {

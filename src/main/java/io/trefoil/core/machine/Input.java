@@ -3,7 +3,7 @@ package io.trefoil.core.machine;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
-import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.ClientRequest;
 import java.util.List;
 
 /// What a machine has to handle.
@@ -45,7 +45,7 @@ public sealed interface Input<M, A> {
   record Unreadable<M, A>(long requestId, int partition) implements Input<M, A> {}
 
   /// A client's request. Exactly one [Effect.Reply] with the same number follows.
-  record Asked<M, A>(long number, Request request) implements Input<M, A> {}
+  record Asked<M, A>(long number, ClientRequest request) implements Input<M, A> {}
 
   /// A notice from the host or from another machine of the node.
   record Told<M, A>(Notice notice) implements Input<M, A> {}

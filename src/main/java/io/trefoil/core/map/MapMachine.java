@@ -352,7 +352,6 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           Notice.Leaving _,
           Notice.Stopped _,
           Notice.Restarting _,
-          Notice.Commanded(Command.ListKeys _),
           Notice.Commanded(Command.Watch _),
           Notice.Commanded(Command.Unwatch _) -> {
         // Nothing changes about the map in force.

@@ -29,6 +29,8 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.Interpreter;
+import io.trefoil.core.operation.ListRequest;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -135,7 +137,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     var copying = StabilizationSettings.of(recoveredState.run(), settings.copyPolicy(), rules);
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
     recoveredState.saved().ifPresent(stabilizer::restore);
-    this.listings = new ListingMachine(directory, registers, clock, rules);
+    this.listings = new ListingMachine(chance.ownRun(), directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
             chance.ownRun(),
@@ -290,7 +292,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           scanned(requestId, stored, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           unreadable(requestId, partition, turn);
-      case Input.Asked(long number, var request) ->
+      case Input.Asked(long number, ListRequest request) ->
+          toListings(new Input.Asked<>(number, request), turn);
+      case Input.Asked(long number, Request request) ->
           toRegisters(new Input.Asked<>(number, request), turn);
       case Input.Told(Notice notice) -> told(notice, turn);
     }

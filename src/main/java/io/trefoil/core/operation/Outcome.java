@@ -1,10 +1,13 @@
 package io.trefoil.core.operation;
 
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.Unavailable;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +35,7 @@ public sealed interface Outcome {
     return switch (this) {
       case Done(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
       case Unchanged(var reply) -> reply.bytes().length;
-      case Found _, Inspected _, Refused _, Invalid _, NotDone _, Unknown _ -> 0;
+      case Found _, Inspected _, Listed _, Refused _, Invalid _, NotDone _, Unknown _ -> 0;
     };
   }
 
@@ -64,6 +67,15 @@ public sealed interface Outcome {
 
   /// The registers of the voters that answered in time.
   record Inspected(List<ReplicaState> replicaStates) implements Outcome {}
+
+  /// One page of a listing. Each key is shown as it was at some moment of the listing. A page can
+  /// have fewer keys than were asked for, even none, and still not be the last one.
+  ///
+  /// @param keys in the order of their bytes
+  /// @param next the next page starts after this key; empty for the last page
+  /// @param unavailable what a partial listing has left out
+  record Listed(List<ListedKey> keys, Optional<Key> next, Unavailable unavailable)
+      implements Outcome {}
 
   /// A change that wrote a new record.
   ///

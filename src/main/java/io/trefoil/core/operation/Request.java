@@ -15,7 +15,8 @@ public record Request(
     long idempotency,
     long ttlMillis,
     long timeoutMillis,
-    boolean namesCondition) {
+    boolean namesCondition)
+    implements ClientRequest {
 
   /// The timeout of a request that names none.
   public static final long DEFAULT_TIMEOUT_MILLIS = 2_000;

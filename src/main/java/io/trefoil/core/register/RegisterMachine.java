@@ -2,6 +2,7 @@ package io.trefoil.core.register;
 
 import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.clock.HybridClock;
+import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -15,6 +16,7 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
@@ -364,7 +366,8 @@ public final class RegisterMachine
       case Input.Scanned(_, var registers, boolean last) ->
           expirySweeper.scanned(registers, last, turn);
       case Input.Unreadable(long requestId, int partition) -> unreadable(requestId, partition);
-      case Input.Asked(long number, var request) -> asked(number, request);
+      case Input.Asked(long number, Request request) -> asked(number, request);
+      case Input.Asked(_, ListRequest _) -> Check.that(false, "listings have their own machine");
       case Input.Told(Notice notice) -> told(notice);
     }
     otherVersions.keep(turn);

@@ -13,6 +13,7 @@ import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -143,7 +144,7 @@ final class CallHandler {
       case NodeCall.NoteAdminCommand(var command, var result) ->
           reports.adminCommand(command, result);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
-      case NodeCall.ListKeys list -> list(list, answer);
+      case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
       case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->
           host.executeAll(requests, parent, answer::accept);
       case NodeCall.Watch watch -> answer.accept(watches.add(watch));
@@ -232,21 +233,22 @@ final class CallHandler {
                             surveyed.map(Event.Surveyed::complete)))));
   }
 
-  private void list(NodeCall.ListKeys list, Consumer<Object> answer) {
+  private void list(ListRequest request, Consumer<Object> answer) {
     int partitions = node.map().map(map -> map.partitions().count()).orElse(0);
-    if (list.scope() instanceof KeyScope.OfPartition(int partition) && partition >= partitions) {
+    if (request.scope() instanceof KeyScope.OfPartition(int partition) && partition >= partitions) {
       answer.accept(KeysView.failed(partitions, Outcome.Reason.NotReady.NO_MAP));
       return;
     }
-    commands.listKeys(list, event -> answer.accept(keysOf(partitions, event)));
+    host.list(request, outcome -> answer.accept(keysOf(partitions, outcome)));
   }
 
-  private static KeysView keysOf(int partitions, Optional<Event> event) {
-    return switch (event.orElse(null)) {
-      case Event.KeysListed(_, var keys, var next, var unavailable) ->
+  private static KeysView keysOf(int partitions, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Listed(var keys, var next, var unavailable) ->
           new KeysView(partitions, Optional.empty(), keys, next, unavailable);
-      case Event.ListingFailed(_, var reason) -> KeysView.failed(partitions, reason);
-      case null, default -> KeysView.failed(partitions, new Outcome.Reason.Late());
+      case Outcome.NotDone(var reason) -> KeysView.failed(partitions, reason);
+      // The host ends all open requests as unknown when it stops.
+      case Outcome _ -> KeysView.failed(partitions, Outcome.Reason.NotReady.STOPPING);
     };
   }
 

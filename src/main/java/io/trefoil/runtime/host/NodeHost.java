@@ -15,6 +15,8 @@ import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.operation.ClientRequest;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.OperationCall;
@@ -56,7 +58,7 @@ final class NodeHost
   private boolean stopped;
 
   /// A request without an outcome yet.
-  private record OpenRequest(Request request, Consumer<Outcome> client, long sinceNanos) {}
+  private record OpenRequest(ClientRequest request, Consumer<Outcome> client, long sinceNanos) {}
 
   /// Hosts a machine that has had no input yet.
   NodeHost(Machine<Envelope, Alarm, Write> node, HostContext around) {
@@ -94,13 +96,27 @@ final class NodeHost
   /// @param parent the trace that it belongs to
   /// @param client takes the outcome, once; an unknown one if the node ends first
   void execute(Request request, Context parent, Consumer<Outcome> client) {
+    ask(request, parent, client);
+  }
+
+  /// Gives the node a request for a page of keys.
+  ///
+  /// @param client takes the outcome, once; an unknown one if the node ends first
+  void list(ListRequest request, Consumer<Outcome> client) {
+    ask(request, Context.root(), client);
+  }
+
+  /// The listener hears only of operations on one key: its log, metrics and traces are by key.
+  private void ask(ClientRequest request, Context parent, Consumer<Outcome> client) {
     if (stopped) {
       client.accept(new Outcome.NotDone(Outcome.Reason.NotReady.STOPPING));
       return;
     }
     long number = ++lastNumber;
     openRequests.put(number, new OpenRequest(request, client, nanos()));
-    hostContext.listener().operationBegan(number, request, parent);
+    if (request instanceof Request ofKey) {
+      hostContext.listener().operationBegan(number, ofKey, parent);
+    }
     handle(new Input.Asked<>(number, request));
   }
 
@@ -256,9 +272,11 @@ final class NodeHost
   private void reply(long number, Outcome outcome) {
     OpenRequest operation = openRequests.remove(number);
     Check.that(operation != null, () -> "a request is answered once: " + number);
-    hostContext
-        .listener()
-        .operationEnded(number, operation.request(), outcome, nanos() - operation.sinceNanos());
+    if (operation.request() instanceof Request ofKey) {
+      hostContext
+          .listener()
+          .operationEnded(number, ofKey, outcome, nanos() - operation.sinceNanos());
+    }
     operation.client().accept(outcome);
   }
 

@@ -289,9 +289,7 @@ public final class NodeVerticle extends AbstractVerticle {
             Event.CouncilForced _,
             Event.Surveyed _,
             Event.ReportHeard _,
-            Event.KeysListed _,
             Event.OfWatch _,
-            Event.ListingFailed _,
             Event.OtherVersionKept _,
             Event.CommandAnswered _ -> {
           // The status does not depend on these.

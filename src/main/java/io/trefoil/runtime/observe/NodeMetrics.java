@@ -261,9 +261,7 @@ public final class NodeMetrics implements NodeListener {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
-          Event.KeysListed _,
           Event.OfWatch _,
-          Event.ListingFailed _,
           Event.OtherVersionKept _,
           Event.CouncilForced _ -> {
         // Read by observe(), or not counted.

@@ -82,7 +82,7 @@ public final class OperationLog implements NodeListener {
   static String label(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> record.isPresent() ? "success" : "fail";
-      case Outcome.Done _, Outcome.Unchanged _, Outcome.Inspected _ -> "success";
+      case Outcome.Done _, Outcome.Unchanged _, Outcome.Inspected _, Outcome.Listed _ -> "success";
       case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
     };
@@ -94,6 +94,7 @@ public final class OperationLog implements NodeListener {
       case Outcome.Done(var version, _, _) -> Optional.of(version);
       case Outcome.Refused(var current) -> current;
       case Outcome.Inspected _,
+          Outcome.Listed _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.NotDone _,

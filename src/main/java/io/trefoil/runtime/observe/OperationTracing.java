@@ -82,6 +82,7 @@ public final class OperationTracing implements NodeListener {
       case Outcome.Unknown(var reason) -> span.setStatus(StatusCode.ERROR, "unknown: " + reason);
       case Outcome.Found _,
           Outcome.Inspected _,
+          Outcome.Listed _,
           Outcome.Done _,
           Outcome.Refused _,
           Outcome.Unchanged _,

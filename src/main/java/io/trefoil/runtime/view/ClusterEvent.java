@@ -88,9 +88,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
-          Event.KeysListed _,
-          Event.OfWatch _,
-          Event.ListingFailed _ ->
+          Event.OfWatch _ ->
           Optional.empty();
     };
   }

@@ -58,7 +58,8 @@ public record KeysView(
             Outcome.Refused _,
             Outcome.Unchanged _,
             Outcome.Invalid _,
-            Outcome.Inspected _ ->
+            Outcome.Inspected _,
+            Outcome.Listed _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }

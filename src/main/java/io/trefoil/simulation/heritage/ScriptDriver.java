@@ -96,7 +96,8 @@ final class ScriptDriver {
           Outcome.NotDone _,
           Outcome.Unknown _ ->
           failed(coordinator, transaction);
-      case Outcome.Inspected _ -> world.violated(RULE, transaction + " ended as an inspection");
+      case Outcome.Inspected _, Outcome.Listed _ ->
+          world.violated(RULE, transaction + " ended as " + outcome);
     }
   }
 

@@ -48,7 +48,7 @@ public record ClientCall(
       case Outcome.Done _, Outcome.Unchanged _, Outcome.Refused _ -> true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
-      case Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
+      case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
       case null -> false;
     };
   }
@@ -71,6 +71,7 @@ public record ClientCall(
       case Outcome.Refused(var current) -> current;
       case Outcome.Done done -> Optional.of(done.version());
       case Outcome.Inspected _,
+          Outcome.Listed _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.NotDone _,
@@ -120,7 +121,12 @@ public record ClientCall(
               && same.reply().equals(reply);
       case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ ->
           first.equals(other.outcome());
-      case Outcome.Found _, Outcome.Inspected _, Outcome.NotDone _, Outcome.Unknown _ -> false;
+      case Outcome.Found _,
+          Outcome.Inspected _,
+          Outcome.Listed _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
+          false;
     };
   }
 

@@ -171,9 +171,9 @@ public final class Clients {
     long sent = world.nanos();
     long interruptions = host.interruptions();
     open++;
-    world.list(
+    world.ask(
         host,
-        number -> listing.command(number, timeoutMillis),
+        listing.request(timeoutMillis),
         answer -> {
           open--;
           if (!isInTime(sent) && host.interruptions() == interruptions) {

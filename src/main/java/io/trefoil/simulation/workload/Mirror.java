@@ -10,6 +10,7 @@ import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -236,12 +237,11 @@ public final class Mirror {
       world.after(RETRY, () -> list(after, beginning));
       return;
     }
-    world.list(
+    world.ask(
         host,
-        number ->
-            new Command.ListKeys(number, new KeyScope.WithPrefix(""), after, PAGE, TIMEOUT_MILLIS),
+        new ListRequest(new KeyScope.WithPrefix(""), after, PAGE, TIMEOUT_MILLIS, false),
         answer -> {
-          if (answer.orElse(null) instanceof Event.KeysListed(_, var page, var next, _)) {
+          if (answer.orElse(null) instanceof Outcome.Listed(var page, var next, _)) {
             page.forEach(listed -> take(listed, beginning));
             if (next.isPresent()) {
               list(next, beginning);

@@ -1,7 +1,5 @@
 package io.trefoil.simulation.workload;
 
-import io.trefoil.core.machine.Command;
-import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
@@ -9,6 +7,7 @@ import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.history.History;
@@ -69,11 +68,10 @@ final class PendingListing {
     return new Operation.Get(key, Consistency.LINEARIZABLE);
   }
 
-  /// The command for its node. Every second one asks for what is available.
-  Command.ListKeys command(long number, long timeoutMillis) {
+  /// The request for its node. Every second one asks for what is available.
+  ListRequest request(long timeoutMillis) {
     var scope = new KeyScope.WithPrefix(level(), range.most() % 3 == 0);
-    return new Command.ListKeys(
-        number, scope, range.after(), range.most(), timeoutMillis, isPartial());
+    return new ListRequest(scope, range.after(), range.most(), timeoutMillis, isPartial());
   }
 
   /// Every third one has folders: a digit is the delimiter.
@@ -88,9 +86,9 @@ final class PendingListing {
   /// Handles the answer.
   ///
   /// @return the keys that must be read, because their voters hold different records
-  List<Key> take(Optional<Event> answer) {
+  List<Key> take(Optional<Outcome> answer) {
     if (answer.isEmpty()
-        || !(answer.get() instanceof Event.KeysListed(_, var keys, var next, var unavailable))) {
+        || !(answer.get() instanceof Outcome.Listed(var keys, var next, var unavailable))) {
       return List.of();
     }
     check(keys, next);

@@ -125,9 +125,6 @@ final class EventLoop {
     var clients = List.copyOf(host.clients.values());
     host.clients.clear();
     clients.forEach(client -> at(now, () -> client.accept(Optional.empty())));
-    var listings = List.copyOf(host.listings.values());
-    host.listings.clear();
-    listings.forEach(client -> at(now, () -> client.accept(Optional.empty())));
     var watchers = List.copyOf(host.watchers.values());
     host.watchers.clear();
     watchers.forEach(client -> at(now, () -> client.accept(Optional.empty())));
@@ -277,24 +274,11 @@ final class EventLoop {
 
   /// Other events are for observers only.
   private void announced(Host host, Event event) {
-    if (event instanceof Event.KeysListed(long number, _, _, _)) {
-      listed(host, number, event);
-    } else if (event instanceof Event.ListingFailed(long number, var _)) {
-      listed(host, number, event);
-    } else if (event instanceof Event.OfWatch news) {
+    if (event instanceof Event.OfWatch news) {
       for (long number : news.watches()) {
         Consumer<Optional<Event.OfWatch>> client = host.watchers.getOrDefault(number, _ -> {});
         at(now, () -> client.accept(Optional.of(news)));
       }
-    }
-  }
-
-  private void listed(Host host, long number, Event event) {
-    Consumer<Optional<Event>> client = host.listings.remove(number);
-    if (client == null) {
-      violated("every listing is answered once", host + " answered again: " + event);
-    } else {
-      at(now, () -> client.accept(Optional.of(event)));
     }
   }
 

@@ -41,7 +41,6 @@ public final class Host {
   final Deque<Input<Envelope, Alarm>> backlog = new ArrayDeque<>();
   final List<Timer> missed = new ArrayList<>();
   final Map<Long, Consumer<Optional<Outcome>>> clients = new LinkedHashMap<>();
-  final Map<Long, Consumer<Optional<Event>>> listings = new LinkedHashMap<>();
   final Map<Long, Consumer<Optional<Event.OfWatch>>> watchers = new LinkedHashMap<>();
   VirtualDisk disk;
 

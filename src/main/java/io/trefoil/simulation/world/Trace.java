@@ -103,6 +103,7 @@ public final class Trace implements Observer {
       case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ -> 4;
       case Outcome.NotDone _ -> 5;
       case Outcome.Unknown _ -> 6;
+      case Outcome.Listed _ -> 7;
     };
   }
 

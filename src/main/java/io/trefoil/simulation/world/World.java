@@ -12,8 +12,8 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.forger.Forger;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.hardware.VirtualDisk;
@@ -160,23 +160,13 @@ public final class World {
   /// @param client receives the outcome once; empty if the process died before it answered
   /// @return false if no process runs on the host: the connection is refused, and `client` is never
   ///   called
-  public boolean ask(Host host, Request request, Consumer<Optional<Outcome>> client) {
+  public boolean ask(Host host, ClientRequest request, Consumer<Optional<Outcome>> client) {
     if (host.status == Status.DOWN) {
       return false;
     }
     host.clients.put(++asked, client);
     eventLoop.offer(host, new Input.Asked<>(asked, request));
     return true;
-  }
-
-  /// Asks a node for keys. It must run.
-  ///
-  /// @param command makes the command, given its number
-  /// @param client receives the answer once; empty if the process died before it answered
-  public void list(
-      Host host, LongFunction<Command.ListKeys> command, Consumer<Optional<Event>> client) {
-    host.listings.put(++asked, client);
-    tell(host, new Notice.Commanded(command.apply(asked)));
   }
 
   /// Watches keys at a node. It must run.

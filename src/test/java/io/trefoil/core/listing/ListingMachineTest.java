@@ -9,11 +9,9 @@ import io.trefoil.core.MachineNetwork;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.listing.protocol.ListingMessage;
-import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
-import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
@@ -28,6 +26,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.hardware.LinkQuality;
@@ -63,7 +62,7 @@ class ListingMachineTest {
     hold("b", value(2), 1, 2, 3);
     hold("a", value(1), 1, 2, 3);
     hold("é", value(3), 1, 2, 3);
-    Event.KeysListed page = list(ALL, Optional.empty(), 10);
+    Outcome.Listed page = list(ALL, Optional.empty(), 10);
     assertEquals(List.of(listed("a", 1), listed("b", 2), listed("é", 3)), page.keys());
     assertEquals(Optional.empty(), page.next());
   }
@@ -75,7 +74,7 @@ class ListingMachineTest {
       hold("small" + i / 3 + "/" + i, value(1), 1, 2, 3);
     }
     hold("deleted/a", tombstone(1), 1, 2, 3);
-    Event.KeysListed page = list(FOLDERS, Optional.empty(), 1_010);
+    Outcome.Listed page = list(FOLDERS, Optional.empty(), 1_010);
     assertEquals(1_001, page.keys().size());
     assertEquals(Optional.empty(), page.next());
     page = list(FOLDERS, key("e"), 1);
@@ -88,7 +87,7 @@ class ListingMachineTest {
     hold("a/1", expiring(1, 1), 1, 2, 3);
     hold("a/2", value(2), 1, 2, 3);
     hold("b", value(3), 1, 2, 3);
-    Event.KeysListed page = list(FOLDERS, Optional.empty(), 10);
+    Outcome.Listed page = list(FOLDERS, Optional.empty(), 10);
     assertEquals(List.of(ListedKey.disputed(new Key("a/1"))), page.keys());
     assertEquals(key("a/1"), page.next());
     assertEquals(List.of("a/2", "b"), names(list(FOLDERS, page.next(), 10)));
@@ -100,15 +99,18 @@ class ListingMachineTest {
   void theLastQuestionIsRepeatedNoEarlierThanAtTheEnd() {
     var machine = net.site(4).boot();
     List<Duration> pauses = new ArrayList<>();
+    List<ListingAlarm> alarms = new ArrayList<>();
     Sink<ListingMessage, ListingAlarm, Void> out =
         effect -> {
-          if (effect instanceof Effect.Wake<?, ?, ?>(_, Duration after)) {
+          if (effect
+              instanceof Effect.Wake<ListingMessage, ListingAlarm, Void>(var alarm, var after)) {
+            alarms.add(alarm);
             pauses.add(after);
           }
         };
-    var command = new Command.ListKeys(1, ALL, Optional.empty(), 10, 100);
-    machine.on(new Input.Told<>(new Notice.Commanded(command)), new Now(0, 0), out);
-    machine.on(new Input.Fired<>(new ListingAlarm.RepeatDue(1), 0), new Now(99_900_000, 99), out);
+    var request = new ListRequest(ALL, Optional.empty(), 10, 100, false);
+    machine.on(new Input.Asked<>(1, request), new Now(0, 0), out);
+    machine.on(new Input.Fired<>(alarms.getFirst(), 0), new Now(99_900_000, 99), out);
     assertEquals(List.of(Duration.ofMillis(100), Duration.ofNanos(100_000)), pauses);
   }
 
@@ -132,7 +134,7 @@ class ListingMachineTest {
     hold("deleted", value(1), 1, 2);
     hold("deleted", tombstone(2), 2);
     net.site(3).crash();
-    Event.KeysListed page = list(ALL, Optional.empty(), 10);
+    Outcome.Listed page = list(ALL, Optional.empty(), 10);
     assertEquals(List.of("deleted", "half", "newer"), names(page));
     assertTrue(page.keys().stream().allMatch(each -> each.version().isEmpty()));
   }
@@ -178,19 +180,19 @@ class ListingMachineTest {
     hold("a", expiring(1, expiry), 1, 2, 3);
     net.site(3).crash();
     net.site(2).pause(Duration.ofMillis(600));
-    net.site(4).tell(command(ALL, Optional.empty(), 10));
+    ask(ALL, Optional.empty(), 10);
     net.run(50);
     hold("a", expiring(2, expiry + 60_000), 1, 3);
     net.run(1_000);
-    assertEquals(List.of("a"), names((Event.KeysListed) net.site(4).events.getLast()));
+    assertEquals(List.of("a"), names((Outcome.Listed) net.outcome(number).orElseThrow()));
   }
 
   @Test
   void withoutAQuorumThereIsNoListButTheNamesOfTheMissing() {
     net.site(1).crash();
     net.site(2).crash();
-    Event answer = answer(ALL, Optional.empty(), 10);
-    var failed = assertInstanceOf(Event.ListingFailed.class, answer);
+    Outcome answer = answer(ALL, Optional.empty(), 10);
+    var failed = assertInstanceOf(Outcome.NotDone.class, answer);
     assertEquals(new Outcome.Reason.NoQuorum(ids(1, 2)), failed.reason());
   }
 
@@ -198,7 +200,7 @@ class ListingMachineTest {
   void aVoterWithoutALeaseDoesNotAnswer() {
     net.site(1).mayVote = false;
     net.site(2).mayVote = false;
-    var failed = assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
+    var failed = assertInstanceOf(Outcome.NotDone.class, answer(ALL, Optional.empty(), 10));
     assertEquals(new Outcome.Reason.TimedOut(), failed.reason());
   }
 
@@ -209,7 +211,7 @@ class ListingMachineTest {
     net.site(1).unreadable.add(partition);
     assertEquals(List.of("a"), names(list(ALL, Optional.empty(), 10)));
     net.site(3).crash();
-    assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
+    assertInstanceOf(Outcome.NotDone.class, answer(ALL, Optional.empty(), 10));
     assertTrue(net.site(1).events.contains(new Event.ReplicaDamaged(partition)));
   }
 
@@ -218,7 +220,7 @@ class ListingMachineTest {
     net.map(2, VOTERS.moving(2, ids(3, 4, 5)));
     hold("old", value(1), 1, 2);
     net.site(3).crash();
-    assertInstanceOf(Event.ListingFailed.class, answer(ALL, Optional.empty(), 10));
+    assertInstanceOf(Outcome.NotDone.class, answer(ALL, Optional.empty(), 10));
     net.site(5).start();
     assertEquals(List.of("old"), names(list(ALL, Optional.empty(), 10)));
   }
@@ -227,16 +229,30 @@ class ListingMachineTest {
   void answersOfAnEarlierSetOfVotersDoNotCount() {
     net.site(2).crash();
     net.site(3).crash();
-    net.site(4).tell(command(ALL, Optional.empty(), 10));
+    ask(ALL, Optional.empty(), 10);
     net.run(50);
     net.map(5, ReplicaSet.of(5, ids(1, 5)));
     net.site(5).put("new", value(1));
     net.site(1).put("new", value(1));
     net.run(50);
-    assertTrue(net.site(4).events.isEmpty());
+    assertTrue(net.outcome(number).isEmpty());
     net.site(5).start();
     net.run(1_000);
-    assertEquals(List.of("new"), names((Event.KeysListed) net.site(4).events.getLast()));
+    assertEquals(List.of("new"), names((Outcome.Listed) net.outcome(number).orElseThrow()));
+  }
+
+  /// Node 4 restarts while its question is on the way, and its host numbers requests from 1 again.
+  @Test
+  void answersToAnEarlierRunDoNotCount() {
+    hold("a", value(1), 1, 2, 3);
+    hold("b", value(1), 1, 2, 3);
+    net.site(3).crash();
+    ask(new KeyScope.WithPrefix("a"), Optional.empty(), 10);
+    net.site(4).crash();
+    net.site(4).start();
+    net.links().set(new LinkQuality(0, 0, Duration.ofMillis(200), Duration.ofMillis(201), 0));
+    number = 0;
+    assertEquals(List.of("b"), names(list(new KeyScope.WithPrefix("b"), Optional.empty(), 10)));
   }
 
   @Test
@@ -252,7 +268,7 @@ class ListingMachineTest {
     List<String> listed = new ArrayList<>();
     Optional<Key> after = Optional.empty();
     do {
-      Event.KeysListed page = list(ALL, after, 500);
+      Outcome.Listed page = list(ALL, after, 500);
       listed.addAll(names(page));
       after = page.next();
     } while (after.isPresent());
@@ -265,13 +281,12 @@ class ListingMachineTest {
       net.site(node).crash();
     }
     for (int i = 0; i < 256; i++) {
-      net.site(4).tell(command(ALL, Optional.empty(), 10));
+      ask(ALL, Optional.empty(), 10);
     }
-    assertTrue(net.site(4).events.isEmpty());
-    net.site(4).tell(command(ALL, Optional.empty(), 10));
+    assertTrue(net.outcome(number).isEmpty());
+    ask(ALL, Optional.empty(), 10);
     assertEquals(
-        List.of(new Event.ListingFailed(number, new Outcome.Reason.Overloaded())),
-        net.site(4).events);
+        Optional.of(new Outcome.NotDone(new Outcome.Reason.Overloaded())), net.outcome(number));
   }
 
   @Test
@@ -290,27 +305,26 @@ class ListingMachineTest {
     start();
   }
 
-  private Event.KeysListed list(KeyScope scope, Optional<Key> after, int most) {
-    return assertInstanceOf(Event.KeysListed.class, answer(scope, after, most));
+  private Outcome.Listed list(KeyScope scope, Optional<Key> after, int most) {
+    return assertInstanceOf(Outcome.Listed.class, answer(scope, after, most));
   }
 
-  private Event answer(KeyScope scope, Optional<Key> after, int most) {
-    net.site(4).events.clear();
-    net.site(4).tell(command(scope, after, most));
+  private Outcome answer(KeyScope scope, Optional<Key> after, int most) {
+    ask(scope, after, most);
     net.run(5_000);
-    assertEquals(1, net.site(4).events.size());
-    return net.site(4).events.getFirst();
+    return net.outcome(number).orElseThrow();
   }
 
-  private Notice command(KeyScope scope, Optional<Key> after, int most) {
-    return new Notice.Commanded(new Command.ListKeys(++number, scope, after, most, 4_000));
+  private void ask(KeyScope scope, Optional<Key> after, int most) {
+    net.site(4)
+        .take(new Input.Asked<>(++number, new ListRequest(scope, after, most, 4_000, false)));
   }
 
   private void hold(String key, Register register, int... nodes) {
     Arrays.stream(nodes).forEach(node -> net.site(node).put(key, register));
   }
 
-  private static List<String> names(Event.KeysListed page) {
+  private static List<String> names(Outcome.Listed page) {
     return page.keys().stream().map(each -> each.key().text()).toList();
   }
 

@@ -16,6 +16,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import io.trefoil.core.ring.Partitions;
@@ -53,6 +54,11 @@ final class ListingNetwork
     return sites.get(node - 1);
   }
 
+  /// The outcome of a request; empty if it has none yet.
+  Optional<Outcome> outcome(long number) {
+    return Optional.ofNullable(outcomes.get(number));
+  }
+
   /// All nodes learn the voters, which are the same for all partitions.
   void map(long epoch, ReplicaSet voters) {
     sites.forEach(site -> site.learn(epoch, voters));
@@ -84,7 +90,7 @@ final class ListingNetwork
 
     @Override
     protected ListingMachine boot() {
-      return new ListingMachine(this, this, new HybridClock(id, runs), rules);
+      return new ListingMachine(runs, this, this, new HybridClock(id, runs), rules);
     }
 
     @Override

@@ -401,6 +401,7 @@ final class Turmoil
         case Outcome.Found(var record, _) -> record.map(Record::version).ifPresent(versions::add);
         case Outcome.Refused(var version) -> version.ifPresent(versions::add);
         case Outcome.Inspected _,
+            Outcome.Listed _,
             Outcome.Unchanged _,
             Outcome.Invalid _,
             Outcome.NotDone _,

@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.trefoil.core.machine.Command;
-import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.world.Fault;
@@ -67,8 +66,8 @@ class TwoOfFiveTest {
     two.forEach(cluster::crash);
     cluster.run(Duration.ofSeconds(5));
 
-    assertInstanceOf(Event.ListingFailed.class, list(false));
-    var page = assertInstanceOf(Event.KeysListed.class, list(true));
+    assertInstanceOf(Outcome.NotDone.class, list(false));
+    var page = assertInstanceOf(Outcome.Listed.class, list(true));
     assertEquals(served, page.keys().stream().map(ListedKey::key).toList());
     var partitions = cluster.world.settings().partitions();
     assertEquals(
@@ -81,12 +80,12 @@ class TwoOfFiveTest {
         page.unavailable().missing().stream().sorted().toList());
   }
 
-  private Event list(boolean isPartial) {
-    List<Optional<Event>> answers = new ArrayList<>();
+  private Outcome list(boolean isPartial) {
+    List<Optional<Outcome>> answers = new ArrayList<>();
     var all = new KeyScope.WithPrefix("");
-    cluster.world.list(
+    cluster.world.ask(
         cluster.world.host(survivor),
-        number -> new Command.ListKeys(number, all, Optional.empty(), 100, 1_000, isPartial),
+        new ListRequest(all, Optional.empty(), 100, 1_000, isPartial),
         answers::add);
     cluster.await(Duration.ofSeconds(2), "it is answered", () -> !answers.isEmpty());
     return answers.getFirst().orElseThrow();

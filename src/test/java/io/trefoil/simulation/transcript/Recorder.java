@@ -111,7 +111,6 @@ final class Recorder implements Observer {
           "map";
       case Event.ReplicaServed _, Event.OtherVersionKept _ -> "registers";
       case Event.ReplicaDamaged _, Event.CopyFinished _ -> "replicas";
-      case Event.KeysListed _, Event.ListingFailed _ -> "listings";
       case Event.OfWatch _ -> "watchers";
       case Event.Step _ -> "steps";
       case Event.PacketRejected _, Event.ClockSkewed _ -> "none";

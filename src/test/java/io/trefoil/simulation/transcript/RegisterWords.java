@@ -55,6 +55,7 @@ record RegisterWords(Names names) {
   String outcome(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> "found " + names.record(record);
+      case Outcome.Listed(var keys, _, _) -> "listed " + keys.size() + " keys";
       case Outcome.Inspected(var replicaStates) ->
           "inspected " + replicaStates.size() + " replicas";
       case Outcome.Done(var version, int acknowledgements, var reply) ->

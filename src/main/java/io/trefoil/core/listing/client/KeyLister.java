@@ -5,13 +5,12 @@ import io.trefoil.core.listing.protocol.ListingAlarm.RepeatDue;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
 import io.trefoil.core.listing.protocol.ListingTurn;
-import io.trefoil.core.machine.Command;
-import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
+import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.ReplicaSet;
@@ -21,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Lists keys for the clients of this node: asks all voters what they hold, and announces the page
-/// as soon as a quorum of every partition has answered. A partial listing does not wait for
+/// Lists keys for the clients of this node: asks all voters what they hold, and answers with the
+/// page as soon as a quorum of every partition has answered. A partial listing does not wait for
 /// partitions that cannot have one.
 public final class KeyLister {
 
@@ -37,35 +36,46 @@ public final class KeyLister {
   private final Set<Rule> rules;
   private final Map<Long, Listing> open = new LinkedHashMap<>();
 
+  /// The number that the last listing has in its messages. The numbers of requests start again when
+  /// the node restarts, so a late answer to the previous run could pass for an answer to a new
+  /// listing. Therefore messages have their own numbers, which start far apart in each run.
+  private long lastNumber;
+
   /// One listing under way.
   private static final class Listing {
-    final Command.ListKeys command;
+    final long number;
+    final long requestNumber;
+    final ListRequest request;
     final long deadlineNanos;
     final Map<NodeId, HeldKeys> answers = new LinkedHashMap<>();
     int repeats;
 
-    Listing(Command.ListKeys command, long nowNanos) {
-      this.command = command;
-      this.deadlineNanos = nowNanos + command.timeoutMillis() * 1_000_000;
+    Listing(long number, long requestNumber, ListRequest request, long nowNanos) {
+      this.number = number;
+      this.requestNumber = requestNumber;
+      this.request = request;
+      this.deadlineNanos = nowNanos + request.timeoutMillis() * 1_000_000;
     }
   }
 
-  public KeyLister(ClusterDirectory directory, HybridClock clock, Set<Rule> rules) {
+  /// @param run a number that only this run of the node has
+  public KeyLister(long run, ClusterDirectory directory, HybridClock clock, Set<Rule> rules) {
+    this.lastNumber = Long.reverse(run) >>> 2;
     this.directory = directory;
     this.clock = clock;
     this.rules = rules;
   }
 
   /// Starts a listing.
-  public void begin(Command.ListKeys command, ListingTurn turn) {
+  public void begin(long requestNumber, ListRequest request, ListingTurn turn) {
     if (directory.partitions() == 0) {
-      fail(command, Outcome.Reason.NotReady.NO_MAP, turn);
-    } else if (open.size() >= Command.ListKeys.MAX_CONCURRENT) {
-      fail(command, new Outcome.Reason.Overloaded(), turn);
+      turn.reply(requestNumber, new Outcome.NotDone(Outcome.Reason.NotReady.NO_MAP));
+    } else if (open.size() >= ListRequest.MAX_CONCURRENT) {
+      turn.reply(requestNumber, new Outcome.NotDone(new Outcome.Reason.Overloaded()));
     } else {
-      Listing listing = new Listing(command, turn.nanos());
-      open.put(command.number(), listing);
-      if (!command.isPartial() || !conclude(listing, turn)) {
+      Listing listing = new Listing(++lastNumber, requestNumber, request, turn.nanos());
+      open.put(listing.number, listing);
+      if (!request.isPartial() || !conclude(listing, turn)) {
         ask(listing, turn);
       }
     }
@@ -88,51 +98,51 @@ public final class KeyLister {
   /// Too few voters answered in time.
   public void due(long number, ListingTurn turn) {
     Listing listing = open.get(number);
-    if (listing == null || listing.command.isPartial() && conclude(listing, turn)) {
+    if (listing == null || listing.request.isPartial() && conclude(listing, turn)) {
       return;
     }
     if (turn.nanos() >= listing.deadlineNanos) {
       open.remove(number);
-      fail(listing.command, merge(listing).failureReason(), turn);
+      turn.reply(listing.requestNumber, new Outcome.NotDone(merge(listing).failureReason()));
     } else {
       listing.repeats++;
       ask(listing, turn);
     }
   }
 
-  /// Announces the page if the answers are enough, and says whether they are.
+  /// Answers with the page if the answers are enough, and says whether they are.
   private boolean conclude(Listing listing, ListingTurn turn) {
     PageMerge merge = merge(listing);
-    boolean isEnough = listing.command.isPartial() ? merge.hasAllAvailable() : merge.isComplete();
+    boolean isEnough = listing.request.isPartial() ? merge.hasAllAvailable() : merge.isComplete();
     if (isEnough) {
-      Command.ListKeys command = listing.command;
-      open.remove(command.number());
-      turn.cancel(new RepeatDue(command.number()));
-      ListedPage page = merge.page(command.most(), clock.wallMillis(turn.now()));
-      turn.announce(
-          new Event.KeysListed(
-              command.number(),
+      ListRequest request = listing.request;
+      open.remove(listing.number);
+      turn.cancel(new RepeatDue(listing.number));
+      ListedPage page = merge.page(request.most(), clock.wallMillis(turn.now()));
+      turn.reply(
+          listing.requestNumber,
+          new Outcome.Listed(
               page.keys(),
               page.next(),
-              command.isPartial() ? merge.unavailable() : Unavailable.NONE));
+              request.isPartial() ? merge.unavailable() : Unavailable.NONE));
     }
     return isEnough;
   }
 
   private PageMerge merge(Listing listing) {
-    return new PageMerge(directory, listing.command.scope(), listing.answers, rules);
+    return new PageMerge(directory, listing.request.scope(), listing.answers, rules);
   }
 
   /// Asks the voters that have not answered with the map that is in force now.
   private void ask(Listing listing, ListingTurn turn) {
-    Command.ListKeys command = listing.command;
+    ListRequest request = listing.request;
     var voters = new LinkedHashSet<NodeId>();
-    PageMerge.partitions(directory, command.scope())
+    PageMerge.partitions(directory, request.scope())
         .forEach(partition -> voters.addAll(set(partition).all()));
     // Every voter may hold keys of every folder.
-    boolean hasFolders = !command.scope().level().delimiter().isEmpty();
-    int most = hasFolders ? command.most() : shareOf(command.most(), voters.size());
-    var question = new ListKeys(command.number(), command.scope(), command.after(), most);
+    boolean hasFolders = !request.scope().level().delimiter().isEmpty();
+    int most = hasFolders ? request.most() : shareOf(request.most(), voters.size());
+    var question = new ListKeys(listing.number, request.scope(), request.after(), most);
     for (NodeId voter : voters) {
       HeldKeys answer = listing.answers.get(voter);
       if (answer == null || answer.epoch() < directory.epoch()) {
@@ -141,7 +151,7 @@ public final class KeyLister {
     }
     long pause = FIRST_REPEAT_NANOS << Math.min(listing.repeats, DOUBLINGS);
     long due = Math.min(turn.nanos() + pause, listing.deadlineNanos);
-    turn.wakeAt(new RepeatDue(command.number()), due);
+    turn.wakeAt(new RepeatDue(listing.number), due);
   }
 
   private int shareOf(int most, int voters) {
@@ -151,9 +161,5 @@ public final class KeyLister {
 
   private ReplicaSet set(int partition) {
     return directory.replicaSet(partition).orElseThrow();
-  }
-
-  private static void fail(Command.ListKeys command, Outcome.Reason reason, ListingTurn turn) {
-    turn.announce(new Event.ListingFailed(command.number(), reason));
   }
 }
