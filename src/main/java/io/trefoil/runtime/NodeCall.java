@@ -6,9 +6,9 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.PreviewView.Change;
-import io.trefoil.runtime.view.WatchNews;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,7 +58,7 @@ public sealed interface NodeCall {
       boolean values,
       long timeoutMillis,
       io.vertx.core.Context context,
-      Consumer<WatchNews> watcher)
+      Consumer<WatchEvent> watcher)
       implements NodeCall {}
 
   /// End a watch; the answer is its number.

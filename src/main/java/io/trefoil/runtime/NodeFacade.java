@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Unknown;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterView;
@@ -28,7 +29,6 @@ import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
-import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageProducer;
@@ -211,7 +211,7 @@ public class NodeFacade {
       Optional<String> position,
       boolean values,
       long timeoutMillis,
-      Consumer<WatchNews> watcher) {
+      Consumer<WatchEvent> watcher) {
     var context = VertxContext.getRootContext(Vertx.currentContext());
     return call(
         new NodeCall.Watch(keys, position, values, timeoutMillis, context, watcher),

@@ -2,8 +2,8 @@ package io.trefoil.service;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.NodeFacade;
-import io.trefoil.runtime.view.WatchNews;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class KeyWatch implements AutoCloseable {
   public void start(
       Optional<String> position,
       long timeoutMillis,
-      Consumer<WatchNews> watcher,
+      Consumer<WatchEvent> watcher,
       Consumer<Problem> failed) {
     List<Runnable> own = new ArrayList<>();
     run = own;
@@ -76,7 +76,7 @@ public final class KeyWatch implements AutoCloseable {
         };
     long timer = service.vertx.setPeriodic(CHECK_MILLIS, _ -> guard.accept(() -> {}));
     own.add(() -> service.vertx.cancelTimer(timer));
-    Consumer<WatchNews> guarded =
+    Consumer<WatchEvent> guarded =
         news ->
             guard.accept(
                 () -> {
@@ -103,15 +103,15 @@ public final class KeyWatch implements AutoCloseable {
                       if (failure instanceof ProblemException refusal) {
                         throw refusal;
                       }
-                      watcher.accept(new WatchNews.Failed(NodeFacade.whyUnanswered(failure)));
+                      watcher.accept(new WatchEvent.Failed(NodeFacade.whyUnanswered(failure)));
                     }));
   }
 
-  private void count(WatchNews news) {
+  private void count(WatchEvent news) {
     isCaughtUp |=
-        news instanceof WatchNews.CaughtUp
-            || news instanceof WatchNews.Began began && !began.isResumed();
-    if (!isCaughtUp && news instanceof WatchNews.Changed changed) {
+        news instanceof WatchEvent.CaughtUp
+            || news instanceof WatchEvent.Began began && !began.isResumed();
+    if (!isCaughtUp && news instanceof WatchEvent.Changed changed) {
       replayed += changed.records().size();
       if (replayed > counted) {
         Admission admission = service.admission;

@@ -20,6 +20,7 @@ import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.KeyView;
@@ -29,7 +30,6 @@ import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
-import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -232,12 +232,12 @@ public class FakeFacade extends NodeFacade {
       Optional<String> position,
       boolean values,
       long timeoutMillis,
-      Consumer<WatchNews> watcher) {
+      Consumer<WatchEvent> watcher) {
     watcher.accept(
         script.poll() instanceof Outcome.NotDone(var reason)
-            ? new WatchNews.Failed(reason)
-            : new WatchNews.Began(position.isPresent(), "1.a-1-1"));
-    watcher.accept(new WatchNews.CaughtUp("1.a-1-1"));
+            ? new WatchEvent.Failed(reason)
+            : new WatchEvent.Began(position.isPresent(), "1.a-1-1"));
+    watcher.accept(new WatchEvent.CaughtUp("1.a-1-1"));
     return Uni.createFrom().item(1L);
   }
 

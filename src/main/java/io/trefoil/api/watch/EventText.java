@@ -2,7 +2,7 @@ package io.trefoil.api.watch;
 
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.core.operation.WatchEvent;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -21,7 +21,7 @@ final class EventText {
 
   private volatile Last last = new Last(null, new Part(Buffer.buffer(), 0));
 
-  private record Last(WatchNews news, Part part) {}
+  private record Last(WatchEvent news, Part part) {}
 
   /// The events of the first changes of some.
   ///
@@ -29,7 +29,7 @@ final class EventText {
   record Part(Buffer text, int changes) {}
 
   /// The first event of a watch.
-  static Buffer begin(WatchNews.Began began) {
+  static Buffer begin(WatchEvent.Began began) {
     return event(
         "begin", new JsonObject().put("resumed", began.isResumed()), Optional.of(began.position()));
   }
@@ -45,7 +45,7 @@ final class EventText {
   }
 
   /// As many of the changes as fit into one text. The last of all has the position.
-  Part of(WatchNews.Changed changed) {
+  Part of(WatchEvent.Changed changed) {
     Last known = last;
     if (known.news == changed) {
       return known.part;

@@ -4,7 +4,7 @@ import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.kv.ValueJson;
 import io.trefoil.api.memory.ListDocument;
 import io.trefoil.core.model.Record;
-import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.service.KeyWatch;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
@@ -38,7 +38,7 @@ final class WatchPoll {
 
   private final ListDocument changes = new ListDocument("changes");
   private long bytes;
-  private Optional<WatchNews.Began> begun = Optional.empty();
+  private Optional<WatchEvent.Began> begun = Optional.empty();
 
   /// Where the client is; empty until it has every change that was known when it began.
   private Optional<String> caughtUp = Optional.empty();
@@ -77,22 +77,22 @@ final class WatchPoll {
     watch.close();
   }
 
-  private void take(WatchNews news) {
+  private void take(WatchEvent news) {
 
     switch (news) {
-      case WatchNews.Began began -> {
+      case WatchEvent.Began began -> {
         begun = Optional.of(began);
         if (!began.isResumed()) {
           answer(began.position());
         }
       }
-      case WatchNews.CaughtUp(String position) -> {
+      case WatchEvent.CaughtUp(String position) -> {
         caughtUp = Optional.of(position);
         if (hasChanges || isTimeOver) {
           answer(position);
         }
       }
-      case WatchNews.Changed changed -> {
+      case WatchEvent.Changed changed -> {
         long size = changed.records().values().stream().mapToLong(Record::valueBytes).sum();
         watch.keep(keyBytes(changed) + JSON_SHARE * size);
         changed
@@ -111,11 +111,11 @@ final class WatchPoll {
           answer(changed.position());
         }
       }
-      case WatchNews.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
+      case WatchEvent.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
     }
   }
 
-  private static long keyBytes(WatchNews.Changed changed) {
+  private static long keyBytes(WatchEvent.Changed changed) {
     return changed.changes().stream().mapToLong(each -> ValueJson.mostBytes(each.key())).sum();
   }
 

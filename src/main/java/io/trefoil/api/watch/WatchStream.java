@@ -4,7 +4,7 @@ import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.runtime.view.WatchNews;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.service.KeyWatch;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
@@ -94,9 +94,9 @@ final class WatchStream {
     watch.start(position, BEGIN_MILLIS, this::take, this::fail);
   }
 
-  private void take(WatchNews news) {
+  private void take(WatchEvent news) {
     switch (news) {
-      case WatchNews.Began began -> {
+      case WatchEvent.Began began -> {
         if (!began.isResumed()) {
           told.clear();
         }
@@ -106,9 +106,9 @@ final class WatchStream {
           response.write(EventText.begin(began));
         }
       }
-      case WatchNews.CaughtUp(String now) -> writePosition(now);
-      case WatchNews.Changed changed -> writeChanges(changed);
-      case WatchNews.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
+      case WatchEvent.CaughtUp(String now) -> writePosition(now);
+      case WatchEvent.Changed changed -> writeChanges(changed);
+      case WatchEvent.Failed(var reason) -> fail(OutcomeProblems.readFailed(reason).problem());
     }
   }
 
@@ -125,9 +125,9 @@ final class WatchStream {
 
   /// Writes what the client was not told before it had to read. If it leaves too much unread, the
   /// watch ends, and can go on from where it was.
-  private void writeChanges(WatchNews.Changed changed) {
+  private void writeChanges(WatchEvent.Changed changed) {
 
-    WatchNews.Changed rest = untold(changed);
+    WatchEvent.Changed rest = untold(changed);
     if (rest.changes().isEmpty()) {
       return;
     }
@@ -148,7 +148,7 @@ final class WatchStream {
 
   /// The changes that the client was not told. The last one brings the position, so it is told
   /// again.
-  private WatchNews.Changed untold(WatchNews.Changed changed) {
+  private WatchEvent.Changed untold(WatchEvent.Changed changed) {
     List<KeyChange> changes = changed.changes();
     if (told.isEmpty()) {
       return changed;
@@ -160,7 +160,7 @@ final class WatchStream {
             .toList();
     return rest.size() == changes.size()
         ? changed
-        : new WatchNews.Changed(rest, changed.records(), changed.position());
+        : new WatchEvent.Changed(rest, changed.records(), changed.position());
   }
 
   /// Waits until the client has read what was sent.

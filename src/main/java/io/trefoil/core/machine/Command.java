@@ -2,6 +2,7 @@ package io.trefoil.core.machine;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public sealed interface Command {
   /// @param withConditions also asks for the condition of each partition
   record Survey(long number, int partition, boolean withConditions) implements OfSteward {}
 
-  /// Asks to be told when keys change, until [Unwatch] or [Event.WatchFailed].
+  /// Asks to be told when keys change, until [Unwatch] or [WatchEvent.Failed].
   ///
   /// @param position where the watcher is, as another node said; empty to begin now
   /// @param values whether each put comes with its value

@@ -10,11 +10,8 @@ import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.ReportMessage;
-import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.core.operation.Outcome;
-import java.util.Collections;
+import io.trefoil.core.operation.WatchEvent;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// What a machine announces. Metrics, logs and the event feed come from these.
@@ -74,39 +71,10 @@ public sealed interface Event {
       List<PartitionCondition> conditions)
       implements Event {}
 
-  /// News for watchers.
-  sealed interface OfWatch extends Event {
-    /// The numbers of their commands.
-    List<Long> watches();
-  }
-
-  /// These watchers hear of every change from now on. A watcher that was not resumed may have
-  /// missed changes before, so it should list the keys.
+  /// An event for watchers of this node.
   ///
-  /// @param isResumed whether they missed nothing since their position
-  /// @param position where they are now, for another node
-  record WatchBegan(List<Long> watches, boolean isResumed, String position) implements OfWatch {}
-
-  /// Keys have changed. Each key comes in the order of its changes. Some changes that were soon
-  /// followed by others may be left out, and a change may come twice.
-  ///
-  /// @param records the record of each put, for watchers that want values
-  /// @param position where the watchers are after these changes; empty text if more of them follow
-  record KeysChanged(
-      List<Long> watches, List<KeyChange> changes, Map<Key, Record> records, String position)
-      implements OfWatch {
-
-    /// Changes without values.
-    public KeysChanged(List<Long> watches, List<KeyChange> changes, String position) {
-      this(watches, changes, Collections.emptyMap(), position);
-    }
-  }
-
-  /// These watchers were told every change up to a position.
-  record WatchCaughtUp(List<Long> watches, String position) implements OfWatch {}
-
-  /// These watchers are told nothing more.
-  record WatchFailed(List<Long> watches, Outcome.Reason reason) implements OfWatch {}
+  /// @param watches the numbers of their [Command.Watch]es
+  record OfWatch(List<Long> watches, WatchEvent event) implements Event {}
 
   /// An operator forced a new council. Decisions that only the lost members knew are void.
   ///

@@ -4,9 +4,9 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.observe.NodeListener;
-import io.trefoil.runtime.view.WatchNews;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,33 +57,24 @@ final class WatchHub implements NodeListener {
   void close() {
     if (!watchers.isEmpty()) {
       announced(
-          new Event.WatchFailed(List.copyOf(watchers.keySet()), Outcome.Reason.NotReady.STOPPING));
+          new Event.OfWatch(
+              List.copyOf(watchers.keySet()),
+              new WatchEvent.Failed(Outcome.Reason.NotReady.STOPPING)));
     }
   }
 
   @Override
   public void announced(Event event) {
     if (event instanceof Event.OfWatch news) {
-      tell(news.watches(), newsOf(news));
-      if (news instanceof Event.WatchFailed) {
+      tell(news.watches(), news.event());
+      if (news.event() instanceof WatchEvent.Failed) {
         news.watches().forEach(watchers::remove);
       }
     }
   }
 
-  private static WatchNews newsOf(Event.OfWatch event) {
-    return switch (event) {
-      case Event.WatchBegan(_, boolean isResumed, String position) ->
-          new WatchNews.Began(isResumed, position);
-      case Event.WatchCaughtUp(_, String position) -> new WatchNews.CaughtUp(position);
-      case Event.KeysChanged(_, var changes, var records, String position) ->
-          new WatchNews.Changed(changes, records, position);
-      case Event.WatchFailed(_, var reason) -> new WatchNews.Failed(reason);
-    };
-  }
-
-  private void tell(List<Long> numbers, WatchNews news) {
-    Map<Context, List<Consumer<WatchNews>>> byContext = new LinkedHashMap<>();
+  private void tell(List<Long> numbers, WatchEvent news) {
+    Map<Context, List<Consumer<WatchEvent>>> byContext = new LinkedHashMap<>();
     for (long number : numbers) {
       NodeCall.Watch watch = watchers.get(number);
       if (watch != null) {

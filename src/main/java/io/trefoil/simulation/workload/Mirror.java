@@ -1,7 +1,6 @@
 package io.trefoil.simulation.workload;
 
 import io.trefoil.core.machine.Command;
-import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
@@ -14,6 +13,7 @@ import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
@@ -159,9 +159,9 @@ public final class Mirror {
         });
   }
 
-  private void take(Optional<Event.OfWatch> news, int own) {
+  private void take(Optional<WatchEvent> news, int own) {
     switch (news.orElse(null)) {
-      case Event.WatchBegan(_, boolean isResumed, String now) -> {
+      case WatchEvent.Began(boolean isResumed, String now) -> {
         position = Optional.of(now);
         if (!isResumed) {
           beginnings++;
@@ -178,20 +178,20 @@ public final class Mirror {
           move();
         }
       }
-      case Event.KeysChanged changed -> take(changed);
-      case Event.WatchCaughtUp(_, String now) -> {
+      case WatchEvent.Changed changed -> take(changed);
+      case WatchEvent.CaughtUp(String now) -> {
         position = Optional.of(now);
         if (quietWanted > 0 && --quietWanted > 0) {
           move();
         }
       }
-      case Event.WatchFailed _ -> retry(own);
+      case WatchEvent.Failed _ -> retry(own);
       case null -> retry(own);
     }
   }
 
   /// A connection may break between the changes and their position.
-  private void take(Event.KeysChanged news) {
+  private void take(WatchEvent.Changed news) {
     for (KeyChange change : news.changes()) {
       checker.check(change);
       if (values) {

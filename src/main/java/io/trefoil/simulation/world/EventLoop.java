@@ -11,6 +11,7 @@ import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.simulation.world.Host.Release;
 import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.ScheduledEvent.Completion;
@@ -276,8 +277,8 @@ final class EventLoop {
   private void announced(Host host, Event event) {
     if (event instanceof Event.OfWatch news) {
       for (long number : news.watches()) {
-        Consumer<Optional<Event.OfWatch>> client = host.watchers.getOrDefault(number, _ -> {});
-        at(now, () -> client.accept(Optional.of(news)));
+        Consumer<Optional<WatchEvent>> client = host.watchers.getOrDefault(number, _ -> {});
+        at(now, () -> client.accept(Optional.of(news.event())));
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.trefoil.simulation.world;
 
-import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -13,6 +12,7 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.hardware.VirtualDisk;
 import io.trefoil.simulation.world.ScheduledEvent.Timer;
@@ -41,7 +41,7 @@ public final class Host {
   final Deque<Input<Envelope, Alarm>> backlog = new ArrayDeque<>();
   final List<Timer> missed = new ArrayList<>();
   final Map<Long, Consumer<Optional<Outcome>>> clients = new LinkedHashMap<>();
-  final Map<Long, Consumer<Optional<Event.OfWatch>>> watchers = new LinkedHashMap<>();
+  final Map<Long, Consumer<Optional<WatchEvent>>> watchers = new LinkedHashMap<>();
   VirtualDisk disk;
 
   /// The last copy of the disk, if one was made.

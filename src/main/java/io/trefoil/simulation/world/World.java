@@ -14,6 +14,7 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.simulation.forger.Forger;
 import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.hardware.VirtualDisk;
@@ -175,7 +176,7 @@ public final class World {
   /// @param client receives all news; empty if the process died
   /// @return the number
   public long watch(
-      Host host, LongFunction<Command.Watch> command, Consumer<Optional<Event.OfWatch>> client) {
+      Host host, LongFunction<Command.Watch> command, Consumer<Optional<WatchEvent>> client) {
     long number = ++asked;
     host.watchers.put(number, client);
     tell(host, new Notice.Commanded(command.apply(number)));

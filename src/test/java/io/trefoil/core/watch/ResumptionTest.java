@@ -16,6 +16,7 @@ import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ class ResumptionTest extends WatchFixture {
     String duringTheMove = lastBeginning().position();
     answer(1, 1, 1, List.of(change(3, "a", 1)));
     answer(2, 1, 1, List.of(change(3, "a", 1)));
-    String afterIt = ((Event.KeysChanged) news.getLast()).position();
+    String afterIt = lastChanged().position();
 
     for (String position : List.of(START, duringTheMove, afterIt)) {
       news.clear();
@@ -179,7 +180,7 @@ class ResumptionTest extends WatchFixture {
     passSeconds(1);
     answer(2, 1, 1, List.of(change("a", 2)));
     answer(3, 1, 1, List.of(change("b", 1), change("a", 2)));
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
     assertEquals(List.of("a"), toldKeys());
 
     watch(new Command.Watch(2, A, Optional.of(position), false, 5_000));
@@ -204,8 +205,9 @@ class ResumptionTest extends WatchFixture {
 
     assertEquals(
         List.of(
-            new Event.WatchFailed(List.of(1L), new Outcome.Reason.TimedOut()),
-            new Event.WatchFailed(List.of(2L), new Outcome.Reason.NoQuorum(nodes(2, 3)))),
+            new Event.OfWatch(List.of(1L), new WatchEvent.Failed(new Outcome.Reason.TimedOut())),
+            new Event.OfWatch(
+                List.of(2L), new WatchEvent.Failed(new Outcome.Reason.NoQuorum(nodes(2, 3))))),
         news);
   }
 

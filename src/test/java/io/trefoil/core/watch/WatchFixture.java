@@ -19,6 +19,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
@@ -35,7 +36,7 @@ abstract class WatchFixture {
   static final WatchedKeys ALL = new WatchedKeys.WithPrefix("");
 
   final List<Key> rewritten = new ArrayList<>();
-  final List<Event> news = new ArrayList<>();
+  final List<Event.OfWatch> news = new ArrayList<>();
   ReplicaSet voters = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
   OnePartition directory = () -> voters;
   WatchMachine machine = machine(Rule.ALL);
@@ -75,8 +76,12 @@ abstract class WatchFixture {
     return new HeldKey(put.key(), put.accepted(), put.version(), false, atMillis);
   }
 
+  WatchEvent.Changed lastChanged() {
+    return (WatchEvent.Changed) news.getLast().event();
+  }
+
   KeyChange lastChange() {
-    return ((Event.KeysChanged) news.getLast()).changes().getLast();
+    return lastChanged().changes().getLast();
   }
 
   void passSeconds(int seconds) {
@@ -108,7 +113,7 @@ abstract class WatchFixture {
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));
     answer(2, 1, 1, List.of(change("a", 1)));
-    return ((Event.KeysChanged) news.getLast()).position();
+    return lastChanged().position();
   }
 
   void watch(long number, Optional<String> position) {
@@ -149,25 +154,31 @@ abstract class WatchFixture {
           if (effect instanceof Effect.Send<?, ?, ?>(Peer to, WatchMessage.Follow question)) {
             questions.put(to.id(), question);
           } else if (effect
-              instanceof Effect.Announce<?, ?, ?>(Event.WatchCaughtUp(_, String position))) {
+              instanceof
+              Effect.Announce<?, ?, ?>(Event.OfWatch(_, WatchEvent.CaughtUp(String position)))) {
             caughtUp = position;
-          } else if (effect instanceof Effect.Announce<?, ?, ?>(Event event)) {
+          } else if (effect instanceof Effect.Announce<?, ?, ?>(Event.OfWatch event)) {
             news.add(event);
           }
         });
   }
 
-  Event.WatchBegan lastBeginning() {
-    return (Event.WatchBegan)
-        news.stream().filter(Event.WatchBegan.class::isInstance).toList().getLast();
+  WatchEvent.Began lastBeginning() {
+    return (WatchEvent.Began)
+        news.stream()
+            .map(Event.OfWatch::event)
+            .filter(WatchEvent.Began.class::isInstance)
+            .toList()
+            .getLast();
   }
 
   /// The keys that were told since the last call.
   List<String> toldKeys() {
     List<String> keys =
         news.stream()
-            .filter(Event.KeysChanged.class::isInstance)
-            .flatMap(event -> ((Event.KeysChanged) event).changes().stream())
+            .map(Event.OfWatch::event)
+            .filter(WatchEvent.Changed.class::isInstance)
+            .flatMap(event -> ((WatchEvent.Changed) event).changes().stream())
             .map(change -> change.key().text())
             .toList();
     news.clear();

@@ -2,6 +2,7 @@ package io.trefoil.core.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
@@ -17,6 +18,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
@@ -183,7 +185,7 @@ class WatchMachineTest extends WatchFixture {
     begin();
     answer(2, 1, 1, List.of(change("a", 1)));
     answer(3, 1, 1, List.of(change("a", 1)));
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
     watch(2, Optional.of(position));
@@ -226,7 +228,13 @@ class WatchMachineTest extends WatchFixture {
       answer(node, 1, 1, List.of(change("a", 1), change("b", 2)));
     }
     answerNothingNew();
-    assertEquals(List.of(2L, 3L), lastBeginning().watches());
+    assertEquals(
+        List.of(2L, 3L),
+        news.stream()
+            .filter(each -> each.event() instanceof WatchEvent.Began)
+            .toList()
+            .getLast()
+            .watches());
     assertEquals(List.of("b"), toldKeys());
   }
 
@@ -256,7 +264,7 @@ class WatchMachineTest extends WatchFixture {
     passSeconds(1);
     assertFalse(lastBeginning().isResumed());
     answer(3, 1, 1, List.of(change("a", 1), change("a", 2)));
-    Event.KeysChanged old = (Event.KeysChanged) news.getLast();
+    WatchEvent.Changed old = lastChanged();
     assertEquals(change("a", 1).version(), old.changes().getLast().version());
 
     machine = machine(Rule.ALL);
@@ -275,7 +283,7 @@ class WatchMachineTest extends WatchFixture {
     begin();
     answer(1, 1, 1, List.of(change("a", 1), change("a", 2), change("b", 3)));
     answer(3, 1, 1, List.of(change("b", 3)));
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
     news.clear();
@@ -348,7 +356,7 @@ class WatchMachineTest extends WatchFixture {
     passSeconds(2);
     answer(1, 1, 1, List.of(change("a", kept + 1)));
     answer(2, 1, 1, List.of(change("a", kept + 1)));
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
     assertEquals(
         kept, WatchPosition.parse(position).orElseThrow().marks().get(new NodeId(3)).after());
   }
@@ -415,7 +423,7 @@ class WatchMachineTest extends WatchFixture {
     passSeconds(2);
     answer(1, 1, 1, List.of(change("b", 2)));
     answer(2, 1, 1, List.of(change("b", 2)));
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
     news.clear();
@@ -501,7 +509,7 @@ class WatchMachineTest extends WatchFixture {
     answer(2, 1, 1, List.of(put));
     answer(3, 1, 1, List.of(put));
     assertEquals(1, news.size());
-    String position = ((Event.KeysChanged) news.getLast()).position();
+    String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
     news.clear();
@@ -563,7 +571,8 @@ class WatchMachineTest extends WatchFixture {
     assertEquals(List.of(List.of(2L)), news.stream().map(this::failed).toList());
   }
 
-  private List<Long> failed(Event event) {
-    return ((Event.WatchFailed) event).watches();
+  private List<Long> failed(Event.OfWatch event) {
+    assertInstanceOf(WatchEvent.Failed.class, event.event());
+    return event.watches();
   }
 }

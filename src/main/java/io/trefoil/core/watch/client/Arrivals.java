@@ -7,6 +7,7 @@ import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
@@ -171,18 +172,19 @@ final class Arrivals {
     String position = watchers.position(wish.keys(), origin);
     // The watchers keep their old position until they have received the changes that they missed.
     turn.announce(
-        new Event.WatchBegan(numbers, true, missed.isEmpty() ? position : from.toString()));
+        new Event.OfWatch(
+            numbers, new WatchEvent.Began(true, missed.isEmpty() ? position : from.toString())));
     if (!missed.isEmpty()) {
-      turn.announce(new Event.KeysChanged(numbers, missed, position));
+      turn.announce(new Event.OfWatch(numbers, new WatchEvent.Changed(missed, position)));
     }
-    turn.announce(new Event.WatchCaughtUp(numbers, position));
+    turn.announce(new Event.OfWatch(numbers, new WatchEvent.CaughtUp(position)));
   }
 
   private void begin(Wish wish, WatchTurn turn) {
     Origin origin = coverage.beginning(wish.keys());
     if (coverage.level(wish.keys(), origin) != Coverage.Level.NONE) {
       String position = watchers.position(wish.keys(), origin);
-      turn.announce(new Event.WatchBegan(enter(wish, origin), false, position));
+      turn.announce(new Event.OfWatch(enter(wish, origin), new WatchEvent.Began(false, position)));
     }
   }
 
@@ -202,7 +204,9 @@ final class Arrivals {
             (number, wish) -> {
               if (groups.get(wish).deadlines.get(number) <= turn.nanos()) {
                 remove(number);
-                turn.announce(new Event.WatchFailed(List.of(number), reason(wish.keys(), turn)));
+                turn.announce(
+                    new Event.OfWatch(
+                        List.of(number), new WatchEvent.Failed(reason(wish.keys(), turn))));
               }
             });
   }

@@ -8,6 +8,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.KeyRewriter;
@@ -336,7 +337,7 @@ public final class ChangeFollower {
           .forEach(
               (number, keys) -> {
                 var reason = coverage.failureReason(keys, isHeard);
-                turn.announce(new Event.WatchFailed(List.of(number), reason));
+                turn.announce(new Event.OfWatch(List.of(number), new WatchEvent.Failed(reason)));
               });
     }
   }

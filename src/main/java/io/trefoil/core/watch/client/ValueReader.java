@@ -10,6 +10,7 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.KeyReader;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
@@ -93,7 +94,9 @@ public final class ValueReader {
     List<Long> readers = readers(news);
     if (readers.size() < news.watches().size()) {
       turn.announce(
-          to(news.watches().stream().filter(each -> !watchers.containsKey(each)).toList(), news));
+          new Event.OfWatch(
+              news.watches().stream().filter(each -> !watchers.containsKey(each)).toList(),
+              news.event()));
     }
     if (readers.isEmpty()) {
       return;
@@ -102,14 +105,17 @@ public final class ValueReader {
     if (queues.containsKey(keys)
         && (queues.get(keys).size() >= MAX_UNREAD || unread >= MAX_UNREAD_OF_ALL)) {
       ended.addAll(readers);
-      enqueue(keys, new Event.WatchFailed(readers, new Outcome.Reason.Overloaded()));
-    } else if (news instanceof Event.KeysChanged(_, var changes, _, String position)) {
+      enqueue(
+          keys, new Event.OfWatch(readers, new WatchEvent.Failed(new Outcome.Reason.Overloaded())));
+    } else if (news.event() instanceof WatchEvent.Changed(var changes, _, String position)) {
       for (int i = 0; i < changes.size(); i += PART) {
         int end = Math.min(i + PART, changes.size());
         enqueue(
             keys,
-            new Event.KeysChanged(
-                readers, changes.subList(i, end), end == changes.size() ? position : ""));
+            new Event.OfWatch(
+                readers,
+                new WatchEvent.Changed(
+                    changes.subList(i, end), end == changes.size() ? position : "")));
       }
     } else {
       enqueue(keys, news);
@@ -118,17 +124,6 @@ public final class ValueReader {
 
   private List<Long> readers(Event.OfWatch news) {
     return news.watches().stream().filter(watchers::containsKey).toList();
-  }
-
-  private static Event.OfWatch to(List<Long> numbers, Event.OfWatch news) {
-    return switch (news) {
-      case Event.WatchBegan(_, boolean isResumed, String position) ->
-          new Event.WatchBegan(numbers, isResumed, position);
-      case Event.KeysChanged(_, var changes, _, String position) ->
-          new Event.KeysChanged(numbers, changes, position);
-      case Event.WatchCaughtUp(_, String position) -> new Event.WatchCaughtUp(numbers, position);
-      case Event.WatchFailed(_, var reason) -> new Event.WatchFailed(numbers, reason);
-    };
   }
 
   private void enqueue(WatchedKeys keys, Event.OfWatch news) {
@@ -163,7 +158,7 @@ public final class ValueReader {
   }
 
   private void begin(Part part, WatchTurn turn) {
-    if (part.news instanceof Event.KeysChanged changed && !readers(changed).isEmpty()) {
+    if (part.news.event() instanceof WatchEvent.Changed changed && !readers(part.news).isEmpty()) {
       for (KeyChange change : changed.changes()) {
         if (change.kind() == KeyChange.Kind.PUT) {
           part.asked++;
@@ -218,29 +213,30 @@ public final class ValueReader {
     if (!readers.isEmpty()) {
       Event.OfWatch news =
           part.failure.isPresent()
-              ? new Event.WatchFailed(readers, part.failure.get())
-              : to(readers, part.news);
+              ? new Event.OfWatch(readers, new WatchEvent.Failed(part.failure.get()))
+              : new Event.OfWatch(readers, part.news.event());
       tell(news, part.records, turn);
     }
   }
 
   private void tell(Event.OfWatch news, Map<Key, Record> records, WatchTurn turn) {
-    if (news instanceof Event.KeysChanged changed) {
-      tellChanges(changed, records, turn);
+    if (news.event() instanceof WatchEvent.Changed changed) {
+      tellChanges(news.watches(), changed, records, turn);
       return;
     }
-    if (news instanceof Event.WatchFailed) {
+    if (news.event() instanceof WatchEvent.Failed) {
       news.watches().forEach(watchers::remove);
       ended.addAll(news.watches());
-    } else if (news instanceof Event.WatchBegan) {
+    } else if (news.event() instanceof WatchEvent.Began) {
       news.watches().forEach(number -> watchers.get(number).ahead().clear());
     }
     turn.announce(news);
   }
 
-  private void tellChanges(Event.KeysChanged news, Map<Key, Record> records, WatchTurn turn) {
+  private void tellChanges(
+      List<Long> readers, WatchEvent.Changed news, Map<Key, Record> records, WatchTurn turn) {
     Map<List<KeyChange>, List<Long>> groups = new LinkedHashMap<>();
-    for (long number : news.watches()) {
+    for (long number : readers) {
       Map<Key, Version> ahead = watchers.get(number).ahead();
       List<KeyChange> told = new ArrayList<>();
       news.changes().forEach(change -> inPlaceOf(change, records, ahead).ifPresent(told::add));
@@ -249,9 +245,11 @@ public final class ValueReader {
     groups.forEach(
         (changes, numbers) -> {
           if (!changes.isEmpty()) {
-            turn.announce(new Event.KeysChanged(numbers, changes, records, news.position()));
+            turn.announce(
+                new Event.OfWatch(
+                    numbers, new WatchEvent.Changed(changes, records, news.position())));
           } else if (!news.position().isEmpty()) {
-            turn.announce(new Event.WatchCaughtUp(numbers, news.position()));
+            turn.announce(new Event.OfWatch(numbers, new WatchEvent.CaughtUp(news.position())));
           }
         });
   }

@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -141,7 +142,8 @@ final class Watchers {
             origins.forEach(
                 (origin, group) ->
                     turn.announce(
-                        new Event.WatchCaughtUp(List.copyOf(group), position(keys, origin)))));
+                        new Event.OfWatch(
+                            List.copyOf(group), new WatchEvent.CaughtUp(position(keys, origin))))));
   }
 
   /// Tells everyone the changes that were noted.
@@ -153,10 +155,10 @@ final class Watchers {
                 .forEach(
                     (origin, group) ->
                         turn.announce(
-                            new Event.KeysChanged(
+                            new Event.OfWatch(
                                 List.copyOf(group),
-                                List.copyOf(changes.values()),
-                                position(keys, origin)))));
+                                new WatchEvent.Changed(
+                                    List.copyOf(changes.values()), position(keys, origin))))));
     news.clear();
   }
 }

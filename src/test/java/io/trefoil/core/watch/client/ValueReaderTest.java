@@ -14,6 +14,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class ValueReaderTest {
     take(READER, put(1));
     answerAll(new Outcome.Found(Optional.empty()));
 
-    assertEquals(List.of(new Event.WatchCaughtUp(READER, "p")), news);
+    assertEquals(List.of(new Event.OfWatch(READER, new WatchEvent.CaughtUp("p"))), news);
   }
 
   @Test
@@ -55,7 +56,8 @@ class ValueReaderTest {
     answerAll(found(3));
 
     assertEquals(
-        new Event.KeysChanged(READER, List.of(put(3)), Map.of(KEY, record(3)), "p"),
+        new Event.OfWatch(
+            READER, new WatchEvent.Changed(List.of(put(3)), Map.of(KEY, record(3)), "p")),
         news.getFirst());
     assertEquals(List.of(put(3), delete(4)), told());
   }
@@ -78,7 +80,9 @@ class ValueReaderTest {
     take(READER, delete(2));
     answerAll(new Outcome.NotDone(new Outcome.Reason.TimedOut()));
 
-    assertEquals(List.of(new Event.WatchFailed(READER, new Outcome.Reason.TimedOut())), news);
+    assertEquals(
+        List.of(new Event.OfWatch(READER, new WatchEvent.Failed(new Outcome.Reason.TimedOut()))),
+        news);
     assertEquals(READER, ended);
   }
 
@@ -114,11 +118,13 @@ class ValueReaderTest {
 
     answerAll(found(1));
     assertEquals(ValueReader.MAX_UNREAD, told().size());
-    assertEquals(new Event.WatchFailed(READER, new Outcome.Reason.Overloaded()), news.getLast());
+    assertEquals(
+        new Event.OfWatch(READER, new WatchEvent.Failed(new Outcome.Reason.Overloaded())),
+        news.getLast());
   }
 
   private void take(List<Long> watchers, KeyChange change) {
-    reader.take(new Event.KeysChanged(watchers, List.of(change), "p"), turn);
+    reader.take(new Event.OfWatch(watchers, new WatchEvent.Changed(List.of(change), "p")), turn);
     reader.proceed(ended::add, turn);
   }
 
@@ -135,8 +141,9 @@ class ValueReaderTest {
 
   private List<KeyChange> told() {
     return news.stream()
-        .filter(Event.KeysChanged.class::isInstance)
-        .flatMap(each -> ((Event.KeysChanged) each).changes().stream())
+        .map(each -> ((Event.OfWatch) each).event())
+        .filter(WatchEvent.Changed.class::isInstance)
+        .flatMap(each -> ((WatchEvent.Changed) each).changes().stream())
         .toList();
   }
 
