@@ -62,7 +62,7 @@ public final class ChangeFollower {
   private final Map<NodeId, Feed> feeds = new LinkedHashMap<>();
   private final Coverage coverage;
   private final Watchers watchers = new Watchers(this::position);
-  private final Arrivals arriving;
+  private final PendingWatchers pending;
 
   /// The epoch of the map whose voters are followed; 0 while none is followed.
   private long epoch;
@@ -95,7 +95,7 @@ public final class ChangeFollower {
     this.rules = rules;
     this.open = new OpenChanges(directory, rewriter, rules, this::forget);
     this.published = new PublishedChanges(clock, this::forget);
-    this.arriving = new Arrivals(directory, feeds, coverage, open, published, watchers);
+    this.pending = new PendingWatchers(directory, feeds, coverage, open, published, watchers);
     // Far from the numbers of other runs, whose answers may still come.
     this.barrier = (Long.reverse(run) >>> 2) + 1;
   }
@@ -103,8 +103,8 @@ public final class ChangeFollower {
   /// A watcher comes.
   public void begin(Command.Watch command, WatchTurn turn) {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
-    var wish = new Arrivals.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
-    arriving.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
+    var wish = new PendingWatchers.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
+    pending.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
     if (epoch == 0) {
       turn.wake(new CheckDue(), CHECK);
       follow(turn);
@@ -117,14 +117,14 @@ public final class ChangeFollower {
 
   /// A watcher goes.
   public void end(long number, WatchTurn turn) {
-    arriving.remove(number);
+    pending.remove(number);
     watchers.remove(number);
     leftNanos = turn.nanos();
   }
 
   /// A map came into force.
   public void mapAdopted(WatchTurn turn) {
-    if (epoch != 0 || !arriving.isEmpty()) {
+    if (epoch != 0 || !pending.isEmpty()) {
       forgetUnsteady();
       follow(turn);
       review(_ -> true, turn);
@@ -252,13 +252,13 @@ public final class ChangeFollower {
 
   /// At first this waits for all nodes, but not long for those that a quorum can do without.
   private void admit(WatchTurn turn) {
-    if (arriving.isEmpty() || epoch == 0) {
+    if (pending.isEmpty() || epoch == 0) {
       return;
     }
     if (isReady
         || turn.nanos() >= begunNanos + CHECK.toNanos()
         || feeds.values().stream().allMatch(Feed::isCaughtUp)) {
-      arriving.admit(isHeard(turn), turn);
+      pending.admit(isHeard(turn), turn);
       isReady |= !watchers.isEmpty();
     }
   }
@@ -291,8 +291,11 @@ public final class ChangeFollower {
         .take(which)
         .forEach(
             (number, keys) ->
-                arriving.add(
-                    number, new Arrivals.Wish(keys, Optional.empty(), 0), SILENCE, turn.nanos()));
+                pending.add(
+                    number,
+                    new PendingWatchers.Wish(keys, Optional.empty(), 0),
+                    SILENCE,
+                    turn.nanos()));
   }
 
   /// Looks after everything that waits for too long.
@@ -302,12 +305,12 @@ public final class ChangeFollower {
       review(_ -> true, turn);
     }
     admit(turn);
-    arriving.expire(turn);
+    pending.expire(turn);
     endWithoutQuorum(turn);
     if (changesSinceProgress > 0 && turn.nanos() >= progressNanos + PROGRESS.toNanos()) {
       tellProgress(turn);
     }
-    boolean isNeeded = !arriving.isEmpty() || !watchers.isEmpty();
+    boolean isNeeded = !pending.isEmpty() || !watchers.isEmpty();
     if (isNeeded || turn.nanos() < leftNanos + LINGER.toNanos()) {
       turn.wake(new CheckDue(), CHECK);
     } else {
@@ -324,7 +327,7 @@ public final class ChangeFollower {
     feeds.clear();
     open.clear();
     published.removeIf(_ -> true);
-    arriving.startOver();
+    pending.startOver();
     epoch = 0;
     isReady = false;
   }

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 ///
 /// A watcher may know any change that took effect before it came, and is never told an older one.
 /// So it waits at a barrier: until a majority of its logs was read up to where they ended then.
-final class Arrivals {
+final class PendingWatchers {
 
   /// How long a watcher waits for logs that would spare it a new beginning, or a second one.
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
@@ -65,7 +65,7 @@ final class Arrivals {
     }
   }
 
-  Arrivals(
+  PendingWatchers(
       ClusterDirectory directory,
       Map<NodeId, Feed> feeds,
       Coverage coverage,
