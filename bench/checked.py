@@ -143,10 +143,10 @@ class Clients:
 
     def watched(self, _):
         """Writes a key only when the watch has told the write before, so that no later write hides a missed one."""
-        number, beginnings = next(self.numbers), self.counts["watches begun anew"]
+        number, beginnings = next(self.numbers), self.counts["watches resynced"]
         self.ask("PUT", "kept/watched", str(number))
         self.stored["kept/watched"], end = number, time.monotonic() + TIMEOUT
-        while self.seen.get("kept/watched") != number and self.counts["watches begun anew"] == beginnings:
+        while self.seen.get("kept/watched") != number and self.counts["watches resynced"] == beginnings:
             if self.is_over.wait(0.02):
                 return
             if time.monotonic() > end:
@@ -155,7 +155,7 @@ class Clients:
     def told(self, event, data):
         self.counts["events"] += 1
         if event == "begin" and not data["resumed"]:
-            self.counts["watches begun anew"] += 1
+            self.counts["watches resynced"] += 1
             self.seen = dict(self.stored)  # as a listing would show them
         elif event == "put":
             key, number = data["key"], int(data["value"])

@@ -104,8 +104,8 @@ public enum Rule {
   TELL_WHAT_IS_CHOSEN,
   /// A key is written again if only some voters report its last change.
   FINISH_CHANGES,
-  /// Watchers begin anew when no voter of some partition was followed without a gap.
-  BEGIN_ANEW_AFTER_GAPS;
+  /// Watchers resync when no voter of some partition was followed without a gap.
+  RESYNC_AFTER_GAPS;
 
   /// All rules.
   public static final Set<Rule> ALL = EnumSet.allOf(Rule.class);

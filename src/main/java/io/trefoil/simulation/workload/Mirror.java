@@ -168,7 +168,7 @@ public final class Mirror {
           isComplete = false;
           copy.clear();
           told.clear();
-          checker.beginAnew();
+          checker.resync();
           list(Optional.empty(), beginnings);
           if (quietWanted > 0) {
             quietWanted = QUIET;

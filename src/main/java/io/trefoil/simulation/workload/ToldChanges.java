@@ -38,7 +38,7 @@ public final class ToldChanges {
     this.errorMillis = errorMillis;
   }
 
-  void beginAnew() {
+  void resync() {
     puts.clear();
     ends.clear();
   }

@@ -290,7 +290,7 @@ class WatchTest {
   }
 
   @Test
-  void aPositionOfAnotherClusterBeginsAnew() {
+  void aPositionOfAnotherClusterResyncs() {
     request()
         .get("/v1/watch?prefix=&wait=60s&since=1.00000000000000ff-1-17")
         .then()

@@ -113,7 +113,7 @@ class WatchMachineTest extends WatchFixture {
   /// All nodes have lost power. Node 1 alone has a record that the watcher does not find when it
   /// lists the keys. The others copy it before their logs count, so no log will show it.
   @Test
-  void aWatcherBeginsAnewWhenMostVotersHaveCompletedTheirReplicas() {
+  void aWatcherResyncsWhenMostVotersHaveCompletedTheirReplicas() {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     for (int node = 2; node <= 3; node++) {
@@ -130,12 +130,12 @@ class WatchMachineTest extends WatchFixture {
       }
       passSeconds(1);
     }
-    assertEquals(1, news.size(), "it begins anew once");
+    assertEquals(1, news.size(), "it resyncs once");
     assertFalse(lastBeginning().isResumed());
   }
 
-  @RuleTest(Rule.BEGIN_ANEW_AFTER_GAPS)
-  void whenNoLogIsLeftWatchersBeginAnewAtOnce(Set<Rule> rules) {
+  @RuleTest(Rule.RESYNC_AFTER_GAPS)
+  void whenNoLogIsLeftWatchersResyncAtOnce(Set<Rule> rules) {
     machine = machine(rules);
     begin();
     answer(1, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
@@ -181,7 +181,7 @@ class WatchMachineTest extends WatchFixture {
   /// ends too, it does not help that the new log of node 1 was followed from its start: what this
   /// node accepted before may be missing there.
   @Test
-  void aWatcherFromAnotherNodeBeginsAnewWhenMostLogsThatItKnewHaveEnded() {
+  void aWatcherFromAnotherNodeResyncsWhenMostLogsThatItKnewHaveEnded() {
     begin();
     answer(2, 1, 1, List.of(change("a", 1)));
     answer(3, 1, 1, List.of(change("a", 1)));
@@ -239,7 +239,7 @@ class WatchMachineTest extends WatchFixture {
   }
 
   @Test
-  void aWatcherThatWasAwayForTooLongBeginsAnew() {
+  void aWatcherThatWasAwayForTooLongResyncs() {
     String position = positionAfterA();
 
     machine = machine(Rule.ALL);
@@ -401,7 +401,7 @@ class WatchMachineTest extends WatchFixture {
   }
 
   @Test
-  void whenAPartitionMayHaveLostChangesAllWatchersBeginAnew() {
+  void whenAPartitionMayHaveLostChangesAllWatchersResync() {
     begin();
     voters = voters.forced(2, List.of(new NodeId(1)), voters.all(), Set.of());
     handle(new Input.Told<>(new Notice.MapAdopted(2)));
@@ -438,7 +438,7 @@ class WatchMachineTest extends WatchFixture {
 
   /// The log of node 3 always comes last, so the other two are the quorum.
   @Test
-  void aWatcherThatMissedAForgottenChangeBeginsAnew() {
+  void aWatcherThatMissedAForgottenChangeResyncs() {
     int kept = 1 << 16;
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));

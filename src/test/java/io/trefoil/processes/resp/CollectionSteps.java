@@ -64,7 +64,7 @@ record CollectionSteps(RespCluster cluster, Path folder) {
                     change
                         .value()
                         .ifPresent(value -> seen.put(value.contentType(), value.text())))) {
-      // After a stall, a watch may begin anew and miss a change. So the keys are written again.
+      // After a stall, a watch may resync and miss a change. So the keys are written again.
       Awaitility.await()
           .pollInSameThread()
           .pollInterval(Duration.ofSeconds(1))

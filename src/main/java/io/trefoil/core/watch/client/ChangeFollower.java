@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 ///
 /// Every record that lasts reaches all voters of its partition at some time. So the logs of a
 /// majority are enough to miss nothing. When a partition of a watcher has fewer that were followed
-/// without a gap, the watcher begins anew, and is told so.
+/// without a gap, the watcher resyncs, and is told so.
 public final class ChangeFollower {
 
   private static final Duration REPEAT = Duration.ofMillis(1_500);
@@ -213,7 +213,7 @@ public final class ChangeFollower {
     }
     ask(from.id(), turn);
     if (open.isOverfull()) {
-      beginAnew((_, _) -> true, turn);
+      resync((_, _) -> true, turn);
       forgetAll();
       follow(turn);
     }
@@ -267,15 +267,15 @@ public final class ChangeFollower {
     return feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos());
   }
 
-  /// Watchers no longer count on logs with gaps, and begin anew if too few are left. While some are
+  /// Watchers no longer count on logs with gaps, and resync if too few are left. While some are
   /// left, they wait until a new beginning has enough.
   ///
   /// @param goesOn whether nothing of a node's log was skipped
   private void review(Predicate<NodeId> goesOn, WatchTurn turn) {
     isReviewDue = false;
     watchers.revise((keys, origin) -> coverage.withoutGaps(keys, origin.keeping(goesOn)));
-    if (rules.contains(Rule.BEGIN_ANEW_AFTER_GAPS)) {
-      beginAnew(
+    if (rules.contains(Rule.RESYNC_AFTER_GAPS)) {
+      resync(
           (keys, origin) ->
               switch (coverage.level(keys, origin)) {
                 case NONE -> true;
@@ -286,7 +286,7 @@ public final class ChangeFollower {
     }
   }
 
-  private void beginAnew(BiPredicate<WatchedKeys, Origin> which, WatchTurn turn) {
+  private void resync(BiPredicate<WatchedKeys, Origin> which, WatchTurn turn) {
     watchers
         .take(which)
         .forEach(

@@ -331,7 +331,7 @@ final class OpenChanges {
     }
   }
 
-  /// A watcher that has not seen what is forgotten here must begin anew.
+  /// A watcher that has not seen what is forgotten here must resync.
   private void makeRoom() {
     int left = MAX_LOOKED_AT;
     for (var all = open.entrySet().iterator(); open.size() >= MAX_CHANGES && left > 0; left--) {

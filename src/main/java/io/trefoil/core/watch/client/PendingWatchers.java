@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The watchers that wait for their beginning. Decides whether each goes on from its position, or
-/// begins anew.
+/// resyncs.
 ///
 /// A watcher may know any change that took effect before it came, and is never told an older one.
 /// So it waits at a barrier: until a majority of its logs was read up to where they ended then.
@@ -32,7 +32,7 @@ final class PendingWatchers {
   /// A voter that works answers more often.
   private static final Duration SILENCE = Duration.ofMillis(1_500);
 
-  /// A watcher that missed more begins anew: each has a list of its own.
+  /// A watcher that missed more resyncs: each has a list of its own.
   private static final int MAX_MISSED = 10_000;
 
   private final ClusterDirectory directory;
