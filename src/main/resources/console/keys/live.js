@@ -63,13 +63,13 @@ export class Live {
   async #changed(scope, signal) {
     if (Date.now() < this.#watchFrom) return true;
     const query = { ...scope, since: this.#position, wait: "100ms" };
-    const news = await requestJson("v1/watch", { query, signal, timeoutMs: 5000 }).catch(
+    const polled = await requestJson("v1/watch", { query, signal, timeoutMs: 5000 }).catch(
       () => null,
     );
     signal.throwIfAborted();
-    if (news && news.changes.length <= BUSY_CHANGES) {
-      this.#position = news.position;
-      return !news.resumed || news.changes.length > 0;
+    if (polled && polled.changes.length <= BUSY_CHANGES) {
+      this.#position = polled.position;
+      return !polled.resumed || polled.changes.length > 0;
     }
     this.#position = null;
     this.#watchFrom = Date.now() + UNWATCHED_MS;

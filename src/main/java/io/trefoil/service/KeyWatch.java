@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /// because a client can ask for these again and again.
 public final class KeyWatch implements AutoCloseable {
 
-  /// How often a watch without news checks the rights.
+  /// How often a watch without events checks the rights.
   private static final long CHECK_MILLIS = 2_000;
 
   private final KeyService service;
@@ -29,7 +29,8 @@ public final class KeyWatch implements AutoCloseable {
   private final Budget.Hold place;
   private final ReadMemory.Share kept;
 
-  /// What ends the current run. Each run has its own list; the news of an earlier one are dropped.
+  /// What ends the current run. Each run has its own list; the events of an earlier one are
+  /// dropped.
   private List<Runnable> run = List.of();
 
   private boolean isStarted;
@@ -77,11 +78,11 @@ public final class KeyWatch implements AutoCloseable {
     long timer = service.vertx.setPeriodic(CHECK_MILLIS, _ -> guard.accept(() -> {}));
     own.add(() -> service.vertx.cancelTimer(timer));
     Consumer<WatchEvent> guarded =
-        news ->
+        event ->
             guard.accept(
                 () -> {
-                  count(news);
-                  watcher.accept(news);
+                  count(event);
+                  watcher.accept(event);
                 });
     Supplier<Uni<Long>> begin =
         () -> service.node.watch(keys, position, values, timeoutMillis, guarded);
@@ -107,11 +108,11 @@ public final class KeyWatch implements AutoCloseable {
                     }));
   }
 
-  private void count(WatchEvent news) {
+  private void count(WatchEvent event) {
     isCaughtUp |=
-        news instanceof WatchEvent.CaughtUp
-            || news instanceof WatchEvent.Began began && !began.isResumed();
-    if (!isCaughtUp && news instanceof WatchEvent.Changed changed) {
+        event instanceof WatchEvent.CaughtUp
+            || event instanceof WatchEvent.Began began && !began.isResumed();
+    if (!isCaughtUp && event instanceof WatchEvent.Changed changed) {
       replayed += changed.records().size();
       if (replayed > counted) {
         Admission admission = service.admission;
@@ -143,7 +144,7 @@ public final class KeyWatch implements AutoCloseable {
     }
   }
 
-  /// Stops the news.
+  /// Stops the events.
   public void pause() {
     run.forEach(Runnable::run);
     run = List.of();

@@ -8,8 +8,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes news as server-sent events. Many watchers get the same news one after another, so the
-/// last text is kept.
+/// Writes watch events as server-sent events. Many watchers get the same events one after another,
+/// so the last text is kept.
 final class EventText {
 
   /// Shows that the connection is alive.
@@ -21,7 +21,7 @@ final class EventText {
 
   private volatile Last last = new Last(null, new Part(Buffer.buffer(), 0));
 
-  private record Last(WatchEvent news, Part part) {}
+  private record Last(WatchEvent event, Part part) {}
 
   /// The events of the first changes of some.
   ///
@@ -47,7 +47,7 @@ final class EventText {
   /// As many of the changes as fit into one text. The last of all has the position.
   Part of(WatchEvent.Changed changed) {
     Last known = last;
-    if (known.news == changed) {
+    if (known.event == changed) {
       return known.part;
     }
     Buffer text = Buffer.buffer();

@@ -77,9 +77,9 @@ final class WatchPoll {
     watch.close();
   }
 
-  private void take(WatchEvent news) {
+  private void take(WatchEvent event) {
 
-    switch (news) {
+    switch (event) {
       case WatchEvent.Began began -> {
         begun = Optional.of(began);
         if (!began.isResumed()) {

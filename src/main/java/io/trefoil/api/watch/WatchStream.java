@@ -94,8 +94,8 @@ final class WatchStream {
     watch.start(position, BEGIN_MILLIS, this::take, this::fail);
   }
 
-  private void take(WatchEvent news) {
-    switch (news) {
+  private void take(WatchEvent event) {
+    switch (event) {
       case WatchEvent.Began began -> {
         if (!began.isResumed()) {
           told.clear();

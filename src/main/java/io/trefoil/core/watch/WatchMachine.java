@@ -71,13 +71,13 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
     values.proceed(number -> follower.end(number, turn), turn);
   }
 
-  /// A turn whose news get their values before they leave.
+  /// A turn whose events get their values before they leave.
   private WatchTurn addingValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
     return new WatchTurn(
         now,
         effect -> {
-          if (effect instanceof Effect.Announce<?, ?, ?>(Event.OfWatch news)) {
-            values.take(news, new WatchTurn(now, out));
+          if (effect instanceof Effect.Announce<?, ?, ?>(Event.OfWatch delivery)) {
+            values.take(delivery, new WatchTurn(now, out));
           } else {
             out.emit(effect);
           }

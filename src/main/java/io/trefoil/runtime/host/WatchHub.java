@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Passes the node's news to its watchers, each on the event loop of its connection.
+/// Passes the node's events to its watchers, each on the event loop of its connection.
 ///
 /// Used on the node's event loop.
 final class WatchHub implements NodeListener {
@@ -65,15 +65,15 @@ final class WatchHub implements NodeListener {
 
   @Override
   public void announced(Event event) {
-    if (event instanceof Event.OfWatch news) {
-      tell(news.watches(), news.event());
-      if (news.event() instanceof WatchEvent.Failed) {
-        news.watches().forEach(watchers::remove);
+    if (event instanceof Event.OfWatch delivery) {
+      tell(delivery.watches(), delivery.event());
+      if (delivery.event() instanceof WatchEvent.Failed) {
+        delivery.watches().forEach(watchers::remove);
       }
     }
   }
 
-  private void tell(List<Long> numbers, WatchEvent news) {
+  private void tell(List<Long> numbers, WatchEvent event) {
     Map<Context, List<Consumer<WatchEvent>>> byContext = new LinkedHashMap<>();
     for (long number : numbers) {
       NodeCall.Watch watch = watchers.get(number);
@@ -83,6 +83,6 @@ final class WatchHub implements NodeListener {
     }
     byContext.forEach(
         (context, some) ->
-            context.runOnContext(_ -> some.forEach(watcher -> watcher.accept(news))));
+            context.runOnContext(_ -> some.forEach(watcher -> watcher.accept(event))));
   }
 }

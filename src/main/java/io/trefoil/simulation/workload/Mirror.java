@@ -59,7 +59,7 @@ public final class Mirror {
   /// Whether it watches all keys only until it is told of one, and then that one.
   private boolean isChoosing;
 
-  /// How many more connections in a row must resume without news; see [#rest].
+  /// How many more connections in a row must resume without events; see [#rest].
   private int quietWanted;
 
   private Optional<String> position = Optional.empty();
@@ -116,9 +116,9 @@ public final class Mirror {
         world.watch(
             host,
             given -> new Command.Watch(given, keys, position, values, TIMEOUT_MILLIS),
-            news -> {
+            event -> {
               if (own == connection) {
-                take(news, own);
+                take(event, own);
               }
             });
     leave = () -> world.unwatch(host, number);
@@ -132,7 +132,7 @@ public final class Mirror {
   }
 
   /// The cluster is at rest. The mirror now changes its node until it was resumed several times in
-  /// a row without news.
+  /// a row without events.
   public void rest() {
     quietWanted = QUIET;
     move();
@@ -159,8 +159,8 @@ public final class Mirror {
         });
   }
 
-  private void take(Optional<WatchEvent> news, int own) {
-    switch (news.orElse(null)) {
+  private void take(Optional<WatchEvent> event, int own) {
+    switch (event.orElse(null)) {
       case WatchEvent.Began(boolean isResumed, String now) -> {
         position = Optional.of(now);
         if (!isResumed) {
@@ -191,24 +191,24 @@ public final class Mirror {
   }
 
   /// A connection may break between the changes and their position.
-  private void take(WatchEvent.Changed news) {
-    for (KeyChange change : news.changes()) {
+  private void take(WatchEvent.Changed event) {
+    for (KeyChange change : event.changes()) {
       checker.check(change);
       if (values) {
-        checker.checkValue(change, Optional.ofNullable(news.records().get(change.key())));
+        checker.checkValue(change, Optional.ofNullable(event.records().get(change.key())));
       }
       apply(change);
     }
     boolean isLeaving = random.nextInt(SHORT * SHORT) == 0;
-    if (!news.position().isEmpty() && !(isLeaving && random.nextBoolean())) {
-      position = Optional.of(news.position());
+    if (!event.position().isEmpty() && !(isLeaving && random.nextBoolean())) {
+      position = Optional.of(event.position());
     }
     if (isChoosing) {
       isChoosing = false;
-      keys = new WatchedKeys.One(news.changes().getFirst().key());
+      keys = new WatchedKeys.One(event.changes().getFirst().key());
       position = Optional.empty();
       move();
-    } else if (quietWanted > 0 && !news.position().isEmpty()) {
+    } else if (quietWanted > 0 && !event.position().isEmpty()) {
       quietWanted = QUIET;
       moveSoon();
     } else if (isLeaving) {
@@ -300,7 +300,7 @@ public final class Mirror {
   /// @param errorMillis how wrong the nodes' times have been
   public Optional<String> difference(Map<Key, Record> store, long wallMillis, long errorMillis) {
     if (quietWanted > 0) {
-      return Optional.of("it is not resumed without news at " + position.orElse(""));
+      return Optional.of("it is not resumed without events at " + position.orElse(""));
     }
     if (!isComplete) {
       return Optional.of("it has not listed the keys yet");

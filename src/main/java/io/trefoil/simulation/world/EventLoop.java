@@ -275,10 +275,10 @@ final class EventLoop {
 
   /// Other events are for observers only.
   private void announced(Host host, Event event) {
-    if (event instanceof Event.OfWatch news) {
-      for (long number : news.watches()) {
+    if (event instanceof Event.OfWatch delivery) {
+      for (long number : delivery.watches()) {
         Consumer<Optional<WatchEvent>> client = host.watchers.getOrDefault(number, _ -> {});
-        at(now, () -> client.accept(Optional.of(news.event())));
+        at(now, () -> client.accept(Optional.of(delivery.event())));
       }
     }
   }

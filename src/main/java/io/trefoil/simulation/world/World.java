@@ -173,7 +173,7 @@ public final class World {
   /// Watches keys at a node. It must run.
   ///
   /// @param command makes the command, given its number
-  /// @param client receives all news; empty if the process died
+  /// @param client receives all events; empty if the process died
   /// @return the number
   public long watch(
       Host host, LongFunction<Command.Watch> command, Consumer<Optional<WatchEvent>> client) {

@@ -156,7 +156,7 @@ class BatchesTest extends RegisterScript {
   }
 
   @Test
-  void aChangeThatChangesNothingIsNoNewsForWatchers() {
+  void aChangeThatChangesNothingIsNoEventForWatchers() {
     assertEquals(0, news(DELETE));
     assertEquals(1, news(once(put("a"))));
     assertEquals(0, news(once(put("a"))));

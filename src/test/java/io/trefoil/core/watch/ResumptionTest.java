@@ -42,7 +42,7 @@ class ResumptionTest extends WatchFixture {
     handle(new Input.Told<>(new Notice.MapAdopted(2)));
     answer(1, 1, 2, List.of(change("a", 2)));
     answer(2, 1, 2, List.of(change("a", 2)));
-    news.clear();
+    events.clear();
 
     watch(2, Optional.of(START));
     answerNothingNew();
@@ -58,7 +58,7 @@ class ResumptionTest extends WatchFixture {
   @Test
   void aWatcherWaitsForWhatTheLogsHadWhenItCame() {
     positionAfterA();
-    news.clear();
+    events.clear();
 
     watch(2, Optional.of(START));
     assertEquals(List.of(), toldKeys());
@@ -121,7 +121,7 @@ class ResumptionTest extends WatchFixture {
     String afterIt = lastChanged().position();
 
     for (String position : List.of(START, duringTheMove, afterIt)) {
-      news.clear();
+      events.clear();
       watch(3, Optional.of(position));
       answerNothingNew();
       answerNothingNew();
@@ -208,7 +208,7 @@ class ResumptionTest extends WatchFixture {
             new Event.OfWatch(List.of(1L), new WatchEvent.Failed(new Outcome.Reason.TimedOut())),
             new Event.OfWatch(
                 List.of(2L), new WatchEvent.Failed(new Outcome.Reason.NoQuorum(nodes(2, 3))))),
-        news);
+        events);
   }
 
   @Test
@@ -216,10 +216,10 @@ class ResumptionTest extends WatchFixture {
     String position = positionAfterA();
     voters = voters.moving(2, nodes(1, 2, 3, 4, 5)).moved(3);
     handle(new Input.Told<>(new Notice.MapAdopted(3)));
-    news.clear();
+    events.clear();
     answer(1, 1, 2, List.of(change(3, "b", 2)));
     answer(2, 1, 2, List.of(change(3, "b", 2)));
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
     answer(3, 1, 1, List.of(change(3, "b", 2)));
     assertEquals(List.of("b"), toldKeys());
 

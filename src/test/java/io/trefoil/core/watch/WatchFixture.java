@@ -36,7 +36,7 @@ abstract class WatchFixture {
   static final WatchedKeys ALL = new WatchedKeys.WithPrefix("");
 
   final List<Key> rewritten = new ArrayList<>();
-  final List<Event.OfWatch> news = new ArrayList<>();
+  final List<Event.OfWatch> events = new ArrayList<>();
   ReplicaSet voters = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
   OnePartition directory = () -> voters;
   WatchMachine machine = machine(Rule.ALL);
@@ -77,7 +77,7 @@ abstract class WatchFixture {
   }
 
   WatchEvent.Changed lastChanged() {
-    return (WatchEvent.Changed) news.getLast().event();
+    return (WatchEvent.Changed) events.getLast().event();
   }
 
   KeyChange lastChange() {
@@ -105,7 +105,7 @@ abstract class WatchFixture {
     for (int node = 1; node <= 3; node++) {
       answer(node, 1, 1, List.of());
     }
-    news.clear();
+    events.clear();
   }
 
   /// Where a watcher is that was told of a change of "a".
@@ -158,14 +158,14 @@ abstract class WatchFixture {
               Effect.Announce<?, ?, ?>(Event.OfWatch(_, WatchEvent.CaughtUp(String position)))) {
             caughtUp = position;
           } else if (effect instanceof Effect.Announce<?, ?, ?>(Event.OfWatch event)) {
-            news.add(event);
+            events.add(event);
           }
         });
   }
 
   WatchEvent.Began lastBeginning() {
     return (WatchEvent.Began)
-        news.stream()
+        events.stream()
             .map(Event.OfWatch::event)
             .filter(WatchEvent.Began.class::isInstance)
             .toList()
@@ -175,13 +175,13 @@ abstract class WatchFixture {
   /// The keys that were told since the last call.
   List<String> toldKeys() {
     List<String> keys =
-        news.stream()
+        events.stream()
             .map(Event.OfWatch::event)
             .filter(WatchEvent.Changed.class::isInstance)
             .flatMap(event -> ((WatchEvent.Changed) event).changes().stream())
             .map(change -> change.key().text())
             .toList();
-    news.clear();
+    events.clear();
     return keys;
   }
 

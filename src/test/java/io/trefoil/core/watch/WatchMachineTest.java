@@ -39,7 +39,7 @@ class WatchMachineTest extends WatchFixture {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     answer(2, 1, 1, List.of());
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
     answer(3, 1, 1, List.of());
     assertFalse(lastBeginning().isResumed());
   }
@@ -56,7 +56,7 @@ class WatchMachineTest extends WatchFixture {
       }
       passSeconds(1);
     }
-    assertEquals(1, news.size());
+    assertEquals(1, events.size());
     assertFalse(lastBeginning().isResumed());
   }
 
@@ -65,7 +65,7 @@ class WatchMachineTest extends WatchFixture {
     machine = machine(rules);
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
     answer(2, 1, 1, List.of(change("a", 1)));
     assertEquals(List.of("a"), toldKeys());
     answer(3, 1, 1, List.of(change("a", 1)));
@@ -120,9 +120,9 @@ class WatchMachineTest extends WatchFixture {
       answer(node, new Changes(1, 1, List.of(), 0, List.of(0), 1, 0));
     }
     assertFalse(lastBeginning().isResumed());
-    news.clear();
+    events.clear();
     passSeconds(1);
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
 
     for (int i = 0; i < 2; i++) {
       for (int node = 1; node <= 3; node++) {
@@ -130,7 +130,7 @@ class WatchMachineTest extends WatchFixture {
       }
       passSeconds(1);
     }
-    assertEquals(1, news.size(), "it resyncs once");
+    assertEquals(1, events.size(), "it resyncs once");
     assertFalse(lastBeginning().isResumed());
   }
 
@@ -140,13 +140,13 @@ class WatchMachineTest extends WatchFixture {
     begin();
     answer(1, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
     answer(2, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
     answer(3, 2, 1, List.of());
     for (int node = 1; node <= 3; node++) {
       answer(node, 2, 1, List.of());
     }
     passSeconds(1);
-    assertFalse(news.isEmpty(), "the watcher learns that changes may be missing");
+    assertFalse(events.isEmpty(), "the watcher learns that changes may be missing");
     assertFalse(lastBeginning().isResumed());
   }
 
@@ -168,7 +168,7 @@ class WatchMachineTest extends WatchFixture {
     String position = positionAfterA();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(position));
     for (int node = 1; node <= 3; node++) {
       answer(node, 1, 1, List.of(change("a", 1), change("b", 2)));
@@ -220,7 +220,7 @@ class WatchMachineTest extends WatchFixture {
     String position = positionAfterA();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(1, Optional.empty());
     watch(2, Optional.of(position));
     watch(3, Optional.of(position));
@@ -230,7 +230,7 @@ class WatchMachineTest extends WatchFixture {
     answerNothingNew();
     assertEquals(
         List.of(2L, 3L),
-        news.stream()
+        events.stream()
             .filter(each -> each.event() instanceof WatchEvent.Began)
             .toList()
             .getLast()
@@ -243,7 +243,7 @@ class WatchMachineTest extends WatchFixture {
     String position = positionAfterA();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(position));
     for (int node = 1; node <= 3; node++) {
       answer(node, 1, 5, List.of(change("b", 5)));
@@ -268,7 +268,7 @@ class WatchMachineTest extends WatchFixture {
     assertEquals(change("a", 1).version(), old.changes().getLast().version());
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(old.position()));
     answer(1, 1, 1, List.of(change("a", 2)));
     answer(2, 1, 1, List.of(change("a", 1)));
@@ -286,7 +286,7 @@ class WatchMachineTest extends WatchFixture {
     String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(position));
     answer(1, 1, 1, List.of(change("a", 1), change("a", 2), change("b", 3)));
     answer(2, 1, 1, List.of(change("a", 1)));
@@ -372,7 +372,7 @@ class WatchMachineTest extends WatchFixture {
     answer(2, 1, 1, List.of(change("a", 1)));
     assertEquals(List.of(), toldKeys());
     answer(3, 1, 1, List.of());
-    news.clear();
+    events.clear();
     watch(2, Optional.of("1." + new NodeId(2) + "-1-0." + new NodeId(3) + "-1-0"));
     answerNothingNew();
     passSeconds(2);
@@ -390,7 +390,7 @@ class WatchMachineTest extends WatchFixture {
     for (int node = 1; node <= 4; node++) {
       answer(node, 1, 1, List.of());
     }
-    news.clear();
+    events.clear();
     voters = voters.moved(3);
     handle(new Input.Told<>(new Notice.MapAdopted(3)));
     answer(3, 1, 1, List.of(change(2, "a", 1)));
@@ -426,7 +426,7 @@ class WatchMachineTest extends WatchFixture {
     String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(position));
     answer(1, 1, 1, List.of(change("b", 2), change("a", 1)));
     answer(2, 1, 1, List.of(change("b", 2)));
@@ -449,7 +449,7 @@ class WatchMachineTest extends WatchFixture {
         answer(node, 1, i, List.of(change("other" + i, i)));
       }
     }
-    news.clear();
+    events.clear();
     var command =
         new Command.Watch(
             2,
@@ -471,7 +471,7 @@ class WatchMachineTest extends WatchFixture {
     answer(2, 1, 1, List.of());
     passSeconds(1);
     answer(3, 2, 1, List.of());
-    news.clear();
+    events.clear();
     for (int i = 0; i < 2; i++) {
       answer(1, 2, 1, List.of());
       answer(2, 2, 1, List.of());
@@ -491,7 +491,7 @@ class WatchMachineTest extends WatchFixture {
     begin();
     watch(2, Optional.of(position));
     answer(3, 1, 1, List.of());
-    assertEquals(List.of(), news, "node 2 still tells what the watcher knows");
+    assertEquals(List.of(), events, "node 2 still tells what the watcher knows");
     answer(2, 1, 1, List.of(change("a", 1)));
     passSeconds(1);
     assertEquals(List.of(new Key("a")), rewritten);
@@ -508,11 +508,11 @@ class WatchMachineTest extends WatchFixture {
     answer(1, 1, 1, List.of(put, put.expired()));
     answer(2, 1, 1, List.of(put));
     answer(3, 1, 1, List.of(put));
-    assertEquals(1, news.size());
+    assertEquals(1, events.size());
     String position = lastChanged().position();
 
     machine = machine(Rule.ALL);
-    news.clear();
+    events.clear();
     watch(2, Optional.of(position));
     for (int node = 1; node <= 3; node++) {
       answer(node, 1, 1, List.of(put, put.expired()));
@@ -534,10 +534,10 @@ class WatchMachineTest extends WatchFixture {
     answer(1, 1, 2, List.of(put.expired()));
     answer(2, 1, 2, List.of(put.expired()));
     assertEquals(KeyChange.Kind.EXPIRE, lastChange().kind());
-    news.clear();
+    events.clear();
     answer(1, 1, 3, List.of(again, again.expired()));
     answer(2, 1, 3, List.of(again, again.expired()));
-    assertEquals(List.of(), news);
+    assertEquals(List.of(), events);
   }
 
   /// It was written long ago, and its voters have changed since.
@@ -561,14 +561,14 @@ class WatchMachineTest extends WatchFixture {
     for (int node = 1; node <= 5; node++) {
       answer(node, 1, 1, List.of());
     }
-    news.clear();
+    events.clear();
     for (int i = 0; i < 15; i++) {
       passSeconds(1);
       for (int node = 1; node <= 3; node++) {
         answer(node, 1, 1, List.of());
       }
     }
-    assertEquals(List.of(List.of(2L)), news.stream().map(this::failed).toList());
+    assertEquals(List.of(List.of(2L)), events.stream().map(this::failed).toList());
   }
 
   private List<Long> failed(Event.OfWatch event) {

@@ -57,12 +57,12 @@ public final class RegisterStore {
   /// A write of a register's state that is not durable yet.
   ///
   /// @param isCopied whether stabilization copied the state from another voter
-  /// @param isNews whether watchers are told of the state
+  /// @param isChange whether watchers are told of the state
   private record Persisting(
       Entry entry,
       Register state,
       boolean isCopied,
-      boolean isNews,
+      boolean isChange,
       List<Continuation> continuations) {}
 
   private final ReplicaTable replicaTable;
@@ -187,9 +187,9 @@ public final class RegisterStore {
 
   /// Gives a register a new state in memory, and starts writing it to disk.
   ///
-  /// @param isNews whether watchers are told of the record once it is durable
-  void persist(Entry entry, Register state, boolean isNews, RegisterTurn turn) {
-    persist(entry, state, false, isNews, turn);
+  /// @param isChange whether watchers are told of the record once it is durable
+  void persist(Entry entry, Register state, boolean isChange, RegisterTurn turn) {
+    persist(entry, state, false, isChange, turn);
   }
 
   /// Like [#persist], for a state that stabilization has copied from another voter.
@@ -198,14 +198,14 @@ public final class RegisterStore {
   }
 
   private void persist(
-      Entry entry, Register state, boolean isCopied, boolean isNews, RegisterTurn turn) {
+      Entry entry, Register state, boolean isCopied, boolean isChange, RegisterTurn turn) {
     writeBegan(entry, state);
     Indexed before = Indexed.of(entry.latest);
     cache.advance(entry, state);
     waitingBytes += bytesOf(state);
     long requestId = ++requestIds;
     entry.requestId = requestId;
-    persisting.put(requestId, new Persisting(entry, state, isCopied, isNews, new ArrayList<>(1)));
+    persisting.put(requestId, new Persisting(entry, state, isCopied, isChange, new ArrayList<>(1)));
     turn.persist(requestId, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
   }
 
@@ -303,7 +303,7 @@ public final class RegisterStore {
     Persisting done = persisting.remove(requestId);
     Check.that(done != null, () -> "a write is persisted once: " + requestId);
     waitingBytes -= bytesOf(done.state());
-    if (done.isNews() && done.state().accepted().above(done.entry().durable().accepted())) {
+    if (done.isChange() && done.state().accepted().above(done.entry().durable().accepted())) {
       HeldKey held = HeldKey.of(new StoredRegister(done.entry().key, done.state()));
       changes.add(new AcceptedChange(done.entry().partition, held, done.isCopied()));
     }

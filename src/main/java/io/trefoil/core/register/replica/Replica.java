@@ -488,12 +488,12 @@ public final class Replica {
   private boolean take(Entry entry, Proposal proposal, long sinceNanos, RegisterTurn turn) {
     Record record = proposal.record();
     Record held = entry.latest.record().orElseGet(() -> Record.tombstone(Version.NONE));
-    boolean isNews =
+    boolean isChange =
         proposal.isRepair()
             || !held.version().equals(record.version())
             || held.value().isPresent() != record.value().isPresent();
     long wallMillis = clock.wallMillis(turn.now());
-    if (refusesValues && isNews && record.visibleAt(wallMillis)
+    if (refusesValues && isChange && record.visibleAt(wallMillis)
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
@@ -501,7 +501,10 @@ public final class Replica {
     retention.learn(entry.key, known, proposal.dedupState(), turn.now());
     pending.add(entry.partition, entry.key, proposal, turn.now());
     store.persist(
-        entry, Register.accepting(proposal.ballot(), record, proposal.dedupState()), isNews, turn);
+        entry,
+        Register.accepting(proposal.ballot(), record, proposal.dedupState()),
+        isChange,
+        turn);
     store.resize(entry);
     for (Receipt receipt : proposal.dedupState().receipts()) {
       if (turn.followsOperations()

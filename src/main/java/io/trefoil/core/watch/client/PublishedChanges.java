@@ -107,9 +107,9 @@ final class PublishedChanges {
       withheld.remove(eldest.held().key());
       eldest.places().forEach(forgotten);
     }
-    boolean isNews =
+    boolean isEvent =
         withheld.remove(held.key()) || !isSame || before.held().isDeleted() != state.isDeleted();
-    return isNews && isWritten(state) ? Optional.of(KeyChange.of(state)) : Optional.empty();
+    return isEvent && isWritten(state) ? Optional.of(KeyChange.of(state)) : Optional.empty();
   }
 
   private HeldKey at(Now now, HeldKey held) {

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/// Adds the values to the news of watchers that want them. Logs have no values, so these are read.
+/// Adds the values to the events of watchers that want them. Logs have no values, so these are
+/// read.
 ///
 /// The key may have changed again by then. A newer value is told under its own version, and the
 /// changes up to it are left out. If the value is gone, its put is left out: the deletion follows.
@@ -45,7 +46,7 @@ public final class ValueReader {
   private final KeyReader registers;
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
 
-  /// The news in their order. Keys without a quorum hold up only their own queue.
+  /// The events in their order. Keys without a quorum hold up only their own queue.
   private final Map<WatchedKeys, ArrayDeque<Part>> queues = new LinkedHashMap<>();
 
   /// The first parts of the queues, until there is room for their values.
@@ -63,15 +64,15 @@ public final class ValueReader {
 
   private static final class Part {
     final WatchedKeys keys;
-    final Event.OfWatch news;
+    final Event.OfWatch delivery;
     final Map<Key, Record> records = new LinkedHashMap<>();
     Optional<Outcome.Reason> failure = Optional.empty();
     int asked;
     int answered;
 
-    Part(WatchedKeys keys, Event.OfWatch news) {
+    Part(WatchedKeys keys, Event.OfWatch delivery) {
       this.keys = keys;
-      this.news = news;
+      this.delivery = delivery;
     }
   }
 
@@ -89,14 +90,14 @@ public final class ValueReader {
     watchers.remove(number);
   }
 
-  /// Takes news for watchers of the same keys. Those that want no values are told at once.
-  public void take(Event.OfWatch news, WatchTurn turn) {
-    List<Long> readers = readers(news);
-    if (readers.size() < news.watches().size()) {
+  /// Takes events for watchers of the same keys. Those that want no values are told at once.
+  public void take(Event.OfWatch delivery, WatchTurn turn) {
+    List<Long> readers = readers(delivery);
+    if (readers.size() < delivery.watches().size()) {
       turn.announce(
           new Event.OfWatch(
-              news.watches().stream().filter(each -> !watchers.containsKey(each)).toList(),
-              news.event()));
+              delivery.watches().stream().filter(each -> !watchers.containsKey(each)).toList(),
+              delivery.event()));
     }
     if (readers.isEmpty()) {
       return;
@@ -107,7 +108,7 @@ public final class ValueReader {
       ended.addAll(readers);
       enqueue(
           keys, new Event.OfWatch(readers, new WatchEvent.Failed(new Outcome.Reason.Overloaded())));
-    } else if (news.event() instanceof WatchEvent.Changed(var changes, _, String position)) {
+    } else if (delivery.event() instanceof WatchEvent.Changed(var changes, _, String position)) {
       for (int i = 0; i < changes.size(); i += PART) {
         int end = Math.min(i + PART, changes.size());
         enqueue(
@@ -118,17 +119,17 @@ public final class ValueReader {
                     changes.subList(i, end), end == changes.size() ? position : "")));
       }
     } else {
-      enqueue(keys, news);
+      enqueue(keys, delivery);
     }
   }
 
-  private List<Long> readers(Event.OfWatch news) {
-    return news.watches().stream().filter(watchers::containsKey).toList();
+  private List<Long> readers(Event.OfWatch delivery) {
+    return delivery.watches().stream().filter(watchers::containsKey).toList();
   }
 
-  private void enqueue(WatchedKeys keys, Event.OfWatch news) {
+  private void enqueue(WatchedKeys keys, Event.OfWatch delivery) {
     ArrayDeque<Part> queue = queues.computeIfAbsent(keys, _ -> new ArrayDeque<>());
-    queue.add(new Part(keys, news));
+    queue.add(new Part(keys, delivery));
     unread++;
     if (queue.size() == 1) {
       waiting.add(queue.getFirst());
@@ -144,7 +145,7 @@ public final class ValueReader {
 
   /// Tells what was read, and begins the next reads.
   ///
-  /// @param end takes the watchers that need no more news
+  /// @param end takes the watchers that need no more events
   public void proceed(LongConsumer end, WatchTurn turn) {
     while (hasWork()) {
       if (!ended.isEmpty()) {
@@ -158,7 +159,8 @@ public final class ValueReader {
   }
 
   private void begin(Part part, WatchTurn turn) {
-    if (part.news.event() instanceof WatchEvent.Changed changed && !readers(part.news).isEmpty()) {
+    if (part.delivery.event() instanceof WatchEvent.Changed changed
+        && !readers(part.delivery).isEmpty()) {
       for (KeyChange change : changed.changes()) {
         if (change.kind() == KeyChange.Kind.PUT) {
           part.asked++;
@@ -209,37 +211,37 @@ public final class ValueReader {
     } else {
       waiting.add(queue.getFirst());
     }
-    List<Long> readers = readers(part.news);
+    List<Long> readers = readers(part.delivery);
     if (!readers.isEmpty()) {
-      Event.OfWatch news =
+      Event.OfWatch delivery =
           part.failure.isPresent()
               ? new Event.OfWatch(readers, new WatchEvent.Failed(part.failure.get()))
-              : new Event.OfWatch(readers, part.news.event());
-      tell(news, part.records, turn);
+              : new Event.OfWatch(readers, part.delivery.event());
+      tell(delivery, part.records, turn);
     }
   }
 
-  private void tell(Event.OfWatch news, Map<Key, Record> records, WatchTurn turn) {
-    if (news.event() instanceof WatchEvent.Changed changed) {
-      tellChanges(news.watches(), changed, records, turn);
+  private void tell(Event.OfWatch delivery, Map<Key, Record> records, WatchTurn turn) {
+    if (delivery.event() instanceof WatchEvent.Changed changed) {
+      tellChanges(delivery.watches(), changed, records, turn);
       return;
     }
-    if (news.event() instanceof WatchEvent.Failed) {
-      news.watches().forEach(watchers::remove);
-      ended.addAll(news.watches());
-    } else if (news.event() instanceof WatchEvent.Began) {
-      news.watches().forEach(number -> watchers.get(number).ahead().clear());
+    if (delivery.event() instanceof WatchEvent.Failed) {
+      delivery.watches().forEach(watchers::remove);
+      ended.addAll(delivery.watches());
+    } else if (delivery.event() instanceof WatchEvent.Began) {
+      delivery.watches().forEach(number -> watchers.get(number).ahead().clear());
     }
-    turn.announce(news);
+    turn.announce(delivery);
   }
 
   private void tellChanges(
-      List<Long> readers, WatchEvent.Changed news, Map<Key, Record> records, WatchTurn turn) {
+      List<Long> readers, WatchEvent.Changed changed, Map<Key, Record> records, WatchTurn turn) {
     Map<List<KeyChange>, List<Long>> groups = new LinkedHashMap<>();
     for (long number : readers) {
       Map<Key, Version> ahead = watchers.get(number).ahead();
       List<KeyChange> told = new ArrayList<>();
-      news.changes().forEach(change -> inPlaceOf(change, records, ahead).ifPresent(told::add));
+      changed.changes().forEach(change -> inPlaceOf(change, records, ahead).ifPresent(told::add));
       groups.computeIfAbsent(told, _ -> new ArrayList<>()).add(number);
     }
     groups.forEach(
@@ -247,9 +249,9 @@ public final class ValueReader {
           if (!changes.isEmpty()) {
             turn.announce(
                 new Event.OfWatch(
-                    numbers, new WatchEvent.Changed(changes, records, news.position())));
-          } else if (!news.position().isEmpty()) {
-            turn.announce(new Event.OfWatch(numbers, new WatchEvent.CaughtUp(news.position())));
+                    numbers, new WatchEvent.Changed(changes, records, changed.position())));
+          } else if (!changed.position().isEmpty()) {
+            turn.announce(new Event.OfWatch(numbers, new WatchEvent.CaughtUp(changed.position())));
           }
         });
   }

@@ -26,7 +26,7 @@ final class Watchers {
   /// How many groups have a prefix of each length.
   private final Map<Integer, Integer> lengths = new TreeMap<>();
 
-  private final Map<WatchedKeys, Map<Key, KeyChange>> news = new LinkedHashMap<>();
+  private final Map<WatchedKeys, Map<Key, KeyChange>> events = new LinkedHashMap<>();
 
   private final BiFunction<WatchedKeys, Origin, String> positions;
 
@@ -86,7 +86,7 @@ final class Watchers {
     }
     if (origins.isEmpty()) {
       groups.remove(keys);
-      news.remove(keys);
+      events.remove(keys);
       if (keys instanceof WatchedKeys.WithPrefix(String prefix)) {
         lengths.computeIfPresent(prefix.length(), (_, count) -> count == 1 ? null : count - 1);
       }
@@ -131,7 +131,7 @@ final class Watchers {
 
   private void note(WatchedKeys keys, KeyChange change) {
     if (groups.containsKey(keys) && keys.contains(change.key())) {
-      news.computeIfAbsent(keys, _ -> new LinkedHashMap<>()).put(change.key(), change);
+      events.computeIfAbsent(keys, _ -> new LinkedHashMap<>()).put(change.key(), change);
     }
   }
 
@@ -148,7 +148,7 @@ final class Watchers {
 
   /// Tells everyone the changes that were noted.
   void tell(WatchTurn turn) {
-    news.forEach(
+    events.forEach(
         (keys, changes) ->
             groups
                 .get(keys)
@@ -159,6 +159,6 @@ final class Watchers {
                                 List.copyOf(group),
                                 new WatchEvent.Changed(
                                     List.copyOf(changes.values()), position(keys, origin))))));
-    news.clear();
+    events.clear();
   }
 }

@@ -32,11 +32,12 @@ class ValueReaderTest {
   private static final List<Long> READER = List.of(1L);
 
   private final ArrayDeque<Consumer<Outcome>> reads = new ArrayDeque<>();
-  private final List<Event> news = new ArrayList<>();
+  private final List<Event> events = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
   private final ValueReader reader = new ValueReader((_, client) -> reads.add(client));
   private final WatchTurn turn =
-      new WatchTurn(new Now(0, 0), effect -> news.add(((Effect.Announce<?, ?, ?>) effect).event()));
+      new WatchTurn(
+          new Now(0, 0), effect -> events.add(((Effect.Announce<?, ?, ?>) effect).event()));
 
   ValueReaderTest() {
     reader.add(1, new WatchedKeys.WithPrefix(""));
@@ -47,7 +48,7 @@ class ValueReaderTest {
     take(READER, put(1));
     answerAll(new Outcome.Found(Optional.empty()));
 
-    assertEquals(List.of(new Event.OfWatch(READER, new WatchEvent.CaughtUp("p"))), news);
+    assertEquals(List.of(new Event.OfWatch(READER, new WatchEvent.CaughtUp("p"))), events);
   }
 
   @Test
@@ -58,7 +59,7 @@ class ValueReaderTest {
     assertEquals(
         new Event.OfWatch(
             READER, new WatchEvent.Changed(List.of(put(3)), Map.of(KEY, record(3)), "p")),
-        news.getFirst());
+        events.getFirst());
     assertEquals(List.of(put(3), delete(4)), told());
   }
 
@@ -82,7 +83,7 @@ class ValueReaderTest {
 
     assertEquals(
         List.of(new Event.OfWatch(READER, new WatchEvent.Failed(new Outcome.Reason.TimedOut()))),
-        news);
+        events);
     assertEquals(READER, ended);
   }
 
@@ -96,7 +97,7 @@ class ValueReaderTest {
 
     assertEquals(
         List.of(List.of(3L), List.of(2L)),
-        news.stream().map(each -> ((Event.OfWatch) each).watches()).toList());
+        events.stream().map(each -> ((Event.OfWatch) each).watches()).toList());
   }
 
   @Test
@@ -120,7 +121,7 @@ class ValueReaderTest {
     assertEquals(ValueReader.MAX_UNREAD, told().size());
     assertEquals(
         new Event.OfWatch(READER, new WatchEvent.Failed(new Outcome.Reason.Overloaded())),
-        news.getLast());
+        events.getLast());
   }
 
   private void take(List<Long> watchers, KeyChange change) {
@@ -140,7 +141,7 @@ class ValueReaderTest {
   }
 
   private List<KeyChange> told() {
-    return news.stream()
+    return events.stream()
         .map(each -> ((Event.OfWatch) each).event())
         .filter(WatchEvent.Changed.class::isInstance)
         .flatMap(each -> ((WatchEvent.Changed) each).changes().stream())
