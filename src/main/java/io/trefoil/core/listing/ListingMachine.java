@@ -20,8 +20,9 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.Set;
 
-/// Lists keys over all partitions, or those of one, page by page. Every node asks for its clients,
-/// and answers what it holds itself (docs/internals/protocols/listing.md).
+/// The state machine for listings (docs/internals/protocols/listing.md). It plays two roles: a
+/// [KeyLister] answers each [ListRequest] of this node's clients with one page, and a [KeyServer]
+/// tells listing nodes which keys this node holds.
 public final class ListingMachine implements Machine<ListingMessage, ListingAlarm, Void> {
 
   private final KeyLister lister;

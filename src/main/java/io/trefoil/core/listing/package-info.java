@@ -1,3 +1,4 @@
-/// Lists keys in their order, as exactly as a read shows one key. Begin with [ListingMachine];
-/// rules and reasons are in docs/internals/protocols/listing.md.
+/// Lists keys in order, with the same guarantee for each key as a linearizable read. Start reading
+/// at [ListingMachine]. docs/internals/protocols/listing.md has an example and the reasons for the
+/// rules.
 package io.trefoil.core.listing;

@@ -104,7 +104,7 @@ public enum Rule {
   TELL_WHAT_IS_CHOSEN,
   /// A key is written again if only some voters report its last change.
   FINISH_CHANGES,
-  /// Watchers resync when no voter of some partition was followed without a gap.
+  /// Watchers resync when too few logs of some partition were followed without a gap.
   RESYNC_AFTER_GAPS;
 
   /// All rules.

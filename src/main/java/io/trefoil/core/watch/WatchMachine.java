@@ -26,8 +26,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Tells the watchers of this node which keys change, and other nodes what changes here
-/// (docs/internals/protocols/watch.md).
+/// The state machine for watches (docs/internals/protocols/watch.md). It plays two roles: a
+/// [ChangeServer] gives this node's changes to the nodes that have watchers, and a [ChangeFollower]
+/// collects the changes of all voters for this node's watchers.
+///
+/// A watch starts with [Command.Watch] and ends with [Command.Unwatch]. Its events leave as
+/// [Event.OfWatch].
 public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Void> {
 
   private final ClusterDirectory directory;
@@ -35,11 +39,14 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
   private final ChangeServer server;
   private final ValueReader values;
 
-  /// @param run a number that only this run has. A node's own number of its run comes again if its
-  ///   disk goes back in time
+  /// @param run identifies this run of the node, and so its change log. The plain run counter is
+  ///   not enough, because it repeats if the disk is rolled back to an earlier state
   /// @param directory the voters of each partition
   /// @param clock decides which values have expired
   /// @param gaps the partitions whose replica here is damaged or was never complete
+  /// @param rewriter settles writes that only some voters have accepted
+  /// @param reader reads the values for watchers that want them
+  /// @param rules [Rule#ALL], except in tests that show what breaks without a rule
   public WatchMachine(
       long run,
       ClusterDirectory directory,
@@ -54,7 +61,8 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
     this.values = new ValueReader(reader);
   }
 
-  /// A register here has changed, and that is on disk.
+  /// Adds a change of a local register to this node's log. The change must be on disk already,
+  /// because followers count it as this voter's vote.
   public void changed(HeldKey change, Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
     server.changed(change, new WatchTurn(now, out));
   }
@@ -64,14 +72,15 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
     return values.hasWork();
   }
 
-  /// Tells watchers the values that were read, and reads the next ones. The registers must not be
-  /// in the middle of an input.
+  /// Sends the events whose values have been read, and starts the next reads. This calls the
+  /// register machine, so it must not be called while that machine is handling an input.
   public void readValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
     WatchTurn turn = new WatchTurn(now, out);
     values.proceed(number -> follower.end(number, turn), turn);
   }
 
-  /// A turn whose events get their values before they leave.
+  /// A turn that diverts watch events through the [ValueReader], so that the follower need not know
+  /// about values.
   private WatchTurn addingValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
     return new WatchTurn(
         now,
@@ -90,7 +99,8 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
     WatchTurn turn = addingValues(now, out);
     switch (input) {
       case Input.Heard(Peer from, WatchMessage.Follow question) -> {
-        // A disk that may have gone back in time has forgotten promises. Its log is no vote.
+        // Until the council has confirmed this node, its disk may be a rolled-back one that has
+        // forgotten promises. Followers count log entries as votes, so do not answer yet.
         if (directory.mayCoordinate()) {
           server.asked(from, question, turn);
         }

@@ -20,15 +20,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Lists keys for the clients of this node: asks all voters what they hold, and answers with the
-/// page as soon as a quorum of every partition has answered. A partial listing does not wait for
-/// partitions that cannot have one.
+/// Lists keys for the clients of this node. It asks all voters which keys they hold, and replies
+/// with the page as soon as a quorum of every partition has answered. A partial listing does not
+/// wait for partitions that have too few live voters for a quorum.
 public final class KeyLister {
 
+  /// The pause before the voters that have not answered are asked again. It doubles with each
+  /// repetition, [#DOUBLINGS] times at most.
   private static final long FIRST_REPEAT_NANOS = 100_000_000;
+
   private static final int DOUBLINGS = 3;
 
-  /// Each voter is asked for its share of the page, and a little more, because the shares differ.
+  /// Added to each voter's share of a page; see [#shareOf].
   private static final int EXTRA_KEYS = 16;
 
   private final ClusterDirectory directory;
@@ -66,7 +69,9 @@ public final class KeyLister {
     this.rules = rules;
   }
 
-  /// Starts a listing.
+  /// Starts a listing. The request gets exactly one reply, by its timeout at the latest:
+  /// [Outcome.Listed], or [Outcome.NotDone] if this node has no map, has too many open listings, or
+  /// hears from no quorum.
   public void begin(long requestNumber, ListRequest request, ListingTurn turn) {
     if (directory.partitions() == 0) {
       turn.reply(requestNumber, new Outcome.NotDone(Outcome.Reason.NotReady.NO_MAP));
@@ -81,7 +86,7 @@ public final class KeyLister {
     }
   }
 
-  /// A voter answered.
+  /// Takes a voter's answer, which replaces any earlier answer of that voter.
   public void heard(Peer from, HeldKeys keys, ListingTurn turn) {
     Listing listing = open.get(keys.number());
     if (listing != null) {
@@ -90,12 +95,14 @@ public final class KeyLister {
     }
   }
 
-  /// A map came into force. Answers of nodes that had it before may count now.
+  /// Checks the open listings against a new map. Answers from voters that had this map before this
+  /// node did were set aside, and may count now.
   public void mapAdopted(ListingTurn turn) {
     List.copyOf(open.values()).forEach(listing -> conclude(listing, turn));
   }
 
-  /// Too few voters answered in time.
+  /// Asks again for a listing that still lacks answers, or fails it at its deadline. A partial
+  /// listing may be complete by now, if membership has noticed that the missing voters are down.
   public void due(long number, ListingTurn turn) {
     Listing listing = open.get(number);
     if (listing == null || listing.request.isPartial() && conclude(listing, turn)) {
@@ -110,7 +117,7 @@ public final class KeyLister {
     }
   }
 
-  /// Answers with the page if the answers are enough, and says whether they are.
+  /// Replies with the page if there are enough answers, and returns whether it did.
   private boolean conclude(Listing listing, ListingTurn turn) {
     PageMerge merge = merge(listing);
     boolean isEnough = listing.request.isPartial() ? merge.hasAllAvailable() : merge.isComplete();
@@ -133,13 +140,15 @@ public final class KeyLister {
     return new PageMerge(directory, listing.request.scope(), listing.answers, rules);
   }
 
-  /// Asks the voters that have not answered with the map that is in force now.
+  /// Asks the voters that have not answered yet, or that answered with an older map than this
+  /// node's.
   private void ask(Listing listing, ListingTurn turn) {
     ListRequest request = listing.request;
     var voters = new LinkedHashSet<NodeId>();
     PageMerge.partitions(directory, request.scope())
         .forEach(partition -> voters.addAll(set(partition).all()));
-    // Every voter may hold keys of every folder.
+    // A folder has keys in many partitions, so every voter may name every folder. Its share of the
+    // page is then the whole page.
     boolean hasFolders = !request.scope().level().delimiter().isEmpty();
     int most = hasFolders ? request.most() : shareOf(request.most(), voters.size());
     var question = new ListKeys(listing.number, request.scope(), request.after(), most);
@@ -154,6 +163,9 @@ public final class KeyLister {
     turn.wakeAt(new RepeatDue(listing.number), due);
   }
 
+  /// How many keys to ask of each voter for a page of `most` keys. A voter holds about replication
+  /// factor / voters of all keys. The page ends where the shortest answer ends, and keys are not
+  /// spread evenly, so ask for a quarter more, plus [#EXTRA_KEYS].
   private int shareOf(int most, int voters) {
     int each = set(0).all().size();
     return Math.min(most, EXTRA_KEYS + (int) Math.ceilDiv(5L * most * each, 4L * voters));

@@ -28,12 +28,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Merges what voters hold into one page, as exactly as if each key had been read.
-///
-/// An answer counts for a partition if the voters of the partition had not changed since. If a
-/// quorum of them accepted the same ballot last, its record was the key's content at some moment of
-/// the listing. If they hold different records, only a read can tell. A key that no member of a
-/// quorum holds has no value, because every quorum has a member with each chosen record.
+/// Merges the voters' answers into one page that is as exact as a read of each key. Given the
+/// answers of a quorum of a key's partition ([Rule#LIST_BY_QUORUM]), there are three cases:
+/// - No voter names the key. Then it has no value, because every quorum includes a voter that has
+///   the latest chosen record.
+/// - A quorum holds it with the same ballot. Then that record was the key's content at some moment
+///   of the listing, and the key is listed, or left out if the record is a tombstone.
+/// - The voters disagree. A write may be unfinished, and only a read can settle it. The key is
+///   listed as disputed, for the caller to read ([Rule#READ_WHERE_VOTERS_DIFFER]).
 final class PageMerge {
 
   private final ClusterDirectory directory;
@@ -41,7 +43,8 @@ final class PageMerge {
   private final Set<Rule> rules;
   private final Map<NodeId, HeldKeys> answers = new LinkedHashMap<>();
 
-  /// @param all the answers so far; those of nodes with a newer map than this one's are left out
+  /// @param all the answers so far. Those from voters with a newer map are left out: such a voter
+  ///   may have erased replicas that this node's map still expects it to hold
   PageMerge(
       ClusterDirectory directory, KeyScope scope, Map<NodeId, HeldKeys> all, Set<Rule> rules) {
     this.directory = directory;
@@ -60,8 +63,8 @@ final class PageMerge {
     return partitions(directory, scope).allMatch(partition -> isCovered(set(partition), partition));
   }
 
-  /// Whether a quorum of every partition has answered that has enough live voters with a sound
-  /// replica.
+  /// Whether a partial listing is complete: every partition without a quorum of answers also lacks
+  /// a quorum of live voters with an undamaged replica, so waiting would not help.
   boolean hasAllAvailable() {
     return uncovered().noneMatch(this::isAvailable);
   }
@@ -75,7 +78,7 @@ final class PageMerge {
     return answers.containsKey(voter) && answers.get(voter).damaged().contains(partition);
   }
 
-  /// What the page leaves out.
+  /// The partitions that the page leaves out, and those of their voters that are down.
   Unavailable unavailable() {
     BitSet partitions = uncovered().collect(BitSet::new, BitSet::set, BitSet::or);
     List<NodeId> missing =
@@ -89,7 +92,7 @@ final class PageMerge {
         : new Unavailable(partitions, directory.partitions(), missing);
   }
 
-  /// Why some partitions are not covered.
+  /// Why some partitions have no quorum of answers: the voters that are down, or else a timeout.
   Outcome.Reason failureReason() {
     return TimeoutCause.reason(uncovered().mapToObj(this::set).toList(), this::isAlive);
   }
@@ -119,6 +122,9 @@ final class PageMerge {
     return rules.contains(Rule.LIST_BY_QUORUM) ? Quorum.isMet(set, counting) : !counting.isEmpty();
   }
 
+  /// The voters whose answers count for a partition. An answer does not count if the voter's
+  /// replica is damaged, or if it is from before the partition's voters last changed: the new
+  /// voters may since have chosen records that the answer lacks.
   private List<NodeId> counting(ReplicaSet set, int partition) {
     List<NodeId> counting = new ArrayList<>(answers.size());
     for (NodeId voter : set.all()) {
@@ -132,10 +138,12 @@ final class PageMerge {
     return counting;
   }
 
-  /// The merged page. It ends where the first of the answers ends.
+  /// The merged page. It ends where the shortest answer ends, because beyond that key it is unknown
+  /// what that voter holds.
   ///
-  /// @param most how many keys it may have
-  /// @param wallMillis the time, by which values may have expired
+  /// @param most the maximum number of keys
+  /// @param wallMillis the cluster's time in milliseconds since 1970, which decides what has
+  ///   expired
   ListedPage page(int most, long wallMillis) {
     Optional<Key> end =
         answers.values().stream().flatMap(answer -> answer.end().stream()).min(Key::compareTo);
@@ -146,8 +154,11 @@ final class PageMerge {
     return scope.level().fold(new ListedPage(keys, next), most);
   }
 
-  /// The keys behind which a voter has skipped the rest of a folder that is not known to have a
-  /// value. What was skipped may have one, so no page goes beyond them.
+  /// The keys at which the page must end, because a voter skipped keys that may matter.
+  ///
+  /// A voter skips the rest of a folder after the first value that it holds there. If the voters
+  /// agree on no value in that folder, the named key may turn out to be deleted, while a skipped
+  /// key has a value. Going on would then lose the folder.
   private Stream<Key> gaps(List<ListedKey> keys) {
     if (!(scope instanceof KeyScope.WithPrefix(Level level, boolean skips)) || !skips) {
       return Stream.empty();
@@ -160,6 +171,7 @@ final class PageMerge {
         .filter(key -> level.folderOf(key).filter(folder -> !shown.contains(folder)).isPresent());
   }
 
+  /// What each voter holds for each key up to `end`.
   private NavigableMap<Key, Map<NodeId, HeldKey>> held(Optional<Key> end) {
     NavigableMap<Key, Map<NodeId, HeldKey>> held = new TreeMap<>();
     answers.forEach(
@@ -174,9 +186,12 @@ final class PageMerge {
     return held;
   }
 
-  /// What a page says of a key. A value that has expired may be renewed at this moment, or still be
-  /// visible to a node with a slower clock. So such a key is left to a read, which decides whether
-  /// it has a value. So is one that a voter of an earlier release has named without a summary.
+  /// The page's entry for a key; empty if the key is left out.
+  ///
+  /// Two kinds of key are disputed although the voters agree. A value that has expired by this
+  /// node's clock may be being renewed, or still be visible to a node with a slower clock, so a
+  /// read must decide. And a voter of an earlier release sends no size and media type, which a read
+  /// supplies.
   private Optional<ListedKey> listed(Key key, Map<NodeId, HeldKey> held, long wallMillis) {
     int partition = directory.partitionOf(key);
     ReplicaSet set = set(partition);
@@ -199,7 +214,8 @@ final class PageMerge {
         : Optional.of(ListedKey.disputed(key));
   }
 
-  /// The record that a quorum holds, if there is one.
+  /// The record that a quorum holds with the same ballot, if there is one. In tests that switch off
+  /// one of the rules, the record with the highest ballot is taken instead.
   private Optional<HeldKey> agreed(ReplicaSet set, Map<NodeId, HeldKey> held) {
     if (!rules.contains(Rule.READ_WHERE_VOTERS_DIFFER) || !rules.contains(Rule.LIST_BY_QUORUM)) {
       return held.values().stream().max((one, other) -> one.accepted().compareTo(other.accepted()));

@@ -3,6 +3,8 @@ package io.trefoil.core.listing.protocol;
 /// The alarms of the listing machine.
 public sealed interface ListingAlarm {
 
-  /// Too few voters have answered a listing.
+  /// A listing still lacks answers: it asks again, or fails if its deadline has come.
+  ///
+  /// @param number the listing's [ListingMessage#number]
   record RepeatDue(long number) implements ListingAlarm {}
 }

@@ -9,24 +9,23 @@ import java.util.Optional;
 /// The messages of listings.
 public sealed interface ListingMessage {
 
-  /// The number of the listing. Answers repeat it.
+  /// Identifies the listing on the node that asks. An answer repeats the number of its question.
   long number();
 
-  /// Asks a voter which keys it holds, in their order.
+  /// Asks a voter which keys it holds, in the order of their bytes.
   ///
-  /// @param after the answer begins behind this key; empty for the first page
-  /// @param most how many keys the answer may have
+  /// @param after the answer starts after this key; empty for the first page
+  /// @param most the maximum number of keys in the answer
   record ListKeys(long number, KeyScope scope, Optional<Key> after, int most)
       implements ListingMessage {}
 
   /// A page of the keys that a voter holds.
   ///
-  /// @param epoch the epoch of the voter's map while it read them
-  /// @param keys all that have a value, up to `end`, and the deleted ones whose deletion may not be
-  ///   chosen yet
-  /// @param end the last key that was looked at; empty if there are no more
-  /// @param damaged the partitions for which the answer does not count, because their replica is
-  ///   damaged
+  /// @param epoch the epoch of the voter's map while it read the keys
+  /// @param keys every key up to `end` that has a value, or a deletion that may not be chosen yet
+  /// @param end the last key that the voter examined; empty if it has no further keys
+  /// @param damaged the partitions for which the answer does not count, because the voter's replica
+  ///   is damaged
   record HeldKeys(
       long number, long epoch, List<HeldKey> keys, Optional<Key> end, List<Integer> damaged)
       implements ListingMessage {}

@@ -4,8 +4,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.machine.Turn;
 
-/// One input of the listing machine being handled. It only binds the type parameters of [Turn]:
-/// Java has no names for generic types.
+/// The handling of one input by the listing machine. This class only binds the type parameters of
+/// [Turn], because Java has no type aliases.
 public final class ListingTurn extends Turn<ListingMessage, ListingAlarm, Void> {
 
   public ListingTurn(Now now, Sink<ListingMessage, ListingAlarm, Void> out) {

@@ -1,3 +1,2 @@
-/// What other packages may see of the listing machine: its messages and alarms. Nothing here
-/// decides anything.
+/// The types of the listing machine that other packages may use: its messages and alarms.
 package io.trefoil.core.listing.protocol;

@@ -19,16 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads from this node's disk which keys it holds, and answers. A question that comes while too
-/// many others are worked on, or while this node may not vote, is dropped: it will be repeated.
+/// Answers which keys this node holds, from the index on its disk. A question is dropped if this
+/// node may not vote, is busy with too many others, or is asked for a single partition whose
+/// replica is damaged. The listing node repeats its question, so no refusal is needed.
 public final class KeyServer {
 
+  /// How many questions may wait for the disk at a time.
   private static final int MAX_READINGS = 32;
 
-  /// About how much is read for one answer. The registers are read with their values.
+  /// About how many bytes are read for one answer, including the values in the registers.
   private static final int MAX_BYTES = 8 << 20;
 
-  /// With the longest keys and media types these still fit into one packet.
+  /// The maximum number of keys in one answer. This many fit into one packet even with the longest
+  /// keys and media types.
   private static final int MAX_KEYS = 2_000;
 
   private final ClusterDirectory directory;
@@ -37,7 +40,9 @@ public final class KeyServer {
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
   private long requestIds;
 
-  /// A question that is being worked on.
+  /// A question that waits for the disk.
+  ///
+  /// @param epoch the epoch of this node's map when the scan started
   private record Reading(Peer from, ListKeys question, long epoch) {}
 
   public KeyServer(ClusterDirectory directory, ReplicaDamage replicas, Set<Rule> rules) {
@@ -46,7 +51,7 @@ public final class KeyServer {
     this.replicas = replicas;
   }
 
-  /// A node asks for keys.
+  /// Starts the scan for a question, unless a scan for the same question is already running.
   public void asked(Peer from, ListKeys question, ListingTurn turn) {
     var reading = new Reading(from, question, directory.epoch());
     if (directory.mayVote(turn.now())
@@ -64,8 +69,13 @@ public final class KeyServer {
     return scope instanceof KeyScope.OfPartition(int partition) && replicas.isDamaged(partition);
   }
 
-  /// The disk has read them. If another map came into force meanwhile, replicas may have been
-  /// erased while they were read. Then they are read again.
+  /// Answers a question with the result of its scan. If the map has changed during the scan, this
+  /// node may have erased replicas meanwhile, and the result would lack their keys. The scan is
+  /// then repeated.
+  ///
+  /// A tombstone whose deletion may not be chosen is part of the answer
+  /// ([Rule#NAME_OPEN_DELETIONS]). The old value may still be the current one, and if the other
+  /// voter in the quorum has missed that value, nobody else would name the key.
   public void scanned(
       long requestId, List<StoredRegister> registers, boolean last, ListingTurn turn) {
     Reading reading = readings.remove(requestId);
@@ -85,7 +95,8 @@ public final class KeyServer {
     turn.send(reading.from(), new HeldKeys(number, reading.epoch(), keys, end, damaged));
   }
 
-  /// Something cannot be read. From now on the disk leaves that partition out.
+  /// Handles a scan that hit damaged data: marks the replica as damaged, and scans again. The store
+  /// skips that partition from now on, and the answer names it as damaged.
   public void unreadable(long requestId, int partition, ListingTurn turn) {
     if (replicas.damage(partition)) {
       turn.announce(new Event.ReplicaDamaged(partition));

@@ -30,29 +30,35 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Follows the changes of all voters while this node has watchers, and tells these what took
-/// effect.
+/// Follows the change logs of all voters while this node has watchers, and tells the watchers which
+/// changes took effect.
 ///
-/// Every record that lasts reaches all voters of its partition at some time. So the logs of a
-/// majority are enough to miss nothing. When a partition of a watcher has fewer that were followed
-/// without a gap, the watcher resyncs, and is told so.
+/// Every record that is not overwritten reaches all voters of its partition sooner or later, and
+/// each voter logs it then. So a watcher misses nothing as long as, for each of its partitions, the
+/// logs of a majority of the voters are followed without a gap. When too few such logs are left,
+/// the watcher must resync: it goes back to [PendingWatchers], and is told that it has to list its
+/// keys again ([Rule#RESYNC_AFTER_GAPS]).
 public final class ChangeFollower {
 
+  /// When a question is repeated. A working voter answers within one second.
   private static final Duration REPEAT = Duration.ofMillis(1_500);
+
+  /// The interval of [#checkDue].
   private static final Duration CHECK = Duration.ofMillis(500);
 
-  /// Watchers get a new position after so many changes in the logs, or after some time. Otherwise
-  /// that of a quiet key would fall behind the beginning of the logs.
+  /// A watcher of a quiet key gets no events, so its position would fall behind the oldest change
+  /// in the logs, and it could not resume. Therefore all watchers get a new position after this
+  /// many changes in the logs, which is half a log, or after [#PROGRESS] if there are fewer.
   private static final int PROGRESS_CHANGES = 32_768;
 
   private static final Duration PROGRESS = Duration.ofSeconds(5);
 
-  /// How long voters may be silent before the watchers of their keys are told that there is no
-  /// quorum.
+  /// How long a voter may be silent before it stops counting towards a quorum. A watch without a
+  /// quorum fails. This is also the timeout for a resync.
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /// How long the voters are followed after the last watcher left. It may only have lost its
-  /// connection.
+  /// How long the logs are still followed after the last watcher has left. That watcher may only
+  /// have lost its connection, or be between two long polls.
   private static final Duration LINGER = Duration.ofSeconds(60);
 
   private final ClusterDirectory directory;
@@ -64,26 +70,31 @@ public final class ChangeFollower {
   private final Watchers watchers = new Watchers(this::position);
   private final PendingWatchers pending;
 
-  /// The epoch of the map whose voters are followed; 0 while none is followed.
+  /// The epoch of the map whose voters are followed; 0 while no log is followed.
   private long epoch;
 
+  /// When this node started to follow the logs.
   private long begunNanos;
 
-  /// Whether a watcher has begun since this node follows the logs.
+  /// Whether any watcher has started since this node began to follow the logs. Until then, the
+  /// history of a log is older than all watchers here, and need not be settled.
   private boolean isReady;
 
-  /// Whether gaps have closed since the last [#review]. In a move that happens all the time.
+  /// Whether the gaps of a log have changed since the last [#review]. A new gap is reviewed at
+  /// once. Gaps close all the time while partitions move, so those reviews wait for the next check.
   private boolean isReviewDue;
 
+  /// When the last watcher left.
   private long leftNanos;
 
-  /// The number of the next barrier. No question has had it yet.
+  /// The number of the next barrier. No question has carried it yet, so an answer with this number
+  /// will be newer than every watcher that is waiting now.
   private long barrier;
 
   private long progressNanos;
   private long changesSinceProgress;
 
-  /// @param run a number that only this run has
+  /// @param run a number that only this run of the node has
   public ChangeFollower(
       long run,
       ClusterDirectory directory,
@@ -96,11 +107,13 @@ public final class ChangeFollower {
     this.open = new OpenChanges(directory, rewriter, rules, this::forget);
     this.published = new PublishedChanges(clock, this::forget);
     this.pending = new PendingWatchers(directory, feeds, coverage, open, published, watchers);
-    // Far from the numbers of other runs, whose answers may still come.
+    // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
+    // so that such an answer cannot pass one of ours.
     this.barrier = (Long.reverse(run) >>> 2) + 1;
   }
 
-  /// A watcher comes.
+  /// Adds a watcher, which stays pending until it can resume or start. The first watcher makes this
+  /// node follow the logs.
   public void begin(Command.Watch command, WatchTurn turn) {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
     var wish = new PendingWatchers.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
@@ -115,14 +128,14 @@ public final class ChangeFollower {
     }
   }
 
-  /// A watcher goes.
+  /// Removes a watcher, whether it is pending or running. An unknown number is allowed.
   public void end(long number, WatchTurn turn) {
     pending.remove(number);
     watchers.remove(number);
     leftNanos = turn.nanos();
   }
 
-  /// A map came into force.
+  /// Follows the voters of a new map, and resyncs the watchers whose logs are no longer enough.
   public void mapAdopted(WatchTurn turn) {
     if (epoch != 0 || !pending.isEmpty()) {
       forgetUnsteady();
@@ -132,7 +145,8 @@ public final class ChangeFollower {
     }
   }
 
-  /// What took effect in a partition before it was forced or reunited may not hold any more.
+  /// Forgets the published changes of the partitions that the new map has forced or reunited. Such
+  /// a recovery can undo a write or bring one back, so the remembered state of a key may be wrong.
   private void forgetUnsteady() {
     IntPredicate isUnsteady =
         each -> directory.replicaSet(each).orElseThrow().steadySince() > epoch;
@@ -141,7 +155,7 @@ public final class ChangeFollower {
     }
   }
 
-  /// Follows all nodes that vote, and no others.
+  /// Follows exactly the nodes that vote in the current map.
   private void follow(WatchTurn turn) {
     if (directory.partitions() == 0) {
       return;
@@ -157,7 +171,7 @@ public final class ChangeFollower {
     raiseBarrier(Coverage.ALL, turn);
   }
 
-  /// Asks the voters of some keys where their logs end now.
+  /// Sends a barrier to the voters of some keys, to learn where their logs end now.
   private void raiseBarrier(WatchedKeys keys, WatchTurn turn) {
     long number = barrier;
     for (NodeId voter : coverage.voters(keys)) {
@@ -174,14 +188,15 @@ public final class ChangeFollower {
     turn.wake(new RepeatDue(node), REPEAT);
   }
 
-  /// A node has not answered.
+  /// Asks a voter again that has not answered in time.
   public void repeatDue(NodeId node, WatchTurn turn) {
     if (feeds.containsKey(node)) {
       ask(node, turn);
     }
   }
 
-  /// A node sends its next changes.
+  /// Handles a voter's answer: counts its changes towards their quorums, tells the watchers of
+  /// those that took effect, and asks for the next changes.
   public void heard(Peer from, Changes answer, WatchTurn turn) {
     Feed feed = feeds.get(from.id());
     if (feed == null) {
@@ -193,6 +208,7 @@ public final class ChangeFollower {
       coverage.changed();
       isReviewDue = true;
     }
+    // Review first. Otherwise watchers would get positions that hide the gap.
     if (isWorse) {
       review(node -> goesOn || !node.equals(feed.node), turn);
     }
@@ -212,6 +228,7 @@ public final class ChangeFollower {
       number++;
     }
     ask(from.id(), turn);
+    // Too many changes wait for a quorum. To bound the memory, drop them all and start over.
     if (open.isOverfull()) {
       resync((_, _) -> true, turn);
       forgetAll();
@@ -237,7 +254,7 @@ public final class ChangeFollower {
     }
   }
 
-  /// Where a watcher is that was told everything so far.
+  /// The position of a watcher that has been told everything that is decided so far.
   private String position(WatchedKeys keys, Origin origin) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>();
     for (Feed feed : feeds.values()) {
@@ -250,7 +267,9 @@ public final class ChangeFollower {
     return new WatchPosition(origin.epoch(), origin.joined(), marks).toString();
   }
 
-  /// At first this waits for all nodes, but not long for those that a quorum can do without.
+  /// Lets pending watchers start. A watcher relies only on the logs that have answered when it
+  /// starts. So the first watchers wait until all logs are read, but no longer than [#CHECK],
+  /// because a voter may be down.
   private void admit(WatchTurn turn) {
     if (pending.isEmpty() || epoch == 0) {
       return;
@@ -267,10 +286,14 @@ public final class ChangeFollower {
     return feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos());
   }
 
-  /// Watchers no longer count on logs with gaps, and resync if too few are left. While some are
-  /// left, they wait until a new beginning has enough.
+  /// Removes the logs with gaps from each watcher's [Origin], and resyncs the watchers that have
+  /// too few logs left.
   ///
-  /// @param goesOn whether nothing of a node's log was skipped
+  /// A watcher with no log for some partition resyncs at once. If it still has a minority of the
+  /// logs, it keeps running until a fresh start would have a majority. Resyncing earlier would not
+  /// help, because it would have to resync a second time.
+  ///
+  /// @param goesOn whether a voter's log continues without a restart or skipped changes
   private void review(Predicate<NodeId> goesOn, WatchTurn turn) {
     isReviewDue = false;
     watchers.revise((keys, origin) -> coverage.withoutGaps(keys, origin.keeping(goesOn)));
@@ -286,6 +309,7 @@ public final class ChangeFollower {
     }
   }
 
+  /// Makes running watchers pending again, without a position, so that they list their keys again.
   private void resync(BiPredicate<WatchedKeys, Origin> which, WatchTurn turn) {
     watchers
         .take(which)
@@ -298,7 +322,8 @@ public final class ChangeFollower {
                     turn.nanos()));
   }
 
-  /// Looks after everything that waits for too long.
+  /// The periodic check. It settles undecided changes, ends the watches that have timed out or lost
+  /// their quorum, sends new positions, and stops following when no watcher has come for a while.
   public void checkDue(WatchTurn turn) {
     open.check(turn.nanos());
     if (isReviewDue) {
@@ -332,6 +357,8 @@ public final class ChangeFollower {
     isReady = false;
   }
 
+  /// Fails the watches for which too few voters still answer. Otherwise their clients would take
+  /// the silence to mean that nothing changes.
   private void endWithoutQuorum(WatchTurn turn) {
     Predicate<Feed> isHeard = isHeard(turn);
     if (!feeds.values().stream().allMatch(isHeard)) {

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Whether the logs that this node follows show all changes of a watcher's keys. Only the
-/// partitions of these keys matter.
+/// Tells whether the logs that this node follows are enough to show every change of a watcher's
+/// keys. Only the partitions of those keys matter: one partition for a single key, and all of them
+/// for a prefix.
 final class Coverage {
 
   /// The keys of all partitions.
@@ -33,30 +34,33 @@ final class Coverage {
   private final ClusterDirectory directory;
   private final Map<NodeId, Feed> feeds;
 
-  /// A prefix has keys in all partitions, and there may be thousands of watchers. So the answers
-  /// for prefixes are kept until [#changed].
+  /// This map and the next three are caches. Every prefix spans all partitions, so an answer is
+  /// costly, but is the same for all prefixes. It is kept until [#changed].
   private final Map<Origin, Level> levels = new LinkedHashMap<>();
 
   private final Map<NodeId, NavigableSet<Long>> gaps = new LinkedHashMap<>();
   private final Map<List<NodeId>, List<NodeId>> missing = new LinkedHashMap<>();
   private final Map<Long, Origin> beginnings = new LinkedHashMap<>();
 
-  /// How many voters of the worst partition were followed without a gap.
+  /// How well a watcher's logs cover its worst partition.
   enum Level {
+    /// No log covers the partition, or a recovery has changed it without a write.
     NONE,
-    /// A change could be missed for ever.
+
+    /// Some logs cover it, but a quorum could do without their voters. A change may be missed.
     SOME,
-    /// Every quorum has one of them.
+
+    /// Every quorum includes a voter whose log is followed, so no change is missed.
     MAJORITY
   }
 
-  /// @param feeds the logs that this node follows, by node; they change
+  /// @param feeds the logs that this node follows, by voter. The follower keeps changing this map
   Coverage(ClusterDirectory directory, Map<NodeId, Feed> feeds) {
     this.directory = directory;
     this.feeds = feeds;
   }
 
-  /// The map has changed, or the gaps of a log.
+  /// Clears the caches. Must be called when the map or the gaps of a log have changed.
   void changed() {
     levels.clear();
     gaps.clear();
@@ -74,6 +78,7 @@ final class Coverage {
         : answers.computeIfAbsent(question, _ -> answer.get());
   }
 
+  /// Whether a watcher with this origin misses no change.
   boolean isSure(WatchedKeys keys, Origin origin) {
     return level(keys, origin) == Level.MAJORITY;
   }
@@ -86,7 +91,9 @@ final class Coverage {
         () -> sets(keys).map(set -> level(set, origin)).min(Level::compareTo).orElseThrow());
   }
 
-  /// No log shows that a partition has lost changes, or got lost ones back.
+  /// A forced recovery, or the return of a voter after one, can change a key without any write, so
+  /// no log has the change. A watcher that started before such an event is not covered, whatever
+  /// logs it has, and must list its keys again.
   private static Level level(ReplicaSet set, Origin origin) {
     List<NodeId> followed =
         set.where(voter -> origin.whole().contains(voter) && set.since(voter) <= origin.joined());
@@ -96,13 +103,15 @@ final class Coverage {
     return Quorum.isBlocked(set, followed) ? Level.MAJORITY : Level.SOME;
   }
 
-  /// The origin of a watcher that begins now.
+  /// The origin of a watcher that starts now and lists its keys.
   Origin beginning(WatchedKeys keys) {
     return remembered(keys, beginnings, directory.epoch(), () -> bestBeginning(keys));
   }
 
-  /// While partitions move, every node may have new replicas with gaps. Their logs are still good
-  /// for their older replicas, so the new ones are left out.
+  /// While partitions move, every voter may have some new replica that is still being filled. If
+  /// each such gap disqualified the voter's whole log, no watcher could start. The logs are still
+  /// good for the older replicas. So this tries each cutoff for [Origin#joined] that excludes a
+  /// gap, and takes the one with the best coverage.
   private Origin bestBeginning(WatchedKeys keys) {
     NavigableSet<Long> limits = new TreeSet<>(List.of(directory.epoch()));
     feeds.keySet().forEach(node -> gaps(keys, node).forEach(since -> limits.add(since - 1)));
@@ -116,7 +125,7 @@ final class Coverage {
         .orElseThrow();
   }
 
-  /// The origin of a watcher that goes on from a position.
+  /// The origin of a watcher that resumes: the logs that continue from its marks without a gap.
   Origin resuming(WatchedKeys keys, WatchPosition from) {
     List<NodeId> whole =
         nodes(feed -> from.marks().get(feed.node) instanceof Mark mark && feed.goesOnFrom(mark));
@@ -124,13 +133,15 @@ final class Coverage {
     return withoutGaps(keys, new Origin(epoch, Math.min(from.joined(), epoch), whole));
   }
 
-  /// An origin without the logs that have a gap now where it counts on them.
+  /// Removes from an origin the logs that are no longer followed, and those that now have a gap in
+  /// a replica on which the watcher relies.
   Origin withoutGaps(WatchedKeys keys, Origin origin) {
     return origin.keeping(
         node -> feeds.containsKey(node) && gaps(keys, node).floor(origin.joined()) == null);
   }
 
-  /// The epochs in which a node joined those partitions for which its log has gaps.
+  /// For each watched partition in which a voter's log has a gap, the epoch in which the voter
+  /// joined that partition.
   private NavigableSet<Long> gaps(WatchedKeys keys, NodeId node) {
     Feed feed = feeds.get(node);
     return remembered(
@@ -145,12 +156,13 @@ final class Coverage {
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  /// Whether some logs are those of a quorum of each partition.
+  /// Whether the voters whose feeds pass a test are a quorum of every watched partition.
   boolean isQuorum(WatchedKeys keys, Predicate<Feed> counts) {
     return missing(keys, counts).isEmpty();
   }
 
-  /// The other voters of the partitions in which some logs are no quorum.
+  /// The voters whose feeds fail a test, in the watched partitions where those that pass are no
+  /// quorum.
   List<NodeId> missing(WatchedKeys keys, Predicate<Feed> counts) {
     List<NodeId> counting = nodes(counts);
     return remembered(
@@ -165,14 +177,15 @@ final class Coverage {
                 .toList());
   }
 
-  /// Why a watch of some keys fails. A silent voter is named only if it is down.
+  /// Why a watch fails for lack of answers. A silent voter is named only if membership also
+  /// considers it down. Otherwise the reason is a plain timeout.
   Outcome.Reason failureReason(WatchedKeys keys, Predicate<Feed> isHeard) {
     List<NodeId> heard = nodes(isHeard);
     return TimeoutCause.reason(
         sets(keys).toList(), voter -> heard.contains(voter) || directory.isReachable(voter));
   }
 
-  /// All nodes that vote for some keys.
+  /// All voters of the watched partitions.
   List<NodeId> voters(WatchedKeys keys) {
     return missing(keys, _ -> false);
   }

@@ -8,35 +8,44 @@ import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.util.BitSet;
 import java.util.TreeSet;
 
-/// The changes of one node, as far as this node has followed them.
+/// This node's progress in reading the change log of one voter. If the voter restarts, or its log
+/// drops changes before this node has read them, the feed starts over at the oldest change that the
+/// voter still has.
 final class Feed {
 
   final NodeId node;
 
-  /// The run of the log; 0 until the node has answered.
+  /// The voter's run, which identifies the log; 0 until the voter has answered.
   private long run;
 
+  /// The number of the last change that was read.
   private long position;
 
-  /// All changes behind this one were seen.
+  /// This node has read all changes after this number, and has forgotten none of them. So it can
+  /// tell what a watcher has missed only if the watcher's mark is at least this number.
   private long start;
 
-  /// The last change that the log had when this node began to follow it.
+  /// Where the log ended when this node started to read it. The changes up to here are the log's
+  /// history.
   private long history;
 
-  /// The partitions for which the log lacked changes at the last answer.
+  /// The partitions for which the log may lack changes, according to the voter's latest answer.
   private BitSet gaps = new BitSet();
 
-  /// The epoch of the node's map at that time.
+  /// The epoch of the voter's map in that answer.
   private long epoch;
 
-  /// The first and the last barrier that were awaited, and the last one that was passed.
+  /// The first barrier that this feed has waited for. An answer with a lower one belongs to a
+  /// question from before this feed existed, and proves nothing.
   private long firstBarrier;
 
+  /// The latest barrier that this feed was told to wait for.
   private long awaited;
+
+  /// The latest barrier for which the log was read to its end.
   private long passed;
 
-  /// The numbers of the changes of which it is not known whether they took effect.
+  /// The numbers of the changes in this log that still wait for a quorum.
   private final TreeSet<Long> open = new TreeSet<>();
 
   private long heardNanos;
@@ -46,18 +55,22 @@ final class Feed {
     this.heardNanos = nowNanos;
   }
 
-  /// Whether an answer continues what was followed so far.
+  /// Whether an answer continues the log without a gap: it is from the same run, and skips no
+  /// change.
   boolean goesOnWith(Changes answer) {
     return answer.run() == run && answer.first() <= position + 1;
   }
 
+  /// Whether an answer reports a gap in a partition that had none before.
   boolean hasNewGap(Changes answer) {
     return !answer.gaps().stream().allMatch(gaps::get);
   }
 
-  /// Takes note of an answer.
+  /// Takes the run, barrier, gaps and epoch from an answer. The caller reads the changes
+  /// afterwards, with [#advance].
   ///
-  /// @return whether the gaps of the log may have changed
+  /// @return whether the gaps of the log may have changed, so that [Coverage] must be computed
+  ///   again
   boolean follow(Changes answer, long nowNanos) {
     heardNanos = nowNanos;
     boolean goesOn = goesOnWith(answer);
@@ -74,6 +87,7 @@ final class Feed {
     if (isAtEnd && answer.barrier() >= firstBarrier && answer.barrier() <= awaited) {
       passed = Math.max(passed, answer.barrier());
     }
+    // A delayed answer must not replace the gaps that a newer answer has reported.
     if (answer.epoch() < epoch) {
       return false;
     }
@@ -85,9 +99,10 @@ final class Feed {
     return !isSame;
   }
 
-  /// Has the next question carry a barrier.
+  /// Makes the next question carry a barrier.
   ///
-  /// @return whether to ask now. Otherwise an answer is due at once, and a question follows it
+  /// @return whether the caller must send that question now. If false, an earlier barrier is still
+  ///   open. The voter answers that one at once, and the question after it carries the new barrier
   boolean await(long barrier) {
     boolean isIdle = passed == awaited;
     firstBarrier = firstBarrier == 0 ? barrier : firstBarrier;
@@ -95,56 +110,63 @@ final class Feed {
     return isIdle;
   }
 
-  /// Whether the log was read up to where it ended at a barrier. That says nothing if the node has
-  /// a later map than the known one: other voters may have taken over.
+  /// Whether the log was read up to where it ended when the voter saw a barrier. A voter with a
+  /// newer map than `knownEpoch` does not count: its partitions may have moved to voters that this
+  /// node does not follow yet, and their changes would be missed.
   boolean hasPassed(long barrier, long knownEpoch) {
     return passed >= barrier && epoch <= knownEpoch;
   }
 
+  /// The next question for the voter. It carries the awaited barrier until that is passed.
   Follow question() {
     return new Follow(run, position, passed == awaited ? 0 : awaited);
   }
 
-  /// Moves on to a change.
+  /// Moves the feed's position to a change.
   ///
-  /// @return whether it is new
+  /// @return false if the change was read before, as happens when an answer is duplicated
   boolean advance(long number) {
     boolean isNew = number > position;
     position = Math.max(position, number);
     return isNew;
   }
 
-  /// Forgets that a change was seen: a watcher that has not seen it cannot go on here.
+  /// Notes that this node has dropped a change from its memory. A watcher whose mark is before that
+  /// change can no longer rely on this log.
   void forget(Place place) {
     if (place.run() == run) {
       start = Math.max(start, place.number());
     }
   }
 
-  /// Whether a change was made before this node began to follow.
+  /// Whether a change was already in the log when this node started to read it.
   boolean isHistory(long number) {
     return number <= history;
   }
 
+  /// Whether the voter has answered, and the log's history has been read.
   boolean isCaughtUp() {
     return run != 0 && position >= history;
   }
 
+  /// Whether the voter has not answered since a time on the monotonic clock.
   boolean isSilent(long sinceNanos) {
     return heardNanos < sinceNanos;
   }
 
-  /// Whether the log may lack changes of a partition that its node joined in some epoch.
+  /// Whether the log may lack changes of a partition that the voter joined in epoch `since`. A
+  /// voter with an older map does not know of its new replica yet, and so cannot report the gap.
   boolean hasGap(int partition, long since) {
     return gaps.get(partition) || epoch < since;
   }
 
-  /// Whether a watcher that has come to this mark can go on here, with all partitions without gaps.
+  /// Whether this node knows every change in the log after a watcher's mark, and the watcher had no
+  /// gap before it. Gaps in single partitions are checked by [Coverage].
   boolean goesOnFrom(Mark mark) {
     return mark.isWhole() && run == mark.run() && start <= mark.after();
   }
 
-  /// The last change up to which all are decided.
+  /// The highest number up to which no change of this log waits for a quorum.
   long decided() {
     return open.isEmpty() ? position : Math.min(position, open.first() - 1);
   }
@@ -157,10 +179,12 @@ final class Feed {
     return position;
   }
 
+  /// Notes that a change waits for a quorum, which keeps [#decided] before it.
   void opened(long number) {
     open.add(number);
   }
 
+  /// Notes that a change no longer waits.
   void closed(long number) {
     open.remove(number);
   }

@@ -24,20 +24,28 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// The changes that some voters have reported, but no quorum of the key's voters: then it is not
-/// known whether they took effect.
+/// The undecided changes: some voters have reported them, but not a quorum of the key's voters.
+/// Such a change may never take effect, so watchers must not be told of it yet
+/// ([Rule#TELL_WHAT_IS_CHOSEN]).
+///
+/// Usually the other reports follow within milliseconds. If they do not, the proposer may have
+/// failed halfway, or a voter may have died before it reported. Waiting cannot tell these cases
+/// apart, so the key is rewritten, and the voters then report what holds ([Rule#FINISH_CHANGES]).
 final class OpenChanges {
 
-  /// How long the other voters may take to report a change, before the key is written again.
+  /// How long the other voters may take to report a change, before the key is rewritten.
   private static final Duration REWRITE_DELAY = Duration.ofSeconds(1);
 
+  /// How often the delay doubles if a rewrite does not settle the key.
   private static final int DOUBLINGS = 5;
+
+  /// The maximum number of keys that one [#check] rewrites.
   private static final int MAX_REWRITES = 100;
 
-  /// How many changes are kept. If there are more, old ones are forgotten first.
+  /// Above this many undecided keys, changes from the history of the logs are dropped.
   private static final int MAX_CHANGES = 1 << 16;
 
-  /// How many changes are looked at to find one that can be forgotten.
+  /// How many of the oldest keys [#makeRoom] examines, which bounds the work for each report.
   private static final int MAX_LOOKED_AT = 16;
 
   private final ClusterDirectory directory;
@@ -46,10 +54,10 @@ final class OpenChanges {
   private final BiConsumer<NodeId, Place> forgotten;
   private final Map<Key, Open> open = new LinkedHashMap<>();
 
-  /// Those of them that are ignored, in the order of the keys.
+  /// The keys in state [State#IGNORED], sorted so that those with a prefix are found quickly.
   private final NavigableSet<Key> ignored = new TreeSet<>();
 
-  /// @param forgotten is told which change of which node is no longer here
+  /// @param forgotten is called with the voter and the log entry of each change that is dropped
   OpenChanges(
       ClusterDirectory directory,
       KeyRewriter rewriter,
@@ -61,14 +69,14 @@ final class OpenChanges {
     this.forgotten = forgotten;
   }
 
-  /// What a voter reported last of a key.
+  /// The latest change of a key that one voter has reported.
   ///
-  /// @param since the number of its first report of the key that is still undecided. A position
-  ///   must not lie behind it: a watcher that goes on from there has not been told the key's last
-  ///   change
+  /// @param since the number of the voter's first report of this key that is still undecided.
+  ///   Positions stay before this number even when later reports follow. Otherwise a watcher could
+  ///   resume after a change that it was never told
   private record ReportedChange(Feed feed, Place place, HeldKey held, long since) {
 
-    /// The report that follows in the same log.
+    /// The same voter's next report of the key, which keeps `since`.
     ReportedChange next(long number, HeldKey later) {
       return new ReportedChange(feed, new Place(place.run, number), later, since);
     }
@@ -86,29 +94,36 @@ final class OpenChanges {
     }
   }
 
-  /// What is done about a change.
+  /// How an undecided key is treated.
   private enum State {
-    /// The other voters may still report it. It was made before this node had watchers.
+    /// The change is from the history of a log, from before this node had watchers. The other
+    /// voters get [OpenChanges#REWRITE_DELAY] to report it; then it is ignored.
     OLD,
-    /// Nothing, unless a watcher comes that may have missed it: most likely the other voters' logs
-    /// do not reach back so far.
+
+    /// An old change that got no quorum, most likely because the other logs do not reach back so
+    /// far. Rewriting all such keys would cost too much. The change does not hold back positions,
+    /// and is settled only if a watcher arrives that may have missed it.
     IGNORED,
-    /// The key is written again until a quorum has reported the same.
+
+    /// A watcher may need this change. The key is rewritten until a quorum reports the same ballot.
     NEW
   }
 
+  /// The reports of one undecided key.
   private static final class Open {
     final Map<NodeId, ReportedChange> reports = new LinkedHashMap<>(4);
     State state = State.OLD;
     long dueNanos;
     int rewrites;
 
-    /// The latest of all reports, and the one with the latest version.
+    /// The report with the highest ballot.
     HeldKey newest;
 
+    /// The report with the latest version. It differs from `newest` if that has no version.
     HeldKey written;
 
-    /// No change before this one is told: a watcher may know it from another node.
+    /// Changes older than this one are not published, even with a quorum, because a resumed watcher
+    /// may know this one from its previous node.
     Optional<HeldKey> floor = Optional.empty();
 
     Open(HeldKey first) {
@@ -156,14 +171,15 @@ final class OpenChanges {
 
   /// A change that took effect.
   ///
-  /// @param places where it is in the log of each voter that reported it
-  /// @param written the latest version of the key that any voter has reported
+  /// @param written the report with the latest version of the key, from any voter
+  /// @param places where the change is in the log of each voter that reported it
   record Chosen(HeldKey held, HeldKey written, Map<NodeId, Place> places) {}
 
-  /// Takes a voter's report.
+  /// Counts a voter's report of a change.
   ///
-  /// @param isNew whether watchers may have begun before the change was made
-  /// @return the change, if a quorum has now reported it
+  /// @param number the number of the change in the voter's log
+  /// @param isNew whether a watcher of this node may have started before the change was made
+  /// @return the change, if a quorum has now reported it and it is not below the key's floor
   Optional<Chosen> add(Feed feed, long number, HeldKey held, boolean isNew, long nowNanos) {
     makeRoom();
     Open one = open.computeIfAbsent(held.key(), _ -> new Open(held));
@@ -200,9 +216,10 @@ final class OpenChanges {
     return Optional.of(new Chosen(held, one.written, places));
   }
 
-  /// Whether these voters are a quorum for a change. A ballot of an earlier epoch does not count,
-  /// because it needed other voters. While a partition moved, a majority of the new voters was not
-  /// enough. Such a key is written again if a watcher may have missed its change.
+  /// Whether the voters that reported a change prove that it took effect. A ballot from before the
+  /// last change of voters needed another quorum: while the partition moved, for example, a
+  /// majority of today's voters was not enough. Such a change stays undecided, and the key is
+  /// rewritten if a watcher needs it.
   private boolean isQuorum(HeldKey held, Set<NodeId> reporters) {
     ReplicaSet set = set(held.key());
     return !rules.contains(Rule.TELL_WHAT_IS_CHOSEN)
@@ -217,7 +234,7 @@ final class OpenChanges {
     return one.accepted().equals(other.accepted()) && one.isDeleted() == other.isDeleted();
   }
 
-  /// A change took effect: reports of it and of older ones are done with.
+  /// Drops the reports of a change that took effect, and those of older changes of its key.
   private void closeUpTo(HeldKey chosen) {
     Open one = open.get(chosen.key());
     one.reports
@@ -245,7 +262,8 @@ final class OpenChanges {
     }
   }
 
-  /// Whether it is too early to say which changes a watcher may have missed.
+  /// Whether one of the keys has an old change that may still get its quorum. Until that change is
+  /// published or ignored, it is too early to say what a resuming watcher has missed.
   boolean isUndecided(WatchedKeys keys) {
     return of(keys).anyMatch(one -> one.state == State.OLD);
   }
@@ -260,14 +278,16 @@ final class OpenChanges {
     return open.containsKey(key);
   }
 
-  /// The latest undecided change of each of some keys.
+  /// The newest undecided change of each watched key that has one.
   List<HeldKey> newest(WatchedKeys keys) {
     return of(keys).map(one -> one.newest).toList();
   }
 
-  /// Leaves out the changes of a key before an undecided one.
+  /// Sets the floor of a key: changes older than `held` will not be published. An existing floor is
+  /// not raised. If it were, a busy key with a stream of resuming watchers might never be
+  /// published.
   ///
-  /// @return false if an earlier call is still in force. Otherwise a busy key might never be told
+  /// @return false if an older floor is still in force, so that the caller must wait
   boolean skipTo(HeldKey held) {
     Open one = open.get(held.key());
     HeldKey floor = one.floor.orElse(held);
@@ -275,8 +295,9 @@ final class OpenChanges {
     return !PublishedChanges.isLater(held, floor);
   }
 
-  /// A place in a log up to which the changes of some keys are decided. A single key does not wait
-  /// for others: they may have no quorum.
+  /// The number in a log up to which no change of the watched keys waits for a quorum. For a
+  /// prefix, any undecided key holds this number back. The watcher of a single key does not wait
+  /// for other keys, because their partitions may have no quorum.
   long decided(Feed feed, WatchedKeys keys) {
     if (keys instanceof WatchedKeys.WithPrefix) {
       return feed.decided();
@@ -289,9 +310,8 @@ final class OpenChanges {
         .reduce(feed.position(), Math::min);
   }
 
-  /// The keys that were ignored, and of which a watcher may have missed a change.
-  ///
-  /// @param position how far it has come
+  /// The ignored keys whose change a resuming watcher may have missed: the change is in a log that
+  /// the watcher relies on, and its position does not show that it has seen the change.
   List<Key> ignoredSince(WatchPosition position, Origin origin, WatchedKeys keys) {
     return keys.in(ignored)
         .filter(
@@ -302,15 +322,15 @@ final class OpenChanges {
         .toList();
   }
 
-  /// Finds out what became of a key that was ignored.
+  /// Has an old or ignored key rewritten at the next [#check], because a watcher needs its state.
   void resolve(Key key, long nowNanos) {
     if (open.get(key).state != State.NEW) {
       become(key, State.NEW, nowNanos);
     }
   }
 
-  /// Looks at the changes that too few voters have reported. A new one may be a write whose
-  /// coordinator failed. Then the key is written again.
+  /// Handles the keys whose reports are overdue: old changes become ignored, and the keys of new
+  /// changes are rewritten, with exponential backoff.
   void check(long nowNanos) {
     List<Key> undecided = new ArrayList<>();
     open.forEach(
@@ -331,7 +351,9 @@ final class OpenChanges {
     }
   }
 
-  /// A watcher that has not seen what is forgotten here must resync.
+  /// Drops old and ignored changes if there are too many undecided keys. The feeds are told, so
+  /// that a watcher whose mark is before a dropped change no longer relies on that log. New changes
+  /// are never dropped here, because running watchers wait for them.
   private void makeRoom() {
     int left = MAX_LOOKED_AT;
     for (var all = open.entrySet().iterator(); open.size() >= MAX_CHANGES && left > 0; left--) {
@@ -346,7 +368,7 @@ final class OpenChanges {
     }
   }
 
-  /// Whether there are too many changes that cannot be forgotten.
+  /// Whether [#makeRoom] cannot keep up, because too many of the undecided changes are new.
   boolean isOverfull() {
     return open.size() > 2 * MAX_CHANGES;
   }

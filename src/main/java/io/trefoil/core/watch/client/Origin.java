@@ -5,19 +5,23 @@ import io.trefoil.core.watch.protocol.WatchPosition;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// When a watcher has listed its keys, and which logs show all that happened since.
+/// What a watcher relies on to miss no change: when it listed its keys, and which logs have been
+/// followed without a gap since then. [Coverage] tells whether these logs are enough.
 ///
-/// @param epoch the map's epoch at that time
-/// @param joined a voter counts for a partition only if it joined it in this epoch or before
-/// @param whole the nodes whose logs were followed without a gap since then, here or elsewhere
+/// @param epoch the map's epoch when the watcher listed its keys
+/// @param joined a voter's log counts for a partition only if the voter joined that partition in
+///   this epoch or before. A newer replica was filled by copying, and those records are in no log
+/// @param whole the voters whose logs were followed without a gap, by this node or by the nodes
+///   that served the watcher before
 record Origin(long epoch, long joined, List<NodeId> whole) {
 
-  /// Whether a place is in one of the whole logs of a watcher with this position.
+  /// Whether a log entry is in a log that the watcher relies on. The voter must be one of `whole`,
+  /// and the entry must be from the run that the watcher's position names.
   boolean shows(NodeId node, OpenChanges.Place place, WatchPosition position) {
     return whole.contains(node) && position.marks().get(node).run() == place.run();
   }
 
-  /// The same with fewer logs.
+  /// The same origin, with only those logs whose voter passes the test.
   Origin keeping(Predicate<NodeId> stays) {
     return new Origin(epoch, joined, whole.stream().filter(stays).toList());
   }

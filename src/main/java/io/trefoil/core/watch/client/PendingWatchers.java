@@ -19,20 +19,50 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The watchers that wait for their beginning. Decides whether each goes on from its position, or
-/// resyncs.
+/// The watchers that wait for their first event, [WatchEvent.Began]. This class decides whether a
+/// watcher *resumes* from its position and is sent what it has missed, or must *resync*: it is told
+/// that it was not resumed, and has to list its keys again.
 ///
-/// A watcher may know any change that took effect before it came, and is never told an older one.
-/// So it waits at a barrier: until a majority of its logs was read up to where they ended then.
+/// A position has a mark in the change log of each voter. A log is *usable* for the watcher if it
+/// shows everything since that mark. It is not usable if the voter has restarted (logs are in
+/// memory), if the log or this node has dropped changes after the mark, if the voter's replica is
+/// damaged, incomplete or newer than the watch, or if the position already records a gap in it.
+///
+/// A watcher must list its keys again in these cases:
+/// 1. It has no position, or one that cannot be parsed. [ChangeFollower] also sends a running
+///    watcher here without a position, when too few of its logs remain usable or when this node has
+///    to drop its undecided changes.
+/// 2. For some partition of its keys, the usable logs are not those of a majority of the voters. A
+///    change could then be in none of them. Logs that have not answered after [#MAX_WAIT] count as
+///    unusable.
+/// 3. One of its partitions has been through a forced recovery since the watcher listed its keys,
+///    or a lost voter has returned to such a partition. Either can change a key without a write, so
+///    no log has the change.
+/// 4. It has missed changes of more than [#MAX_MISSED] keys.
+///
+/// In every other case the watcher resumes. If no quorum of the voters answers, it does neither,
+/// and fails at its timeout.
+///
+/// **The barrier.** A watcher may know more than its position says, for example if its connection
+/// broke between an event and the position. This node may lag behind the watcher's previous node,
+/// and must not send an older version of a key. So a watcher with a position first waits at a
+/// barrier: until a majority of its logs has been read up to where they ended after the watcher
+/// arrived. Every quorum includes one of these voters, so this node has then seen at least one
+/// report of every change that the watcher can know.
+///
+/// Source: decision 0063, and "The barrier" in docs/internals/protocols/watch.md.
 final class PendingWatchers {
 
-  /// How long a watcher waits for logs that would spare it a new beginning, or a second one.
+  /// How long a watcher with a position waits for more logs before it resyncs. A late log may still
+  /// let it resume, or give its fresh start a majority, so that it need not resync twice.
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
-  /// A voter that works answers more often.
+  /// A working voter answers every second. One that is silent for this long may be named as the
+  /// reason for a timeout.
   private static final Duration SILENCE = Duration.ofMillis(1_500);
 
-  /// A watcher that missed more resyncs: each has a list of its own.
+  /// The maximum number of keys whose changes a resuming watcher is sent. Each position needs its
+  /// own list of them, so without a limit many returning watchers could fill the memory.
   private static final int MAX_MISSED = 10_000;
 
   private final ClusterDirectory directory;
@@ -43,21 +73,27 @@ final class PendingWatchers {
   private final Watchers watchers;
   private final Map<Long, Wish> wishes = new LinkedHashMap<>();
 
-  /// When a node has died, thousands of its watchers may wait here. Those that want the same are
-  /// looked at together.
+  /// When a node dies, thousands of its watchers may arrive here at once. Those with the same
+  /// request are decided together.
   private final Map<Wish, Group> groups = new LinkedHashMap<>();
 
-  /// What a watcher wants.
+  /// What a watcher asks for.
   ///
-  /// @param from how far it has come
-  /// @param barrier the number of a question that is first asked after it came
+  /// @param from its position; empty if it starts fresh
+  /// @param barrier the number of a barrier that is first sent after the watcher arrived; 0 without
+  ///   a position
   record Wish(WatchedKeys keys, Optional<WatchPosition> from, long barrier) {}
 
+  /// The watchers with the same [Wish].
   private static final class Group {
+    /// When each watcher times out, on the monotonic clock, by its number.
     final Map<Long, Long> deadlines = new LinkedHashMap<>();
+
+    /// When the first watcher of the group arrived.
     final long cameNanos;
 
-    /// The changes that were undecided at the barrier; empty before it.
+    /// The newest change of each watched key that had no quorum yet when the barrier was passed;
+    /// empty until then. Later changes are not added, or a busy prefix would never resume.
     Optional<List<HeldKey>> undecided = Optional.empty();
 
     Group(long cameNanos) {
@@ -84,6 +120,7 @@ final class PendingWatchers {
     return wishes.isEmpty();
   }
 
+  /// Adds a watcher, which fails if it has not started within the timeout.
   void add(long number, Wish wish, Duration timeout, long nowNanos) {
     wishes.put(number, wish);
     groups
@@ -103,14 +140,16 @@ final class PendingWatchers {
     }
   }
 
-  /// This node has forgotten what it knew at the barriers.
+  /// Drops the undecided changes that were noted at the barriers, because the follower has dropped
+  /// its state and reads the logs again.
   void startOver() {
     groups.values().forEach(group -> group.undecided = Optional.empty());
   }
 
-  /// Serves those for which it is possible now.
+  /// Resumes or starts every watcher for which that is possible now. The others keep waiting. All
+  /// need a quorum of voters that still answer, and whose logs have been read.
   ///
-  /// @param isHeard whether a node still answers
+  /// @param isHeard whether a voter still answers
   void admit(Predicate<Feed> isHeard, WatchTurn turn) {
     for (Wish wish : List.copyOf(groups.keySet())) {
       if (coverage.isQuorum(wish.keys(), isHeard.and(Feed::isCaughtUp))) {
@@ -119,6 +158,7 @@ final class PendingWatchers {
     }
   }
 
+  /// Decides about watchers with a position: they resume, resync, or keep waiting.
   private void goOn(Wish wish, WatchPosition from, WatchTurn turn) {
     WatchedKeys keys = wish.keys();
     Predicate<Feed> hasPassed = feed -> feed.hasPassed(wish.barrier(), directory.epoch());
@@ -126,12 +166,16 @@ final class PendingWatchers {
       return;
     }
     Origin origin = coverage.resuming(keys, from);
+    // A majority of usable logs has passed the barrier, so nothing was missed. Resume as soon as it
+    // is clear which changes to send.
     if (coverage.isSure(keys, origin.keeping(node -> hasPassed.test(feeds.get(node))))) {
       if (!open.isUndecided(keys) && isInOrder(wish, from, origin, turn)) {
         resume(wish, from, origin, turn);
       }
       return;
     }
+    // Cases 2 and 3: the watcher cannot resume now. Wait a little if one of its logs has yet to
+    // pass the barrier, or if a fresh start would also lack a majority.
     boolean isAnyAwaited =
         coverage.voters(keys).stream()
             .filter(node -> from.marks().get(node) instanceof Mark mark && mark.isWhole())
@@ -142,8 +186,12 @@ final class PendingWatchers {
     }
   }
 
-  /// Whether nothing would be told that is older than a change which was undecided at the barrier.
-  /// The watcher may know that one from another node.
+  /// Whether the watchers can resume without being sent a change that is older than one they know.
+  ///
+  /// A change that had no quorum here at the barrier may have had one at the watcher's previous
+  /// node. So older changes of that key are suppressed from now on. That is not enough if an older
+  /// change is already among those that the watcher has missed, or if the key is still held back
+  /// for an earlier watcher. Then the key is rewritten to settle it, and the watchers wait.
   private boolean isInOrder(Wish wish, WatchPosition from, Origin origin, WatchTurn turn) {
     Group group = groups.get(wish);
     List<HeldKey> undecided = group.undecided.orElseGet(() -> open.newest(wish.keys()));
@@ -160,6 +208,8 @@ final class PendingWatchers {
     return isInOrder;
   }
 
+  /// Sends the watchers what they have missed, and makes them running watchers. If they have missed
+  /// too much (case 4), they resync instead.
   private void resume(Wish wish, WatchPosition from, Origin origin, WatchTurn turn) {
     List<KeyChange> missed = published.since(from, origin, wish.keys(), turn.now());
     List<Key> ignored = open.ignoredSince(from, origin, wish.keys());
@@ -167,6 +217,8 @@ final class PendingWatchers {
       begin(wish, turn);
       return;
     }
+    // Too few logs show these old changes to tell whether they took effect. Have the keys
+    // rewritten; the results reach the watchers as ordinary changes.
     ignored.forEach(key -> open.resolve(key, turn.nanos()));
     List<Long> numbers = enter(wish, origin);
     String position = watchers.position(wish.keys(), origin);
@@ -180,6 +232,8 @@ final class PendingWatchers {
     turn.announce(new Event.OfWatch(numbers, new WatchEvent.CaughtUp(position)));
   }
 
+  /// Starts watchers fresh, and tells them that they were not resumed, so that they list their
+  /// keys. If some partition has no usable log at all, they keep waiting.
   private void begin(Wish wish, WatchTurn turn) {
     Origin origin = coverage.beginning(wish.keys());
     if (coverage.level(wish.keys(), origin) != Coverage.Level.NONE) {
@@ -188,6 +242,7 @@ final class PendingWatchers {
     }
   }
 
+  /// Moves a group to the running watchers, and returns their numbers.
   private List<Long> enter(Wish wish, Origin origin) {
     List<Long> numbers = List.copyOf(groups.remove(wish).deadlines.keySet());
     for (long number : numbers) {
@@ -197,7 +252,7 @@ final class PendingWatchers {
     return numbers;
   }
 
-  /// Ends those whose time is over.
+  /// Fails the watchers whose timeout has passed.
   void expire(WatchTurn turn) {
     new LinkedHashMap<>(wishes)
         .forEach(

@@ -25,35 +25,40 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/// The last change of each key that took effect lately, in the order in which this node learned of
-/// them. Watchers that come from another node get from here what they have missed.
+/// The latest change that took effect for each recently changed key. It serves two purposes: late
+/// reports of a known change are recognized as duplicates, and a watcher that resumes gets from
+/// here what it has missed.
 final class PublishedChanges {
 
+  /// How many keys are remembered. The key that was published longest ago is dropped first.
   private static final int MAX_CHANGES = 1 << 16;
 
-  /// How long ago a value must have expired to count as expired here. Other nodes do not see it
-  /// either then, although their clocks differ a little.
+  /// How long after its expiry a value is published as expired, instead of as a put. The margin
+  /// allows for clocks that differ a little: by then no node shows the value any more.
   private static final Duration EXPIRED = Duration.ofSeconds(2);
 
   private final HybridClock clock;
   private final Map<Key, Chosen> latest = new LinkedHashMap<>();
 
-  /// The same keys in their order. When a node dies, thousands of its watchers may come at once.
+  /// The keys of `latest`, sorted so that those with a prefix are found quickly. When a node dies,
+  /// thousands of its watchers may resume at once.
   private final NavigableSet<Key> keys = new TreeSet<>();
 
-  /// The keys whose change was kept from a watcher because none of its logs had it. It may be long
-  /// outdated. If it is not, these logs will report it, and then it is news again.
+  /// The keys whose change was not sent to a resuming watcher, because none of the logs that the
+  /// watcher relies on had reported it. Such a change may be long outdated. If it is current, those
+  /// logs will report it too, and that report must not be dropped as a duplicate.
   private final Set<Key> withheld = new LinkedHashSet<>();
 
   private final BiConsumer<NodeId, Place> forgotten;
 
-  /// @param forgotten is told which change of which node is no longer here
+  /// @param forgotten is called with the voter and the log entry of each change that is dropped
   PublishedChanges(HybridClock clock, BiConsumer<NodeId, Place> forgotten) {
     this.clock = clock;
     this.forgotten = forgotten;
   }
 
-  /// Whether a report says nothing new: the change, or a later one of the same key, is known.
+  /// Whether a report can be skipped, because this change or a later one of the key is published. A
+  /// withheld change counts as unknown, so that it can be published again.
   boolean isKnown(HeldKey held) {
     Chosen known = latest.get(held.key());
     if (known == null) {
@@ -64,20 +69,23 @@ final class PublishedChanges {
         : !isLater(held, known.held());
   }
 
-  /// The one with the later version, or the end of the same value.
+  /// The report with the later version. Of two with the same version, the deleted one is later: it
+  /// is the expiry of that value.
   static HeldKey laterWrite(HeldKey one, HeldKey other) {
     int order = one.version().compareTo(other.version());
     return order > 0 || order == 0 && one.isDeleted() ? one : other;
   }
 
-  /// Whether a change follows another one of the same key. A value that expires is forgotten under
-  /// the ballot that it had.
+  /// Whether a change follows another one of the same key. Ballots give the order, with one
+  /// exception: a voter removes an expired value without a new ballot, so at the same ballot the
+  /// deletion is later.
   static boolean isLater(HeldKey held, HeldKey than) {
     return held.accepted().above(than.accepted())
         || held.accepted().equals(than.accepted()) && held.isDeleted() && !than.isDeleted();
   }
 
-  /// One more voter reports a change that is known.
+  /// Notes where one more voter has a published change in its log, for [#isSeen]. Reports of older
+  /// changes are ignored.
   void reportedAlso(NodeId node, Place place, HeldKey held) {
     Chosen known = latest.get(held.key());
     if (!isLater(known.held(), held)) {
@@ -85,10 +93,13 @@ final class PublishedChanges {
     }
   }
 
-  /// Adds a change. If some voter lacks an expired value, the others' record is accepted again. The
-  /// value does not return by that, also if the clock was set back.
+  /// Publishes a change that took effect.
   ///
-  /// @return what watchers must be told; a record that was only accepted again is no news
+  /// A repair or a rewrite has the same record accepted again under a new ballot, which watchers
+  /// need not hear of. That also happens to an expired value, if some voter lacks it. A version
+  /// that was published as expired stays expired, even if the clock has been set back since.
+  ///
+  /// @return what the watchers must be told; empty if the key has not changed for them
   Optional<KeyChange> add(Chosen chosen, Now now) {
     Chosen before = latest.remove(chosen.held().key());
     HeldKey held =
@@ -120,11 +131,15 @@ final class PublishedChanges {
     return !held.version().equals(Version.NONE);
   }
 
-  /// A record has no version if the key was never written, or its tombstone is forgotten. In the
-  /// second case it stands for the deletion. If no voter has reported that, the record's ballot
-  /// serves as its version: it lies between the earlier and the later writes.
+  /// Gives a version to a record that has none, if it stands for a deletion.
   ///
-  /// @param written the latest version that was reported
+  /// A record has no version if the key was never written, or if its tombstone has been removed. If
+  /// a voter has reported a version of the key, it is the second case, and watchers must be told of
+  /// the deletion. They get the tombstone's version if a voter has reported that. Otherwise the
+  /// record's ballot serves as the version, because it lies between the earlier and the later
+  /// writes.
+  ///
+  /// @param written the report with the latest version of the key
   private static HeldKey withVersion(HeldKey held, HeldKey written) {
     if (isWritten(held) || !isWritten(written)) {
       return held;
@@ -135,9 +150,8 @@ final class PublishedChanges {
         : new HeldKey(held.key(), held.accepted(), new Version(held.accepted()), true, 0);
   }
 
-  /// The changes that a watcher has not seen.
-  ///
-  /// @param position how far it has come
+  /// The changes that a resuming watcher has missed, in the order of their keys. An unseen change
+  /// that none of the watcher's logs has reported is left out, and noted in [#withheld].
   List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched, Now now) {
     List<KeyChange> missed = new ArrayList<>();
     watched
@@ -154,7 +168,7 @@ final class PublishedChanges {
     return missed;
   }
 
-  /// Whether [#since] has a change of this key.
+  /// Whether [#since] would return a change of this key.
   boolean isMissed(Key key, WatchPosition position, Origin origin) {
     Chosen chosen = latest.get(key);
     return chosen != null
@@ -164,10 +178,13 @@ final class PublishedChanges {
             .anyMatch(each -> origin.shows(each.getKey(), each.getValue(), position));
   }
 
-  /// Whether a watcher has seen a change. It has if most voters had reported the change to its
-  /// node, and the node had followed the log of at least one of them without a gap. With a gap, the
-  /// node may have missed this change. If most reports came later, the node may have ignored the
-  /// change, or told an older change of the key since.
+  /// Whether a position proves that the watcher was told a change. When in doubt the answer is no,
+  /// because sending a change twice is allowed. Two things must hold:
+  /// - Most reports of the change are at or before the watcher's marks. Otherwise the previous node
+  ///   may have ignored the change for lack of a quorum, or sent an older change of the key after
+  ///   it.
+  /// - One of those reports is in a log that was followed without a gap. Otherwise the previous
+  ///   node may have skipped the change.
   ///
   /// @param places where the change is in the voters' logs
   static boolean isSeen(Map<NodeId, Place> places, WatchPosition position) {

@@ -21,24 +21,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/// Adds the values to the events of watchers that want them. Logs have no values, so these are
-/// read.
+/// Adds values to the events of the watchers that want them. The change logs hold no values, so
+/// each put is followed by a read of its key.
 ///
-/// The key may have changed again by then. A newer value is told under its own version, and the
-/// changes up to it are left out. If the value is gone, its put is left out: the deletion follows.
+/// The key may have changed again before that read. If the read finds a newer value, the watcher
+/// gets that value under its own version, and the changes up to that version are left out when they
+/// arrive. If the value is gone, the put is left out, because the deletion will follow.
 public final class ValueReader {
 
-  /// How many values are told together, and how many are in memory for all watchers.
+  /// The maximum number of changes in one event. Larger events are split into parts.
   private static final int PART = 16;
 
+  /// How many values are read or held at a time, for all watchers together.
   private static final int MAX_VALUES = 3 * PART;
 
-  /// How many parts may wait for the same keys, and for all.
+  /// How many parts may wait for one watched key or prefix. If keys change faster than their values
+  /// can be read, the watch fails as overloaded.
   static final int MAX_UNREAD = 1_000;
 
+  /// The same limit for all queues together.
   private static final int MAX_UNREAD_OF_ALL = 20 * MAX_UNREAD;
 
-  /// For how many keys a watcher may be ahead of the logs. Further values wait for their changes.
+  /// For how many keys a watcher may have been sent a value before its change arrived. Beyond this,
+  /// a newer value is not sent early, but when its own change arrives.
   private static final int MAX_AHEAD = 256;
 
   private static final long READ_MILLIS = 10_000;
@@ -46,22 +51,29 @@ public final class ValueReader {
   private final KeyReader registers;
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
 
-  /// The events in their order. Keys without a quorum hold up only their own queue.
+  /// The events that wait, in order. Each watched key or prefix has its own queue, so that a key
+  /// without a quorum delays only the events in its own queue.
   private final Map<WatchedKeys, ArrayDeque<Part>> queues = new LinkedHashMap<>();
 
-  /// The first parts of the queues, until there is room for their values.
+  /// The first part of each queue, while it waits for room under [#MAX_VALUES].
   private final ArrayDeque<Part> waiting = new ArrayDeque<>();
 
+  /// Finished reads. They arrive while the register machine handles an input, so they are only
+  /// queued then, and handled in [#proceed].
   private final ArrayDeque<Answer> answers = new ArrayDeque<>();
+
+  /// The watchers that have failed here, and that the follower must still remove.
   private final ArrayDeque<Long> ended = new ArrayDeque<>();
+
   private int values;
   private int unread;
 
-  /// @param ahead the versions that it was told before their changes came
+  /// @param ahead the versions that the watcher was sent before their changes arrived
   private record Watcher(WatchedKeys keys, Map<Key, Version> ahead) {}
 
   private record Answer(Part part, KeyChange put, Consistency consistency, Outcome outcome) {}
 
+  /// An event in a queue, with the progress of its reads.
   private static final class Part {
     final WatchedKeys keys;
     final Event.OfWatch delivery;
@@ -76,21 +88,23 @@ public final class ValueReader {
     }
   }
 
+  /// @param registers reads the keys
   public ValueReader(KeyReader registers) {
     this.registers = registers;
   }
 
-  /// A watcher wants values.
+  /// Registers a watcher that wants values.
   public void add(long number, WatchedKeys keys) {
     watchers.put(number, new Watcher(keys, new LinkedHashMap<>()));
   }
 
-  /// A watcher goes.
+  /// Forgets a watcher. An unknown number is allowed.
   public void remove(long number) {
     watchers.remove(number);
   }
 
-  /// Takes events for watchers of the same keys. Those that want no values are told at once.
+  /// Takes an event for watchers of the same keys. Watchers that want no values get it at once. For
+  /// the others it is queued even if it needs no read, so that it cannot overtake earlier events.
   public void take(Event.OfWatch delivery, WatchTurn turn) {
     List<Long> readers = readers(delivery);
     if (readers.size() < delivery.watches().size()) {
@@ -143,9 +157,9 @@ public final class ValueReader {
         || !waiting.isEmpty() && values + PART <= MAX_VALUES;
   }
 
-  /// Tells what was read, and begins the next reads.
+  /// Sends the events whose values have been read, and starts the next reads.
   ///
-  /// @param end takes the watchers that need no more events
+  /// @param end is called with the number of each watcher that has failed
   public void proceed(LongConsumer end, WatchTurn turn) {
     while (hasWork()) {
       if (!ended.isEmpty()) {
@@ -178,7 +192,9 @@ public final class ValueReader {
         outcome -> answers.add(new Answer(part, put, consistency, outcome)));
   }
 
-  /// The nearest voter is believed only if it has the version that is known to be chosen.
+  /// Handles the outcome of a read. The first read asks only the nearest voter, which is cheap. Its
+  /// answer is trusted only if it has the version of the put, which is known to have taken effect.
+  /// Any other version may be stale or may never be chosen, so the key is then read from a quorum.
   private void answered(Answer answer, WatchTurn turn) {
     Part part = answer.part();
     KeyChange put = answer.put();
@@ -235,6 +251,8 @@ public final class ValueReader {
     turn.announce(delivery);
   }
 
+  /// Sends a part with its values. Watchers can be ahead by different versions, so they are grouped
+  /// by the changes that remain for them.
   private void tellChanges(
       List<Long> readers, WatchEvent.Changed changed, Map<Key, Record> records, WatchTurn turn) {
     Map<List<KeyChange>, List<Long>> groups = new LinkedHashMap<>();
@@ -256,7 +274,9 @@ public final class ValueReader {
         });
   }
 
-  /// What one watcher is told for a change. Notes how far it is ahead then.
+  /// What one watcher is sent for a change: the change itself, the put of a newer value, or nothing
+  /// if the watcher already has that version or a newer one, or if the value is gone. Updates
+  /// `ahead`.
   private static Optional<KeyChange> inPlaceOf(
       KeyChange change, Map<Key, Record> records, Map<Key, Version> ahead) {
     Key key = change.key();

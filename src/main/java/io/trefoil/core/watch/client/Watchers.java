@@ -16,33 +16,35 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 
-/// The watchers that are being told of changes. Those of the same keys and the same origin are told
-/// together.
+/// The running watchers of this node. Watchers with the same keys and the same [Origin] form a
+/// group: they have the same position, so one event serves them all.
 final class Watchers {
 
   private final Map<Long, Watcher> all = new LinkedHashMap<>();
   private final Map<WatchedKeys, Map<Origin, Set<Long>>> groups = new LinkedHashMap<>();
 
-  /// How many groups have a prefix of each length.
+  /// How many watched prefixes there are of each length. To find the watchers of a key, only the
+  /// key's prefixes of these lengths are looked up, however many watchers there are.
   private final Map<Integer, Integer> lengths = new TreeMap<>();
 
+  /// The changes that [#tell] will send: the latest one of each key.
   private final Map<WatchedKeys, Map<Key, KeyChange>> events = new LinkedHashMap<>();
 
   private final BiFunction<WatchedKeys, Origin, String> positions;
 
   private record Watcher(WatchedKeys keys, Origin origin) {}
 
-  /// @param positions as [#position]
+  /// @param positions computes [#position]
   Watchers(BiFunction<WatchedKeys, Origin, String> positions) {
     this.positions = positions;
   }
 
-  /// Where a watcher is that was told everything so far.
+  /// The position of a watcher that has been told everything that is decided so far.
   String position(WatchedKeys keys, Origin origin) {
     return positions.apply(keys, origin);
   }
 
-  /// Gives each watcher a new origin.
+  /// Replaces the origin of each watcher, and merges the groups whose origins become equal.
   void revise(BiFunction<WatchedKeys, Origin, Origin> revision) {
     groups.replaceAll(
         (keys, origins) -> {
@@ -93,10 +95,10 @@ final class Watchers {
     }
   }
 
-  /// Removes some.
+  /// Removes the watchers that match a test.
   ///
-  /// @param which by what a watcher watches, and its origin
-  /// @return what each of them watched
+  /// @param which tests a watcher's keys and origin
+  /// @return the keys of each removed watcher, by its number
   Map<Long, WatchedKeys> take(BiPredicate<WatchedKeys, Origin> which) {
     List<Long> numbers = new ArrayList<>();
     groups.forEach(
@@ -116,8 +118,8 @@ final class Watchers {
     return taken;
   }
 
-  /// Notes a change for all watchers of the key. They are told by [#tell], and only of the last
-  /// change of each key.
+  /// Queues a change for all watchers of its key, until [#tell]. It replaces a queued change of the
+  /// same key.
   void add(KeyChange change) {
     Key key = change.key();
     note(new WatchedKeys.One(key), change);
@@ -135,7 +137,8 @@ final class Watchers {
     }
   }
 
-  /// Tells everyone its position. No noted change may be untold.
+  /// Sends every watcher its position. Call [#tell] first: a position must not pass a change that
+  /// the watcher has not received.
   void tellPositions(WatchTurn turn) {
     groups.forEach(
         (keys, origins) ->
@@ -146,7 +149,7 @@ final class Watchers {
                             List.copyOf(group), new WatchEvent.CaughtUp(position(keys, origin))))));
   }
 
-  /// Tells everyone the changes that were noted.
+  /// Sends the queued changes.
   void tell(WatchTurn turn) {
     events.forEach(
         (keys, changes) ->

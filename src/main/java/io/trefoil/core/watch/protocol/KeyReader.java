@@ -8,6 +8,6 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface KeyReader {
 
-  /// Begins a read. Its outcome comes once, perhaps at once.
+  /// Starts a read. `client` gets the outcome exactly once, possibly before this method returns.
   void read(Request request, Consumer<Outcome> client);
 }

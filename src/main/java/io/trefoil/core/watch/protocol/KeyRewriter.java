@@ -2,11 +2,12 @@ package io.trefoil.core.watch.protocol;
 
 import io.trefoil.core.model.Key;
 
-/// Has the record of a key accepted again by its voters. So a write that only some of them have
-/// either takes effect or is replaced.
+/// Has the voters of a key accept its current record again, under a new ballot. This settles a
+/// write that only some voters have accepted: afterwards it has either taken effect or been
+/// replaced.
 @FunctionalInterface
 public interface KeyRewriter {
 
-  /// Begins to write it; nobody waits for the end.
+  /// Starts the rewrite. There is no reply; the result shows up in the voters' change logs.
   void rewrite(Key key);
 }

@@ -5,12 +5,12 @@ import io.trefoil.core.model.NodeId;
 /// The alarms of the watch machine.
 public sealed interface WatchAlarm {
 
-  /// The nodes that wait for changes get an answer.
+  /// It is time to answer the followers that wait for this node's changes.
   record AnswerDue() implements WatchAlarm {}
 
-  /// A node has not answered.
+  /// A voter has not answered a [WatchMessage.Follow] in time, so it is asked again.
   record RepeatDue(NodeId node) implements WatchAlarm {}
 
-  /// Changes that only some voters have are looked at, and watchers that wait for too long.
+  /// The follower's periodic check for undecided changes, timeouts and lost quorums.
   record CheckDue() implements WatchAlarm {}
 }

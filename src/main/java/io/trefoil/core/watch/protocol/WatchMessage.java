@@ -6,23 +6,26 @@ import java.util.List;
 /// The messages by which nodes follow each other's changes.
 public sealed interface WatchMessage {
 
-  /// Asks for the changes behind a position of the other's log. The answer comes when there are
-  /// some, or after a second.
+  /// A long poll for the next changes in a voter's log. The voter answers shortly after it has a
+  /// change, or after one second if it has none.
   ///
-  /// @param run the run in which the log began; 0 if it is not known yet
-  /// @param after the number of the last change that is known
-  /// @param barrier unless it is 0, the answer comes at once, and repeats this number
+  /// @param run the run whose log the follower has read so far; 0 if it has read none
+  /// @param after the number of the last change that the follower has read
+  /// @param barrier 0 for an ordinary poll. Otherwise the voter answers at once and repeats this
+  ///   number, which proves to the follower that the answer is not older than the question
   record Follow(long run, long after, long barrier) implements WatchMessage {}
 
-  /// The next changes of a node.
+  /// The answer to a [Follow].
   ///
-  /// @param run the node's run; each has a log of its own
-  /// @param first the number of the first change in the list; the others follow it
+  /// @param run the voter's run; each run has its own log
+  /// @param first the number of the first change in `changes`. It is higher than the follower asked
+  ///   for if the log has already dropped the changes in between
+  /// @param changes consecutive changes, the oldest first; may be empty
   /// @param end the number of the last change in the log
-  /// @param gaps the partitions for which the log may lack changes, because the node's replica is
+  /// @param gaps the partitions for which the log may lack changes, because the voter's replica is
   ///   damaged or was never complete
-  /// @param epoch of the node's map
-  /// @param barrier as in the question
+  /// @param epoch the epoch of the voter's map
+  /// @param barrier the barrier of the question
   record Changes(
       long run,
       long first,

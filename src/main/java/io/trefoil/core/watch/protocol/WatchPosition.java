@@ -9,22 +9,28 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// How far a watcher has come in the changes of every node. With it the watcher can go on at any
-/// other node.
+/// How far a watcher has come in the change log of every voter. With its position, a watcher can
+/// resume at any node.
 ///
-/// @param epoch the map's epoch when the watcher began
-/// @param joined a node's log counts for the partitions that it joined in this epoch or before
-/// @param marks by node
+/// Clients get it as an opaque text: `epoch[-joined]`, then `.node-run-after[x]` for each mark,
+/// where `x` means that the mark is not whole.
+///
+/// @param epoch the map's epoch when the watcher last started without a position, and so listed its
+///   keys
+/// @param joined a voter's log counts only for the partitions that the voter joined in this epoch
+///   or before. It is below `epoch` if the watcher started while new replicas were being filled
+/// @param marks the watcher's place in each voter's log
 public record WatchPosition(long epoch, long joined, Map<NodeId, Mark> marks) {
 
   private static final Pattern MARK =
       Pattern.compile("([0-9a-f]{16})-([0-9]{1,18})-([0-9]{1,18})(x?)");
 
-  /// A place in one node's log.
+  /// A watcher's place in one voter's log.
   ///
-  /// @param run the run of the node
-  /// @param after the watcher knows the end of all changes up to this number
-  /// @param isWhole whether no change of the node was missed since the beginning
+  /// @param run the voter's run, which identifies the log
+  /// @param after the number of a change. No change of the watcher's keys up to this number is
+  ///   still waiting for a quorum
+  /// @param isWhole whether the log was followed without a gap since the watcher listed its keys
   public record Mark(long run, long after, boolean isWhole) {
 
     private static Mark of(MatchResult text) {
@@ -38,7 +44,7 @@ public record WatchPosition(long epoch, long joined, Map<NodeId, Mark> marks) {
     }
   }
 
-  /// Reads what [#toString] wrote; empty if the text is something else.
+  /// Parses the text that [#toString] writes; empty if the text has another form.
   public static Optional<WatchPosition> parse(String text) {
     String[] parts = text.split("\\.", -1);
     if (!parts[0].matches("[0-9]{1,18}(-[0-9]{1,18})?")) {

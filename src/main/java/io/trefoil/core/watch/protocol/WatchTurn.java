@@ -4,8 +4,8 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.machine.Turn;
 
-/// One input of the watch machine being handled. It only binds the type parameters of [Turn]: Java
-/// has no names for generic types.
+/// The handling of one input by the watch machine. This class only binds the type parameters of
+/// [Turn], because Java has no type aliases.
 public final class WatchTurn extends Turn<WatchMessage, WatchAlarm, Void> {
 
   public WatchTurn(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {

@@ -1,3 +1,2 @@
-/// What other packages may see of the watch machine: its messages, alarms and positions. Nothing
-/// here decides anything.
+/// The types of the watch machine that other packages may use: its messages, alarms and positions.
 package io.trefoil.core.watch.protocol;

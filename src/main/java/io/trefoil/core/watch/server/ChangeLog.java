@@ -4,22 +4,24 @@ import io.trefoil.core.model.table.HeldKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The last changes of this node's registers in this run, numbered from 1. Old ones are dropped.
+/// The latest changes of this node's registers in this run, numbered from 1. The log is bounded by
+/// count and by bytes, and drops its oldest changes first.
 final class ChangeLog {
 
-  /// How many changes are kept for nodes that follow them.
+  /// How many changes are kept while other nodes follow the log.
   static final int MAX_CHANGES = 1 << 16;
 
-  /// How many are kept if no node does.
+  /// How many changes are kept while no node follows the log, so that a cluster without watchers
+  /// spends little memory on it.
   static final int FEW = 1 << 10;
 
-  /// About how many bytes of keys are kept.
+  /// The approximate limit for the memory of all entries, which matters if keys are long.
   private static final long MAX_BYTES = 16L << 20;
 
   private static final int ENTRY_BYTES = 150;
   private static final int FIRST_CAPACITY = 256;
 
-  /// A ring: the change with number n is at n modulo the length.
+  /// A ring buffer: change number n is at index n modulo the length.
   private HeldKey[] changes = new HeldKey[FIRST_CAPACITY];
 
   private long first = 1;
@@ -67,7 +69,7 @@ final class ChangeLog {
     return ENTRY_BYTES + change.key().text().length();
   }
 
-  /// The number of the oldest change that is left.
+  /// The number of the oldest change that is still in the log.
   long first() {
     return first;
   }
@@ -77,10 +79,10 @@ final class ChangeLog {
     return end;
   }
 
-  /// Some changes, in their order.
+  /// Consecutive changes, the oldest first.
   ///
-  /// @param from the number of the first of them
-  /// @param most how many
+  /// @param from the number of the first change; at least [#first]
+  /// @param most the maximum number of changes
   List<HeldKey> from(long from, int most) {
     int count = Math.clamp(end - from + 1, 0, most);
     List<HeldKey> some = new ArrayList<>(count);

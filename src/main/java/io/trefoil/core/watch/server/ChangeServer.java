@@ -13,22 +13,25 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Sends this node's changes to the nodes that follow them. A question waits for a moment, so that
-/// one answer carries many changes.
+/// Sends this node's changes to the nodes that follow its log. A [Follow] is a long poll: the
+/// server holds it back for a moment, so that one answer carries many changes.
 public final class ChangeServer {
 
-  /// How long changes wait for more.
+  /// How long an answer is held back after a change, to collect further changes.
   private static final Duration GATHER = Duration.ofMillis(10);
 
-  /// How long a question waits if nothing changes. The answer then shows that this node works.
+  /// How long an answer is held back if nothing changes. The empty answer shows the follower that
+  /// this node still works.
   private static final Duration SILENCE = Duration.ofSeconds(1);
 
+  /// The maximum number of changes in one answer.
   private static final int MAX_CHANGES = 1_000;
 
-  /// More than there are nodes. Further questions are dropped, and will be repeated.
+  /// How many followers may wait, which is more than a cluster has nodes. Further questions are
+  /// dropped, and their senders repeat them.
   private static final int MAX_WAITING = 1_000;
 
-  /// For how long after the last question all changes are kept.
+  /// How long after the last question the log keeps its full length. Then it shrinks.
   private static final Duration FOLLOWED = Duration.ofMinutes(2);
 
   private final long run;
@@ -40,19 +43,19 @@ public final class ChangeServer {
   /// When the last question came; long ago if there was none.
   private long askedNanos = -FOLLOWED.toNanos();
 
-  /// When the waiting questions are answered.
+  /// When all waiting questions are answered; `Long.MAX_VALUE` if no alarm is set.
   private long dueNanos = Long.MAX_VALUE;
 
-  /// @param run as in [io.trefoil.core.watch.WatchMachine]
+  /// @param run identifies this run of the node, and so its log
   /// @param gaps the partitions for which this node's log may lack changes
-  /// @param epoch of this node's map
+  /// @param epoch the epoch of this node's map
   public ChangeServer(long run, Supplier<List<Integer>> gaps, LongSupplier epoch) {
     this.epoch = epoch;
     this.run = run;
     this.gaps = gaps;
   }
 
-  /// A register here has changed, and that is on disk.
+  /// Logs a change that is on disk, and schedules the answer to the waiting followers.
   public void changed(HeldKey change, WatchTurn turn) {
     log.add(change, turn.nanos() - askedNanos < FOLLOWED.toNanos());
     if (!waiting.isEmpty()) {
@@ -60,7 +63,8 @@ public final class ChangeServer {
     }
   }
 
-  /// A node asks for the changes behind a position.
+  /// Handles a follower's question. It is answered at once if the follower does not know this log
+  /// yet, if a full answer is ready, or if it carries a barrier. Otherwise it waits.
   public void asked(Peer from, Follow question, WatchTurn turn) {
     askedNanos = turn.nanos();
     long behind = log.end() - question.after();
@@ -73,7 +77,7 @@ public final class ChangeServer {
     }
   }
 
-  /// The waiting questions are answered.
+  /// Answers all waiting questions, with or without changes.
   public void answerDue(WatchTurn turn) {
     dueNanos = Long.MAX_VALUE;
     Map<Peer, Follow> now = new LinkedHashMap<>(waiting);

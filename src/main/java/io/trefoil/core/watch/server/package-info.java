@@ -1,3 +1,4 @@
-/// The side that keeps the last changes of this node's registers, and sends them to the nodes that
-/// follow them. The log is in memory; each run of a node begins a new one.
+/// The side of a watch that runs on every voter. It keeps the latest changes of this node's
+/// registers, and sends them to the nodes that follow them. The log is in memory, so each run of a
+/// node starts a new one.
 package io.trefoil.core.watch.server;
