@@ -6,7 +6,6 @@ import io.trefoil.cli.console.ArgumentCheck;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.ProcessExit;
-import io.trefoil.cli.lock.CommandGuard;
 
 /// The entry point of the program. It runs one command and ends with its exit code ([ExitCode]).
 /// Only `serve` starts Quarkus.
@@ -27,10 +26,6 @@ public final class Main {
           ImageMode.current() == ImageMode.NATIVE_RUN
               ? NativeRuntime.start(arguments).toArray(String[]::new)
               : arguments;
-      if (command.length > 0 && command[0].equals(CommandGuard.ARGUMENT)) {
-        CommandGuard.run(command);
-        return;
-      }
       ArgumentCheck.problem().ifPresent(Main::refuse);
       ProcessExit.with(CommandRunner.run(console, command));
     } catch (IllegalArgumentException e) {

@@ -26,12 +26,12 @@ class ByNameTest {
           "runtime.settings.Setting.declaredIn -> Method.getName",
           "runtime.settings.Setting.declaredIn -> Method.getReturnType",
           // Registered in reachability-metadata.json.
-          "cli.lock.SignalRelay.handle -> Class.forName",
-          "cli.lock.SignalRelay.handle -> Class.getConstructor",
-          "cli.lock.SignalRelay.handle -> Class.getMethod",
-          "cli.lock.SignalRelay.handle -> Constructor.newInstance",
-          "cli.lock.SignalRelay.handle -> Method.invoke",
-          "cli.lock.SignalRelay.handle -> Proxy.newProxyInstance",
+          "cli.lock.CaughtSignals.install -> Class.forName",
+          "cli.lock.CaughtSignals.install -> Class.getConstructor",
+          "cli.lock.CaughtSignals.install -> Class.getMethod",
+          "cli.lock.CaughtSignals.install -> Constructor.newInstance",
+          "cli.lock.CaughtSignals.install -> Method.invoke",
+          "cli.lock.CaughtSignals.install -> Proxy.newProxyInstance",
           "lua.Sandbox.callbacks -> MethodHandles.lookup",
           "lua.Sandbox.callbacks -> Lookup.findStatic",
           // Registered by LuaLibraryFeature.

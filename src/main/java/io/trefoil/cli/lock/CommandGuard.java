@@ -1,205 +1,143 @@
 package io.trefoil.cli.lock;
 
-import io.trefoil.cli.lock.GuardLine.GuardNote;
-import io.trefoil.cli.lock.GuardLine.Topic;
-import io.trefoil.client.http.Stopwatch;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.EOFException;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.Map;
 
-/// The process between `trefoil lock` and its command: a dead man's switch (decision 0067). It lets
-/// the command's processes run only as long as it is told that the lock is held.
+/// A small shell process that stops the command when `trefoil lock` can no longer do so: a dead
+/// man's switch (decision 0067). It runs in a session of its own, so signals to the caller's
+/// process group do not reach it.
 ///
-/// The command is in the caller's process group, so the terminal treats it as usual. The guard is
-/// not, so it outlives what is done to that group.
-public final class CommandGuard {
+/// The guard reads requests from a pipe. Each request is a line `SECONDS SIGNAL TARGET`: send this
+/// signal, and wait at most so many seconds for the next request. If the pipe closes (`trefoil
+/// lock` has finished or was killed) or no request comes in time (it is frozen), the guard sends
+/// SIGTERM to all processes of the command's session, then SIGKILL, and exits when none is left.
+final class CommandGuard {
 
-  /// The first argument of a process that is a guard.
-  public static final String ARGUMENT = "command-guard";
+  /// The signal that only tests whether a process exists.
+  static final String NO_SIGNAL = "0";
 
-  /// What the command leaves behind may end by itself in this time, as a `tee` of its output does.
-  private static final Duration GRACE = Duration.ofSeconds(1);
-
-  private static final int STAT_ARG_START = 47;
-  private static final int ENOEXEC = 8;
-  private static final int F_SETFL = 4;
-  private static final int F_SETOWN = 8;
-  private static final int F_SETSIG = 10;
-  private static final int O_ASYNC = 0x2000;
-
-  private final Libc libc = new Libc();
-  private final Descendants processes = new Descendants(libc);
-  private final int group = libc.call("getpgrp");
-  private final GuardLine line;
-  private final Duration stopTimeout;
-  private final Duration killAfter;
-  private long heldUntilNanos = System.nanoTime();
-  private Stopwatch sinceTold = new Stopwatch(InstantSource.system());
-  private int pid;
-  private int exitCode = -1;
-  private long endedNanos;
-  private boolean areLeftoversTold;
-
-  /// The last signal that the whole group got and that means to stop; 0 for none.
-  private long groupSignal;
-
-  private CommandGuard(String... arguments) {
-    line = new GuardLine(libc, Integer.parseInt(arguments[1]));
-    stopTimeout = Duration.ofMillis(Long.parseLong(arguments[2]));
-    killAfter = Duration.ofMillis(Long.parseLong(arguments[3]));
+  /// Whom a signal is for. Each constant is a case in [#SCRIPT].
+  enum Target {
+    /// The command itself.
+    COMMAND,
+    /// The command's process group, to which a terminal would send Ctrl-C.
+    GROUP,
+    /// The processes of the command's session that SIGSTOP has stopped.
+    STOPPED,
+    /// All processes of the command's session, except zombies.
+    ALL
   }
 
-  /// Runs a command until none of its processes is left.
+  /// - `processes` lists the session's processes whose state matches a pattern. `kill` alone would
+  ///   miss children in a process group of their own, such as those of `timeout`. It would also
+  ///   count zombies, which stay for ever in a container without an init process. macOS has no
+  ///   `/proc`, and there only the process group is listed.
+  /// - A listing can miss a process that is forking, so the whole group also gets SIGKILL.
+  /// - SIGPIPE is ignored because the reader of an answer may just have been killed.
+  /// - Bash 3, which macOS has, waits only for whole seconds.
+  private static final String SCRIPT =
+      """
+      session=$1 left=$2 stop_timeout=$3
+      trap '' HUP INT TERM PIPE
+      processes() {
+        if [ -r /proc/self/stat ]; then
+          grep -lsE "[)] $1 [0-9]+ [0-9]+ $session " /proc/[0-9]*/stat | cut -d / -f 3
+        else
+          ps -A -o pid= -o pgid= -o stat= | awk "\\$2 == $session && \\$3 ~ /^$1/ { print \\$1 }"
+        fi
+      }
+      signal_each() {
+        pids=$(processes "$2")
+        [ -n "$pids" ] && { kill -s "$1" $pids || true; }
+      }
+
+      while ((BASH_VERSINFO > 3)) || left=${left%.*}; read -r -t "$left" left signal target; do
+        case $target in
+          COMMAND) kill -s "$signal" "$session" ;;
+          GROUP) kill -s "$signal" -- "-$session" ;;
+          STOPPED) signal_each "$signal" T ;;
+          ALL) signal_each "$signal" '[^Z]' ;;
+        esac
+        printf $?
+      done
+
+      if signal_each TERM '[^Z]'; then
+        sleep "$stop_timeout" &
+        while kill -s 0 $! && signal_each 0 '[^Z]'; do sleep 0.02; done
+        kill -s KILL $!
+        wait
+      fi
+      while kill -s KILL -- "-$session"; signal_each KILL '[^Z]'; do sleep 0.02; done
+      exit 0
+      """;
+
+  private final Sessions sessions;
+  private final long session;
+  private final Process process;
+
+  /// Starts a guard.
   ///
-  /// @param arguments [#ARGUMENT], the descriptor of the [GuardLine], and the milliseconds between
-  ///   SIGTERM and SIGKILL: when the lock is lost, and when the command has ended
-  public static void run(String... arguments) {
-    var guard = new CommandGuard(arguments);
-    GuardNote outcome = new GuardNote(Topic.STOPPED, 0);
+  /// @param session the command's process id, which is also the id of its session
+  /// @param left how long the guard waits for the first request
+  /// @param stopTimeout the time between SIGTERM and SIGKILL when the guard stops the command
+  CommandGuard(Sessions sessions, long session, Duration left, Duration stopTimeout)
+      throws IOException {
+    this.sessions = sessions;
+    this.session = session;
+    // The script is passed in the environment, so that `ps` shows a short line.
+    ProcessBuilder builder =
+        sessions.bash(
+            "eval \"$SCRIPT\"", "command-guard", "" + session, seconds(left), seconds(stopTimeout));
+    builder.environment().clear();
+    builder.environment().putAll(Map.of("SCRIPT", SCRIPT, "PATH", Sessions.searchPath()));
+    this.process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+  }
+
+  /// Sends a signal through the guard, and sets the guard's deadline.
+  ///
+  /// @param signal a name without `SIG`, or [#NO_SIGNAL]
+  /// @param left how long the guard waits for the next request before it stops the command
+  /// @return whether the target has any process
+  /// @throws IOException if the guard has exited, because its deadline passed or it was killed
+  boolean send(String signal, Target target, Duration left) throws IOException {
+    String request = seconds(left) + " " + signal + " " + target + "\n";
+    process.getOutputStream().write(request.getBytes(US_ASCII));
+    process.getOutputStream().flush();
+    int status = process.getInputStream().read();
+    if (status < 0) {
+      throw new EOFException("the process that guards the command has ended");
+    }
+    return status == '0';
+  }
+
+  /// Stops all processes of the command, and waits for that even on an interrupted thread. If
+  /// somebody has killed this guard, a second guard kills the processes at once.
+  ///
+  /// @return whether it is certain that no process is left
+  boolean stopAll() {
     try {
-      outcome = guard.supervise();
-    } catch (EOFException _) {
-      // Nobody renews the lock any more.
-    } finally {
-      guard.processes.stop(guard.stopTimeout);
-    }
-    guard.line.send(outcome.topic(), outcome.number());
-  }
-
-  private GuardNote supervise() throws EOFException {
-    rename();
-    Invocation command = line.command();
-    SignalRelay.handle(_ -> {});
-    obey(line.note());
-    if (!isHeldAfter(0)) {
-      return new GuardNote(Topic.STOPPED, 0);
-    }
-    if (exitCode < 0) {
-      start(command);
-    }
-    if (pid < 0) {
-      return new GuardNote(Topic.NOT_STARTED, -pid);
-    }
-    while (processes.remain(this::ended)) {
-      if (!isHeldAfter(GuardLine.STEP_MILLIS)) {
-        return new GuardNote(Topic.STOPPED, 0);
-      }
-      if (exitCode >= 0) {
-        endLeftovers();
-      }
-    }
-    return new GuardNote(isHeldAfter(0) ? Topic.ENDED : Topic.STOPPED, exitCode);
-  }
-
-  /// Takes "java" and "trefoil" out of this process's name and arguments, as `setproctitle` does.
-  /// Otherwise `pkill -9 -f trefoil` would leave nobody to end the command.
-  private void rename() {
-    try (Arena arena = Arena.ofConfined()) {
-      Files.writeString(Path.of("/proc/self/comm"), ARGUMENT);
-      String[] fields = Files.readString(Path.of("/proc/self/stat")).split(" ");
-      long start = Long.parseLong(fields[STAT_ARG_START]);
-      long size = Long.parseLong(fields[STAT_ARG_START + 1]) - start;
-      libc.call("strncpy", start, arena.allocateFrom(ARGUMENT).address(), size);
+      return finish()
+          || new CommandGuard(sessions, session, Duration.ofSeconds(1), Duration.ZERO).finish();
     } catch (IOException _) {
-      // Without the /proc of Linux, it keeps its name.
-    }
-  }
-
-  private boolean isHeldAfter(int millis) throws EOFException {
-    for (int wait = millis; line.isReadable(wait); wait = 0) {
-      obey(line.note());
-    }
-    return System.nanoTime() + sinceTold.missed().toNanos() - heldUntilNanos < 0;
-  }
-
-  private void obey(GuardNote note) {
-    long number = note.number();
-    if (note.topic() == Topic.HELD_UNTIL) {
-      heldUntilNanos = number;
-      sinceTold = new Stopwatch(InstantSource.system());
-    } else if (pid == 0) {
-      exitCode = Libc.SIGNALLED + (int) number;
-    } else if (note.topic() == Topic.GROUP_SIGNAL) {
-      groupSignal = number == Libc.SIGINT || number == Libc.SIGTERM ? number : groupSignal;
-      if (exitCode < 0 && libc.call("getpgid", pid) != group) {
-        libc.call("kill", pid, number);
-      }
-    } else if (exitCode < 0) {
-      libc.call("kill", pid, number);
-    } else {
-      processes.all().forEach(each -> libc.call("kill", each.pid(), number));
-    }
-  }
-
-  /// A group that was founded outside a container has no number in it, and can only be inherited.
-  private void start(Invocation command) {
-    if (group != Libc.SAME_GROUP) {
-      libc.call("setpgid", 0, 0);
-    }
-    pid = libc.spawn(command, group);
-    if (pid == -ENOEXEC) {
-      pid = libc.spawn(command.inShell(), group);
-    }
-    leaveSession();
-    if (pid > 0 && Libc.isLinux()) {
-      tieCommandToThisProcess();
-    }
-  }
-
-  /// With a parent in another group of its session, the command's end could bring SIGHUP to the
-  /// caller's group. The leader of a group cannot leave, so this process returns for a moment.
-  private void leaveSession() {
-    if (libc.call("setsid") < 0) {
-      libc.call("setpgid", 0, group);
-      libc.call("setsid");
-    }
-  }
-
-  /// For a kill that leaves nobody to act: when one end of this pipe closes, the kernel signals the
-  /// owner of the other one.
-  private void tieCommandToThisProcess() {
-    for (int end : libc.pair("pipe")) {
-      libc.call("fcntl", end, F_SETOWN, pid);
-      libc.call("fcntl", end, F_SETSIG, Libc.SIGKILL);
-      libc.call("fcntl", end, F_SETFL, O_ASYNC);
-    }
-  }
-
-  private void ended(Libc.Reaped child) {
-    if (child.pid() == pid && exitCode < 0) {
-      exitCode = child.code();
-      endedNanos = System.nanoTime();
-    }
-  }
-
-  private void endLeftovers() {
-    long overdueNanos = System.nanoTime() - endedNanos - GRACE.toNanos();
-    if (overdueNanos > 0 && !areLeftoversTold) {
-      areLeftoversTold = true;
-      processes.all().stream().filter(each -> !isTold(each)).forEach(ProcessHandle::destroy);
-    } else if (overdueNanos > killAfter.toNanos()) {
-      processes.kill();
-    }
-  }
-
-  /// Whether a process was told to stop with its group. Many take a second signal as "at once".
-  private boolean isTold(ProcessHandle process) {
-    if (groupSignal == 0 || libc.call("getpgid", process.pid()) != group) {
       return false;
     }
+  }
+
+  private boolean finish() {
     try {
-      Path status = Path.of("/proc/" + process.pid() + "/status");
-      return Files.readAllLines(status, StandardCharsets.ISO_8859_1).stream()
-          .filter(each -> each.startsWith("SigIgn:"))
-          .map(each -> Long.parseUnsignedLong(each.split("\t")[1], 16))
-          .noneMatch(ignored -> (ignored >> groupSignal - 1 & 1) == 1);
+      process.getOutputStream().close();
     } catch (IOException _) {
-      return true;
+      // The guard has exited already. Its exit code says whether it did its work.
     }
+    return process.onExit().join().exitValue() == 0;
+  }
+
+  private static String seconds(Duration duration) {
+    return BigDecimal.valueOf(duration.toMillis(), 3).toPlainString();
   }
 }

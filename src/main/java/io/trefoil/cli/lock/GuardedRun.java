@@ -1,162 +1,170 @@
 package io.trefoil.cli.lock;
 
-import io.quarkus.runtime.ImageMode;
-import io.trefoil.cli.lock.GuardLine.GuardNote;
-import io.trefoil.cli.lock.GuardLine.Topic;
-import io.trefoil.client.HeldLock;
-import java.io.EOFException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import static io.trefoil.cli.lock.CommandGuard.NO_SIGNAL;
 
-/// Runs a command below a [CommandGuard], and tells the guard how long the lock is held. If the
-/// guard dies or hangs, this process ends the command's processes in its place.
+import io.trefoil.cli.lock.CommandGuard.Target;
+import io.trefoil.client.HeldLock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// One run of a command under a lock. The command gets a session of its own, so that all its
+/// children can be found, and a [CommandGuard] stops that session if this process dies or freezes.
+/// The lock is freed only after the last process of the session has ended.
 final class GuardedRun {
 
-  /// How long processes may take to stop, as a part of the lock's time. A lock counts as lost a
-  /// quarter before its end, so they have ended before another process can take it.
+  /// The time between SIGTERM and SIGKILL for a lost lock is the lock's time to live divided by
+  /// this. A lock counts as lost a quarter before it expires, so the processes have ended before
+  /// another holder can take it.
   private static final int STOPS_PER_TTL = 20;
 
-  private static final long STEP_NANOS = Duration.ofMillis(GuardLine.STEP_MILLIS).toNanos();
-  private static final int AF_UNIX = 1;
-  private static final int SOCK_STREAM = 1;
-  private static final int ENOENT = 2;
-  private static final int EACCES = 13;
+  /// How often the lock is checked, signals are passed on, and the guard's deadline is renewed.
+  private static final Duration STEP = Duration.ofMillis(50);
 
-  private static final List<String> SMALL_JAVA =
-      List.of(
-          "-Xmx32m",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:-UsePerfData",
-          "-XX:-MaxFDLimit",
-          "--enable-native-access=ALL-UNNAMED",
-          "io.trefoil.cli.Main");
+  /// How long processes that outlive the command, such as a `tee` of its output, may take to end by
+  /// themselves.
+  private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private final Libc libc = new Libc();
-  private final Invocation command;
-  private final String program;
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+
+  /// The shell stops itself until the guard continues it, and only then becomes the command. So the
+  /// command never runs unguarded, even if this process is killed right after it has started the
+  /// shell. If `exec` fails, the shell reports why and exits with 126 or 127.
+  private static final String START_SCRIPT = "kill -s STOP $$; exec -- \"$@\"";
+
+  /// The launcher `trefoil` saves each variable that it may change under this prefix. The value is
+  /// the whole entry `NAME=value`, or empty if the variable was not set.
+  private static final String SAVED = "_TREFOIL_CALLER_";
+
+  private final Sessions sessions;
+  private final HeldLock held;
   private final Duration stopTimeout;
-  private final Duration killAfter;
+  private final Queue<String> signals = CaughtSignals.install();
+  private CommandGuard guard;
 
-  /// To be made before this process opens connections, which the command would inherit.
-  GuardedRun(List<String> words, Duration ttl, Duration killAfter) {
-    this.command = Invocation.inheriting(libc, words);
-    this.program = words.getFirst();
+  /// @param ttl the time to live of the held lock
+  GuardedRun(Sessions sessions, HeldLock held, Duration ttl) {
+    this.sessions = sessions;
+    this.held = held;
     this.stopTimeout = ttl.dividedBy(STOPS_PER_TTL);
-    this.killAfter = killAfter;
   }
 
-  /// Runs the command until none of its processes is left, and only then frees the lock.
+  /// Runs the command until none of its processes is left, and then frees the lock.
   ///
-  /// @return the command's exit code
-  int under(HeldLock held) throws LockFailure, InterruptedException {
-    var signals = new SignalRelay(libc);
-    var processes = new Descendants(libc);
-    int exitCode;
+  /// @param words the program and its arguments
+  /// @param killAfter the time between SIGTERM and SIGKILL for processes that outlive the command
+  /// @return the command's exit code, or 128 plus the signal that ended it
+  /// @throws LockFailure if the command could not be started, or had to be stopped
+  int run(List<String> words, Duration killAfter) throws LockFailure, InterruptedException {
+    Process command = null;
     try {
-      exitCode = run(held, signals);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      command = startStopped(words);
+      guard = new CommandGuard(sessions, command.pid(), held.remaining(), stopTimeout);
+      resume(command);
+      while (!command.waitFor(STEP)) {
+        relaySignals();
+        send(NO_SIGNAL, Target.COMMAND);
+      }
+      endLeftovers(killAfter);
+      return command.exitValue();
+    } catch (IOException e) {
+      throw new LockFailure(LockFailure.CANNOT_RUN, "cannot run the command: " + e.getMessage());
     } finally {
-      processes.kill();
-      held.close();
-    }
-    signals.endLike(exitCode);
-    return exitCode;
-  }
-
-  private int run(HeldLock held, SignalRelay signals) throws LockFailure, InterruptedException {
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
-    int[] ends = libc.pair("socketpair", AF_UNIX, SOCK_STREAM, 0);
-    Invocation guard = guard(ends[1]);
-    int pid = libc.spawn(guard, Libc.SAME_GROUP);
-    libc.call("close", ends[1]);
-    if (pid < 0) {
-      throw notStarted(guard.words().getFirst(), -pid);
-    }
-    signals.begin();
-    var line = new GuardLine(libc, ends[0]);
-    line.send(
-        command.asCalled().with(LockCommand.FENCING_TOKEN, Long.toString(held.fencingToken())));
-    try {
-      GuardNote outcome = follow(held, line, signals);
-      return switch (outcome.topic()) {
-        case ENDED -> (int) outcome.number();
-        case NOT_STARTED -> throw notStarted(program, outcome.number());
-        default -> throw stopped(causeOfLoss(held));
-      };
-    } catch (EOFException _) {
-      int code = libc.await(pid);
-      if (code == Libc.SIGNALLED + Libc.SIGINT || code == Libc.SIGNALLED + Libc.SIGTERM) {
-        return code; // It was still starting when its group was told to stop.
+      // If it is not certain that all processes have ended, the lock is left to expire.
+      if (guard == null || guard.stopAll()) {
+        held.close();
       }
-      throw stopped("the process that guards the command ended with code " + code);
-    }
-  }
-
-  private GuardNote follow(HeldLock held, GuardLine line, SignalRelay signals)
-      throws EOFException, InterruptedException {
-    long toldNanos = System.nanoTime();
-    while (held.isHeld()) {
-      long untilNanos = System.nanoTime() + held.remaining().toNanos();
-      if (untilNanos - toldNanos > STEP_NANOS) {
-        toldNanos = untilNanos;
-        line.send(Topic.HELD_UNTIL, untilNanos);
-      }
-      signals.relay(line);
-      if (line.isReadable(GuardLine.STEP_MILLIS)) {
-        return line.note();
+      if (command != null) {
+        command.destroyForcibly(); // The shell is still there if no guard has ever found it.
       }
     }
-    line.send(Topic.HELD_UNTIL, System.nanoTime());
-    return line.isReadable((int) stopTimeout.toMillis())
-        ? line.note()
-        : new GuardNote(Topic.STOPPED, 0);
   }
 
-  /// This program once more. The caller's options for Java are not meant for it.
-  private Invocation guard(int descriptor) {
-    List<String> words = new ArrayList<>();
-    if (ImageMode.current() != ImageMode.NATIVE_RUN) {
-      words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      words.addAll(SMALL_JAVA);
-    } else if (Libc.isLinux()) {
-      words.add("/proc/self/exe");
-    } else {
-      words.add(ProcessHandle.current().info().command().orElseThrow());
+  private Process startStopped(List<String> words) throws IOException {
+    String[] arguments = Stream.concat(Stream.of("trefoil"), words.stream()).toArray(String[]::new);
+    ProcessBuilder builder = sessions.bash(START_SCRIPT, arguments).inheritIO();
+    restoreCallersVariables(builder.environment());
+    builder.environment().put(LockCommand.FENCING_TOKEN, Long.toString(held.fencingToken()));
+    return builder.start();
+  }
+
+  private static void restoreCallersVariables(Map<String, String> environment) {
+    for (String key : List.copyOf(environment.keySet())) {
+      if (key.startsWith(SAVED)) {
+        String entry = environment.remove(key);
+        String name = key.substring(SAVED.length());
+        if (entry.isEmpty()) {
+          environment.remove(name);
+        } else {
+          environment.put(name, entry.substring(entry.indexOf('=') + 1));
+        }
+      }
     }
-    words.addAll(
-        List.of(
-            CommandGuard.ARGUMENT,
-            "" + descriptor,
-            "" + stopTimeout.toMillis(),
-            "" + killAfter.toMillis()));
-    return command
-        .running(words)
-        .withDescriptor(descriptor)
-        .with("CLASSPATH", System.getProperty("java.class.path", ""))
-        .without("JAVA_TOOL_OPTIONS")
-        .without("JDK_JAVA_OPTIONS")
-        .without("_JAVA_OPTIONS");
   }
 
-  /// The guard may be quicker than the thread that renews the lock, which knows the cause.
-  private static String causeOfLoss(HeldLock held) {
-    String usual = "the lock was lost: it was not renewed in time";
-    return held.lost().completeOnTimeout(usual, 1, TimeUnit.SECONDS).join();
+  /// Continues the shell as soon as it has stopped itself.
+  private void resume(Process shell) throws IOException, LockFailure, InterruptedException {
+    long start = System.nanoTime();
+    while (!send("CONT", Target.STOPPED) && !shell.waitFor(STEP)) {
+      if (System.nanoTime() - start > START_TIMEOUT.toNanos()) {
+        throw new IOException("the guard does not find it; it needs /proc, grep and cut");
+      }
+    }
   }
 
-  private static LockFailure stopped(String cause) {
-    return new LockFailure(LockFailure.LOST, cause + "; the command was stopped");
+  private void endLeftovers(Duration killAfter) throws LockFailure, InterruptedException {
+    if (!allEndWithin(GRACE)) {
+      send("TERM", Target.ALL);
+      if (!allEndWithin(killAfter)) {
+        send("KILL", Target.ALL);
+      }
+    }
   }
 
-  private static LockFailure notStarted(String program, long error) {
-    String cause = error == EACCES ? "permission denied" : "error " + error + " of the system";
-    return error == ENOENT
-        ? new LockFailure(LockFailure.NOT_FOUND, "cannot run " + program + ": not found")
-        : new LockFailure(LockFailure.CANNOT_RUN, "cannot run " + program + ": " + cause);
+  private boolean allEndWithin(Duration timeout) throws LockFailure, InterruptedException {
+    long start = System.nanoTime();
+    while (send(NO_SIGNAL, Target.ALL)) {
+      if (System.nanoTime() - start >= timeout.toNanos()) {
+        return false;
+      }
+      relaySignals();
+      Thread.sleep(STEP);
+    }
+    return true;
+  }
+
+  /// The terminal sends Ctrl-C only to this process, because the command is in another session.
+  /// SIGINT therefore goes on to the command's whole group, as it would from the terminal.
+  private void relaySignals() throws LockFailure {
+    for (String signal = signals.poll(); signal != null; signal = signals.poll()) {
+      send(signal, signal.equals("INT") ? Target.GROUP : Target.COMMAND);
+    }
+  }
+
+  /// Every request also tells the guard how much longer the lock is held.
+  ///
+  /// @return whether the target has any process
+  /// @throws LockFailure if the lock is lost, or the guard has ended
+  private boolean send(String signal, Target target) throws LockFailure {
+    Duration left = held.remaining();
+    String cause = "the lock was lost: it was not renewed in time";
+    if (left.isPositive()) {
+      try {
+        return guard.send(signal, target, left);
+      } catch (IOException _) {
+        cause = "the process that guards the command has ended";
+      }
+    }
+    // Stop first: the thread that renews the lock may need a moment to report the exact cause.
+    guard.stopAll();
+    cause = held.lost().completeOnTimeout(cause, 1, TimeUnit.SECONDS).join();
+    throw new LockFailure(LockFailure.LOST, cause + "; the command was stopped");
   }
 }

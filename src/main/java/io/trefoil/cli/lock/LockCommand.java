@@ -54,6 +54,9 @@ public final class LockCommand extends ResultCommand {
   /// How long a process that is told to stop while it waits tries to leave the queue.
   private static final Duration MAX_LEAVE_TIME = Duration.ofSeconds(5);
 
+  /// The exit code that a shell reports for a process that SIGTERM has ended.
+  private static final int TERMINATED = 143;
+
   @Mixin private EndpointOptions nodes;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
@@ -118,13 +121,12 @@ public final class LockCommand extends ResultCommand {
     if (System.getProperty("os.name").startsWith("Windows")) {
       throw new CommandFailedException(ExitCode.USAGE, "'lock' needs Linux or macOS");
     }
-    var run =
-        new GuardedRun(
-            command, Duration.ofSeconds(ttlSeconds), Duration.ofSeconds(killAfterSeconds));
     CompletableFuture<Void> left = interruptAtShutdown();
     try (Trefoil store = nodes.builder().build()) {
+      Sessions sessions = Sessions.find();
       HeldLock held = acquire(lock(store));
-      setExitCode(run.under(held));
+      var run = new GuardedRun(sessions, held, Duration.ofSeconds(ttlSeconds));
+      setExitCode(run.run(command, Duration.ofSeconds(killAfterSeconds)));
     } catch (LockFailure e) {
       if (isJson()) {
         console.print(document().put("detail", e.getMessage()).toString());
@@ -132,7 +134,7 @@ public final class LockCommand extends ResultCommand {
       console.message(e.getMessage());
       setExitCode(e.exitCode());
     } catch (InterruptedException _) {
-      setExitCode(Libc.SIGNALLED + Libc.SIGTERM); // The signal's own code takes precedence.
+      setExitCode(TERMINATED); // The signal's own code takes precedence.
     } finally {
       left.complete(null);
     }

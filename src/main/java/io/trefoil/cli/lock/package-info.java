@@ -1,3 +1,3 @@
-/// `lock`: runs a command while no other holder of the same lock does. The lock is a key that
-/// expires unless the command renews it.
+/// `trefoil lock`: runs a command while it holds a lock, and makes sure that the command's
+/// processes have ended before the lock is free. The lock itself is that of the Java client.
 package io.trefoil.cli.lock;

@@ -5,7 +5,6 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.PropertiesLocationConfigSourceFactory;
 import io.smallrye.config.SmallRyeConfigBuilder;
-import io.trefoil.cli.lock.OwnProcess;
 import io.trefoil.runtime.settings.MemoryPlan;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -41,12 +40,12 @@ final class PlannedHeap {
     }
     List<String> given =
         isNative
-            ? OwnProcess.arguments()
+            ? ProcessRestart.arguments()
             : ManagementFactory.getRuntimeMXBean().getInputArguments();
     if (!hasSize(given)) {
       MemoryPlan plan = plan();
       List<String> options = isNative ? List.of("-Xmx" + plan.heap()) : javaOptions(plan, given);
-      OwnProcess.restart(options, ENVIRONMENT);
+      ProcessRestart.with(options, ENVIRONMENT);
       throw new ConfigurationException(
           "the node cannot restart itself; start it with " + String.join(" ", options));
     }

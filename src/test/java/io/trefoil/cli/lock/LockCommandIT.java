@@ -37,9 +37,9 @@ class LockCommandIT {
 
   private static final String LONG = "--ttl=3600";
 
-  /// Starts a process that has no parent, no environment and a session of its own.
-  private static final String DAEMON =
-      "(setsid env -i sh -c 'echo $$ > daemon; exec sleep 900' &); ";
+  /// Starts a process that has no parent, no environment and a process group of its own.
+  private static final String ORPHAN =
+      "bash -c 'set -m; env -i sleep 900 & echo $! > orphan' 2> /dev/null; ";
 
   private static final String DEAF = "trap '' TERM; ";
 
@@ -72,44 +72,42 @@ class LockCommandIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-"})
-  void aDaemonEndsWhenTheHolderOrItsGroupIsKilled(String group) throws Exception {
-    Process holder = lock(DAEMON + "sleep 900", LONG);
-    long daemon = number("daemon");
+  void anOrphanEndsWhenTheHolderOrItsGroupIsKilled(String group) throws Exception {
+    Process holder = lock(ORPHAN + "sleep 900", LONG);
+    long orphan = number("orphan");
     signal("KILL", group + holder.pid());
-    await().until(() -> !runs(daemon));
+    await().until(() -> !runs(orphan));
     assertTrue(isTaken());
   }
 
-  /// `pkill -9 -f trefoil` and `killall -9 java` find only the holder.
   @Test
-  void aDaemonEndsWhenProcessesAreKilledByTheirName() throws Exception {
-    Process holder = lock("echo $PPID > guard; " + DAEMON + "sleep 900", LONG);
-    long daemon = number("daemon");
-    Path guard = Path.of("/proc/" + number("guard"));
-    for (String name : List.of("comm", "cmdline")) {
-      assertEquals("command-guard", Files.readString(guard.resolve(name)).trim());
-    }
+  void aKilledHolderLeavesItsProcessesAMomentToCleanUp() throws Exception {
+    Process holder = lock("trap 'echo done' TERM; echo 1 > ready; sleep 900 & wait", LONG);
+    number("ready");
     holder.destroyForcibly();
-    await().until(() -> !runs(daemon));
+    await().until(() -> text("out").equals("done\n"));
   }
 
   @Test
   void theHolderTakesThePlaceOfAKilledGuard() throws Exception {
-    Process holder = lock(DEAF + DAEMON + "echo $PPID > guard; sleep 900", LONG);
-    long daemon = number("daemon");
-    signal("KILL", number("guard"));
+    Process holder = lock(DEAF + ORPHAN + "sleep 900", LONG);
+    long orphan = number("orphan");
+    holder
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains("command-guard"))
+        .forEach(ProcessHandle::destroyForcibly);
     assertEquals(76, exitCode(holder));
-    assertFalse(runs(daemon));
+    assertFalse(runs(orphan));
     assertFalse(isTaken());
   }
 
   @Test
   void aFrozenHolderLosesItsProcessesAndAnotherOneGetsAHigherFencingToken() throws Exception {
     Process holder =
-        lock("echo $TREFOIL_FENCING_TOKEN > token; " + DEAF + DAEMON + "sleep 900", SHORT);
-    long daemon = number("daemon");
+        lock("echo $TREFOIL_FENCING_TOKEN > token; " + DEAF + ORPHAN + "sleep 900", SHORT);
+    long orphan = number("orphan");
     signal("STOP", holder.pid());
-    await().until(() -> !runs(daemon));
+    await().until(() -> !runs(orphan));
     try (HeldLock next = store.lock(name()).ttl(Duration.ofHours(1)).acquire()) {
       signal("CONT", holder.pid());
       assertEquals(76, exitCode(holder));
@@ -120,11 +118,11 @@ class LockCommandIT {
 
   @Test
   void aCommandWhoseLockIsDeletedIsStopped() throws Exception {
-    Process holder = lock(DAEMON + "sleep 900", SHORT);
-    long daemon = number("daemon");
+    Process holder = lock(ORPHAN + "sleep 900", SHORT);
+    long orphan = number("orphan");
     store.delete("locks/" + name());
     assertEquals(76, exitCode(holder));
-    assertFalse(runs(daemon));
+    assertFalse(runs(orphan));
   }
 
   @Test
@@ -140,43 +138,37 @@ class LockCommandIT {
 
   @Test
   void whatACommandLeavesBehindEndsBeforeTheLockIsFree() throws Exception {
-    String script = DEAF + DAEMON + "until test -s daemon; do sleep 0.1; done; exit 7";
+    String script = DEAF + ORPHAN + "exit 7";
     Process holder = lock(script, LONG, "--kill-after=0");
-    long daemon = number("daemon");
+    long orphan = number("orphan");
     await().until(() -> !isTaken());
-    assertFalse(runs(daemon));
+    assertFalse(runs(orphan));
     assertEquals(7, exitCode(holder));
   }
 
-  /// The first signal shows that the holder has begun to pass them on.
   @Test
-  void aSignalArrivesOnceWhetherItIsForTheHolderOrForItsGroup() throws Exception {
+  void signalsToTheHolderOrToItsGroupReachTheCommandOnce() throws Exception {
     String traps = "trap 'echo TERM' TERM; trap 'echo USR1' USR1; trap 'exit 0' ALRM; ";
     Process holder = lock(traps + "echo 1 > ready; while :; do read line; done", LONG);
     number("ready");
     signal("USR1", holder.pid());
     await().until(() -> text("out").contains("USR1"));
-    signal("STOP", holder.pid());
     signal("TERM", -holder.pid());
     await().until(() -> text("out").contains("TERM"));
-    signal("CONT", holder.pid());
-    await().during(Duration.ofMillis(500)).until(holder::isAlive);
     signal("ALRM", holder.pid());
     assertEquals(0, exitCode(holder));
     assertEquals("USR1\nTERM\n", text("out"));
   }
 
   @Test
-  void aScriptGetsTheEnvironmentAndTheFilesOfTheCallerAndNoOthers() throws Exception {
+  void aScriptGetsTheEnvironmentAndTheStandardStreamsOfTheCallerAndNoOtherFiles() throws Exception {
     Path script = folder.resolve("script");
-    Files.writeString(script, "cat >&3; printf %s \"$RAW$A${B-}\" | od -An -tx1; ls /proc/self/fd");
+    Files.writeString(script, "cat; printf %s \"$RAW$A${B-}\" | od -An -tx1; ls /proc/self/fd");
     assertTrue(script.toFile().setExecutable(true));
     String caller =
-        "export RAW=$'\\xff' A=x B=y _TREFOIL_CALLER_A=A=0 _TREFOIL_CALLER_B=;"
-            + " exec 3>three <<<typed; ";
+        "export RAW=$'\\xff' A=x B=y _TREFOIL_CALLER_A=A=0 _TREFOIL_CALLER_B=; exec <<<typed; ";
     assertEquals(0, exitCode(run(caller, List.of(LONG, "--", "./script"))));
-    assertEquals("typed\n", text("three"));
-    assertEquals(" ff 30\n0\n1\n2\n3\n4\n", text("out"), "the last one is that of ls");
+    assertEquals("typed\n ff 30\n0\n1\n2\n3\n", text("out"), "the last one is that of ls");
   }
 
   @Test
@@ -252,8 +244,13 @@ class LockCommandIT {
     return Files.exists(folder.resolve(file)) ? Files.readString(folder.resolve(file)) : "";
   }
 
+  /// A zombie has ended. It stays listed if this machine's first process does not collect orphans.
   private static boolean runs(long pid) {
-    return ProcessHandle.of(pid).isPresent();
+    try {
+      return !Files.readString(Path.of("/proc/" + pid + "/stat")).contains(") Z ");
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private static int exitCode(Process process) throws InterruptedException {
