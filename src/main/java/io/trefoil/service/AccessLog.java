@@ -19,10 +19,11 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
-/// Logs who gives admin commands, and who is refused: the client, its address, and what it asked.
-/// Every admin command is logged, and so is its outcome. Refusals and the reads of operators can be
-/// very frequent, so only some lines per second are logged for them: a flood would push admin
-/// commands out of the log.
+/// Logs admin commands and refused requests: which client, from which address, asked for what.
+///
+/// Every admin command and its outcome go to the audit log. Refusals and reads by operators can be
+/// very frequent, and a flood of them would rotate the admin commands out of the log. So they are
+/// limited to a few lines per second.
 @Singleton
 public class AccessLog {
 
@@ -33,25 +34,26 @@ public class AccessLog {
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\x80-\\x9f\\u2028\\u2029]");
 
-  /// An admin command that names five members fits.
+  /// The maximum length of a logged text. An admin command that names five members fits.
   private static final int MAX_LOGGED = 1_000;
 
-  /// Of a refused request, whose path anybody can make long.
+  /// The maximum logged length of a refused request. It is lower, because anybody can send a long
+  /// path.
   private static final int MAX_REFUSED_LENGTH = 200;
 
-  /// For how many clients the limits are kept.
+  /// The maximum number of entries in [#clients].
   private static final int MAX_CLIENTS = 1_000;
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /// An unauthenticated client could send many requests.
+  /// One limit for the refusals of all unauthenticated clients.
   private final LogLimit refusals = new LogLimit(INTERVAL);
 
-  /// Each client with a token has its own limits, so that nobody else can hide its refusals. The
-  /// one that was refused last comes last.
+  /// Each client with a token has its own log limits, so that another client's flood cannot hide
+  /// its refusals. The most recently refused client comes last.
   private final SequencedMap<String, ClientLimits> clients = new LinkedHashMap<>();
 
-  /// A backup reads each partition.
+  /// Limits the lines about reads by operators. A backup would cause at least one per partition.
   private final LogLimit reads = new LogLimit(INTERVAL);
 
   private final Counter unauthenticated = Refusals.counter("unauthenticated");
@@ -87,7 +89,7 @@ public class AccessLog {
     };
   }
 
-  /// A client reads what only operators may read.
+  /// Logs that a client reads something that only operators may read; at most one line per second.
   public void read(Caller caller, String what) {
     reads
         .next()
@@ -101,13 +103,13 @@ public class AccessLog {
                     leftOut));
   }
 
-  /// A client could not be identified. Returns what to throw.
+  /// Logs and counts a client that could not be identified, and returns the exception to throw.
   public ProblemException unidentified(Caller.Origin origin, Problem reason) {
     unauthenticated.increment();
     return refused(origin, reason, refusals.next());
   }
 
-  /// A client has no valid token. Returns what to throw.
+  /// Logs and counts a client without a valid token, and returns the exception to throw.
   public ProblemException unauthenticated(Caller.Origin origin, String detail) {
     return unidentified(origin, Problem.of(ProblemKind.UNAUTHENTICATED, detail));
   }
@@ -149,7 +151,7 @@ public class AccessLog {
     return new ProblemException(reason);
   }
 
-  /// A text by a client, for the log: short, and on one line.
+  /// Makes a client's text safe for the log: shortened, and without control characters.
   static String printable(String text) {
     return printable(text, MAX_LOGGED);
   }

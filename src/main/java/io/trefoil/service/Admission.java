@@ -15,82 +15,104 @@ import java.util.SequencedSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongFunction;
 
-/// Decides when the operations of a [client][Caller#client] begin.
+/// Admission control: decides when the operations of a [client][Caller#client] may begin, so that
+/// one busy client cannot slow down the others (decision 0058). Thread-safe.
 ///
-/// **Rate.** A client that is faster than `trefoil.limits.operations-per-second` waits, or is
-/// refused: the generic cell rate algorithm.
+/// A request passes two stages. The time that it waits in them counts against its timeout.
 ///
-/// **Slots.** The node works on `trefoil.limits.operations-at-once` operations. While more are
-/// asked for, clients take turns. So one with thousands of requests does not delay the others. A
-/// large value counts as many operations ([Demand]).
+/// ## Rate ([#atRate])
 ///
-/// A client with nothing under way need not wait, unless there are very many such clients, or its
-/// value is large. Slow operations keep their places for long, so beside many of them, a client
-/// with few under way need not wait either.
+/// If `trefoil.limits.operations-per-second` is set, each operation moves its client's due time
+/// forward by one interval (the generic cell rate algorithm, which behaves like a token bucket). A
+/// client may be 100 ms ahead of its rate. Beyond that its request is delayed, and a request that
+/// would be delayed by more than a second is refused.
 ///
-/// If a client disconnects, its waiting operations are dropped. Operations that have begun count
-/// until the node has finished them.
+/// ## Slots ([#withSlot])
+///
+/// The node works on `trefoil.limits.operations-at-once` operations at a time. A request takes one
+/// slot for each operation, and more for large values ([Demand#weight]). It may begin while any
+/// slot is free, so the last request to begin can exceed the limit. When all slots are taken, each
+/// client gets its own queue, and the queues are served round-robin. A client with thousands of
+/// waiting requests therefore gets ahead of another client by only one request per round.
+///
+/// Three exceptions keep the slots from delaying clients that cause no load:
+/// - A client with no request under way skips the queue. Otherwise a client that sends one request
+///   at a time would wait behind the busy clients for every request.
+/// - A request that takes longer than [#MAX_SLOT_TIME] is *slow*: it is probably waiting for other
+///   nodes, and not using this one. It keeps running, but gives up its slots.
+/// - When a partition is down, its requests keep refilling the slots, and each holds them until it
+///   is slow. So while many slow requests are under way, clients with few requests under way skip
+///   the queue as well, and keys of healthy partitions stay fast
+///   (`AdmissionTest.besideManySlowOperationsAClientWithFewNeedNotWait`).
+///
+/// No request skips the queue if its values are large, or once the load has reached [#EXCESS] times
+/// the limit.
+///
+/// If a client disconnects, its waiting requests are dropped. Requests that have begun keep their
+/// slots, because the node still does their work.
 final class Admission {
 
-  /// The default limit for each processor. With it, a client that asks for one operation waits a
-  /// tenth as long as without a limit, and the node still does the same number of operations per
-  /// second.
+  /// The default number of slots per processor. In measurements under load, this limit cut the
+  /// latency of a client with a single operation to a tenth, at the same total throughput.
   private static final int PER_PROCESSOR = 16;
 
-  /// A client with nothing under way may exceed the limit, until the load is this many times the
-  /// limit.
+  /// Requests may skip the queue only while the load is below this multiple of the limit.
   private static final int EXCESS = 8;
 
-  /// An operation that takes longer than this, plus the transfer time of its value, is waiting for
-  /// other nodes. It no longer counts against the limit.
+  /// A request counts as slow, and gives up its slots, after this time plus the transfer time of
+  /// its values.
   static final Duration MAX_SLOT_TIME = Duration.ofMillis(250);
 
   private static final long CHECK_MILLIS = 50;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /// A client that was idle may begin the operations of this time at once.
+  /// How far a client may be ahead of its rate without waiting. This allows a burst after a pause.
   private static final long BURST_NANOS = 100 * NANOS_PER_MILLI;
 
-  /// A request that its rate would delay for longer is refused.
+  /// A request is refused if the rate limit would delay it for longer than this.
   private static final long MAX_DELAY_MILLIS = 1_000;
 
-  /// More are not remembered. The one that asked longest ago then counts as a new one.
+  /// The number of clients whose state is kept. Beyond it, the least recently used client is
+  /// forgotten, and counts as new when it returns.
   static final int MAX_CLIENTS = 10_000;
 
   private final Vertx vertx;
   private final int limit;
 
-  /// 0 without a rate limit.
+  /// The interval between two operations of one client at the rate limit; 0 without a rate limit.
   private final long nanosPerOperation;
 
   private final Refusals tooFast;
   private final String rateText;
   private final Refusals tooMany = new Refusals("operations-at-once");
 
-  /// In the order of their last use.
+  /// By name, the least recently used first.
   private final SequencedMap<String, Client> clients = new LinkedHashMap<>(16, 0.75f, true);
 
-  /// The work that counts against the limit, oldest first.
+  /// The requests that hold slots, oldest first. Slow requests are removed, although they still
+  /// run.
   private final SequencedSet<Work> begun = new LinkedHashSet<>();
 
-  /// The clients that wait, the next one first.
+  /// The clients with waiting requests, in round-robin order: the first gets the next free slot.
   private final SequencedSet<Client> waiting = new LinkedHashSet<>();
 
-  /// Whether the timer for the next [#check] runs.
+  /// Whether a timer for the next [#check] is set.
   private boolean isCheckDue;
 
-  /// The weight of all that counts.
+  /// The number of slots in use: the total weight of [#begun].
   private int underWay;
 
-  /// The requests of all clients, also the slow ones.
+  /// The number of running requests of all clients, including the slow ones.
   private int requestsUnderWay;
 
   Admission(Vertx vertx, OptionalInt atOnce, OptionalInt perSecond) {
     this(vertx, atOnce, perSecond, "operations-per-second", "trefoil.limits.operations-per-second");
   }
 
-  /// @param rateName names the rate in log and metrics
-  /// @param rateText names it to a client that is refused
+  /// @param atOnce the number of slots; empty for [#PER_PROCESSOR] per processor
+  /// @param perSecond the operations per second of one client; empty for no rate limit
+  /// @param rateName the name of the rate limit in the log and in metrics
+  /// @param rateText describes the rate limit in the error message for a refused client
   Admission(
       Vertx vertx, OptionalInt atOnce, OptionalInt perSecond, String rateName, String rateText) {
     this.tooFast = new Refusals(rateName);
@@ -100,13 +122,14 @@ final class Admission {
     this.nanosPerOperation = perSecond.isPresent() ? 1_000_000_000 / perSecond.getAsInt() : 0;
   }
 
-  /// All that is known of one client.
+  /// The queue, the rate and the typical read size of one client.
   static final class Client {
     private final String name;
     private final SequencedSet<Waiting> waiting = new LinkedHashSet<>();
     private int requestsUnderWay;
 
-    /// When its next operation is due at its rate.
+    /// The time on [System#nanoTime] at which the rate will have paid for all operations counted so
+    /// far.
     private long dueNanos = System.nanoTime();
 
     private volatile int readBytes;
@@ -115,18 +138,20 @@ final class Admission {
       this.name = name;
     }
 
-    /// The probable size of the next value that it reads: a moving mean.
+    /// The expected size in bytes of the next value that the client reads: a moving average. A read
+    /// needs its slots before the real size is known.
     int readBytes() {
       return readBytes;
     }
 
-    /// An update that is lost between threads does no harm.
+    /// Adds a read to the average. This is not atomic, because a lost update only makes the
+    /// estimate a little older.
     void hasRead(int bytes) {
       readBytes += (bytes - readBytes) / 8;
     }
   }
 
-  /// Operations that one request has begun together.
+  /// A request that has begun, with the slots that it took.
   private static final class Work {
     private final Client client;
     private final int weight;
@@ -144,27 +169,29 @@ final class Admission {
     }
   }
 
-  /// Operations that wait.
+  /// A request in its client's queue.
   private final class Waiting {
 
     private final Demand demand;
     private final long endNanos;
     private final UniEmitter<? super Optional<Work>> slot;
 
-    /// The event loop of their client.
+    /// The event loop of the client's connection.
     private final Context context = vertx.getOrCreateContext();
 
     private volatile boolean isOver;
 
-    /// @param endNanos the latest time to begin
-    /// @param slot is told when they may begin; empty if their time is over
+    /// @param endNanos the latest time to begin, on [System#nanoTime]
+    /// @param slot receives the work when the request may begin, or an empty result if it has
+    ///   waited too long
     Waiting(Demand demand, long endNanos, UniEmitter<? super Optional<Work>> slot) {
       this.demand = demand;
       this.endNanos = endNanos;
       this.slot = slot;
     }
 
-    /// If the client leaves before it is told, its slot goes to the next one.
+    /// Passes the decision to the client's event loop. If the client has disconnected by the time
+    /// it arrives, nobody will run the work, so its slots are released here.
     void tell(Optional<Work> work) {
       context.runOnContext(
           _ -> {
@@ -185,12 +212,15 @@ final class Admission {
     return client;
   }
 
-  /// Goes on when the client's rate allows one operation. The others delay its later requests.
+  /// Calls `then` as soon as the client's rate allows one more operation. All operations of the
+  /// request are counted, but only later requests wait for them. Otherwise a batch with more
+  /// operations than one second allows could never begin.
   ///
-  /// A refusal is delayed, too, by a random time. Otherwise all connections of the client would ask
-  /// again at once, and at the same moment.
+  /// If the delay would exceed [#MAX_DELAY_MILLIS], the result fails with an `overloaded`
+  /// [ProblemException]. That refusal is itself delayed by a random 0.5 to 1.5 s. Otherwise all
+  /// connections of the client would retry immediately, and all at the same moment.
   ///
-  /// @param then takes the milliseconds that were waited
+  /// @param then receives the delay in milliseconds
   <T> Uni<T> atRate(Client client, int operations, LongFunction<Uni<T>> then) {
     long wait = nanosPerOperation == 0 ? 0 : reserve(client, operations, System.nanoTime());
     if (wait <= MAX_DELAY_MILLIS) {
@@ -204,7 +234,9 @@ final class Admission {
         .chain(() -> Uni.createFrom().failure(refusal));
   }
 
-  /// Counts operations, unless they would wait too long. Returns their wait in milliseconds.
+  /// Returns how many milliseconds the client must wait, and counts the operations against its
+  /// rate. If the wait exceeds [#MAX_DELAY_MILLIS], they are not counted, because the request will
+  /// be refused.
   synchronized long reserve(Client client, int operations, long nowNanos) {
     long wait = Math.max(0, client.dueNanos - nowNanos - BURST_NANOS) / NANOS_PER_MILLI;
     if (wait <= MAX_DELAY_MILLIS) {
@@ -213,13 +245,16 @@ final class Admission {
     return wait;
   }
 
-  /// Counts operations that do not wait.
+  /// Counts operations against the client's rate without delaying them. Its later requests wait
+  /// instead.
   synchronized void count(Client client, int operations, long nowNanos) {
     client.dueNanos =
         nowNanos + Math.max(0, client.dueNanos - nowNanos) + operations * nanosPerOperation;
   }
 
-  /// How many more operations a request that has begun may add: those of one burst.
+  /// The number of operations that the rate allows in one burst; [Integer#MAX_VALUE] without a rate
+  /// limit. A running request, such as a listing with values, may add this many without waiting
+  /// again.
   int burst() {
     return nanosPerOperation == 0
         ? Integer.MAX_VALUE
@@ -235,12 +270,15 @@ final class Admission {
             });
   }
 
-  /// Begins operations when the client gets a slot. They do not wait for so long that no time is
-  /// left for the transfer of their values: they would fail, and make the next ones late too.
+  /// Begins a request as soon as its client gets a slot.
   ///
-  /// @param millis how long the client still waits
-  /// @param start takes the milliseconds that are left
-  /// @param tooLate the answer if nothing was begun in this time
+  /// A request that begins just before its timeout cannot transfer its values in time. It would
+  /// fail anyway, and delay the requests behind it. So it leaves the queue early, by the transfer
+  /// time of its values, but at most by half of its remaining time.
+  ///
+  /// @param millis the remaining timeout of the request
+  /// @param start begins the operations; it receives the milliseconds that are left
+  /// @param tooLate the result if the request got no slot in time, and so has done nothing
   <T> Uni<T> withSlot(
       Client client, Demand demand, long millis, LongFunction<Uni<T>> start, T tooLate) {
     if (millis <= 0) {
@@ -264,7 +302,9 @@ final class Admission {
             });
   }
 
-  /// The operations have a subscription of their own, which a client that leaves does not cancel.
+  /// Runs the operations, and releases their slots when they end. They get a subscription of their
+  /// own, which a disconnecting client does not cancel. Otherwise a client could exceed the limit
+  /// by disconnecting, while the node still works on its requests.
   private <T> Uni<T> run(Work work, Uni<T> operations) {
     return Uni.createFrom()
         .emitter(
@@ -276,6 +316,9 @@ final class Admission {
                     .with(client::complete, client::fail));
   }
 
+  /// Begins a request if a slot is free and nobody waits, or if the request may skip the queue. A
+  /// client may skip it with at most half as many requests under way as there are slow requests on
+  /// the node, and never with more than the limit.
   private synchronized Optional<Work> beginNow(Client client, Demand demand) {
     forgetSlow();
     boolean hasRoom = waiting.isEmpty() && underWay < limit;
@@ -323,6 +366,7 @@ final class Admission {
     }
   }
 
+  /// Gives the free slots to the waiting clients, one request per client and round.
   private void beginNext() {
     while (underWay < limit && !waiting.isEmpty()) {
       Client client = waiting.removeFirst();
@@ -334,7 +378,8 @@ final class Admission {
     }
   }
 
-  /// Looks only at the oldest, because every request comes here. [#check] looks at all.
+  /// Takes the slots from slow requests while none is free. Every request passes here, so this
+  /// stops at the first request that is not slow. [#check] finds slow requests behind that one.
   private void forgetSlow() {
     while (underWay >= limit && begun.getFirst().isSlow(System.nanoTime())) {
       forget(begun.getFirst());
@@ -348,7 +393,8 @@ final class Admission {
     }
   }
 
-  /// Runs while something waits. Ends the wait of clients whose time is over.
+  /// Runs every [#CHECK_MILLIS] while requests wait. Answers those that have waited too long, and
+  /// passes on the slots of slow requests. One timer for all requests is cheaper than one for each.
   private synchronized void check() {
     isCheckDue = false;
     long now = System.nanoTime();

@@ -26,8 +26,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/// Finds out who a [Caller] is: by the file `trefoil.security.tokens`, which is read again when it
-/// changes, or from the answer of an identity provider.
+/// Identifies the [Caller] of a request, either by a token in the file `trefoil.security.tokens` or
+/// by the answer of an identity provider (decisions 0034 and 0079). The file is read again when it
+/// changes.
 @Singleton
 public final class Authenticator {
 
@@ -38,7 +39,8 @@ public final class Authenticator {
   /// The name of a client whose token has none. Empty text stands for a client without a token.
   private static final String UNNAMED = "unnamed";
 
-  /// How long a token counts that the provider has accepted without an expiry in the future.
+  /// How long a token stays valid if the provider has accepted it, but it has no expiry in the
+  /// future.
   private static final long TRUSTED_MILLIS = 30_000;
 
   private final Optional<Path> file;
@@ -79,9 +81,9 @@ public final class Authenticator {
     return find(Caller.Realm.TOKEN_FILE, tokens -> tokens.find(token), origin);
   }
 
-  /// A caller without a token; empty if it may do nothing.
+  /// The caller for a request without a token; empty if such requests have no rights here.
   ///
-  /// @param isFromThisMachine whether it runs on the node's machine, and is no proxy
+  /// @param isFromThisMachine whether the client runs on the node's machine and is not a proxy
   public Optional<Caller> withoutToken(boolean isFromThisMachine, Caller.Origin origin) {
     ClientRights rights = isFromThisMachine ? ClientRights.ALL : ClientRights.WITHOUT_TOKEN;
     return isNeeded()
@@ -123,7 +125,9 @@ public final class Authenticator {
         Optional.ofNullable(expiry).map(Instant::ofEpochSecond));
   }
 
-  /// The token is looked up again only after the file has changed.
+  /// Looks up a caller in the token file. The caller stays [current][Caller#isCurrent] while the
+  /// file gives it the same rights. That check runs often, so it repeats the lookup only after the
+  /// file has changed.
   private Optional<Caller> find(
       Caller.Realm realm,
       Function<TokenTable, Optional<ClientRights>> lookUp,
@@ -144,7 +148,7 @@ public final class Authenticator {
     return rights.map(known -> new Caller(realm, known, origin, isCurrent, log));
   }
 
-  /// Whether the node has tokens, or an identity provider.
+  /// Whether clients must authenticate: the node has a token file or an identity provider.
   public boolean isNeeded() {
     return file.isPresent() || hasProvider;
   }

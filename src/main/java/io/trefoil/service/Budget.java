@@ -13,20 +13,36 @@ import java.util.SequencedSet;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
-/// A limited amount that clients share, such as bytes of memory or open watches. Thread-safe.
+/// A limited resource that all clients of a node share, such as bytes of memory or open watches
+/// (decision 0058). Thread-safe.
 ///
-/// One client may hold only its share. When there is no room, holds that wait for their clients are
-/// evicted, first those of the client that holds most. A hold younger than a second is evicted only
-/// for a client that holds less. A client beyond its share evicts only its own holds. If that makes
-/// no room, it is refused.
+/// A request or connection takes its part as a [Hold], and closes the hold when it is done. There
+/// are two limits: all holds together must fit the *capacity*, and the holds of one client must fit
+/// that client's *share*. So a single client cannot use up the resource. A budget never blocks: a
+/// request that does not fit is refused with an `overloaded` [ProblemException].
+///
+/// ## Eviction
+///
+/// Some memory is held only because a client is slow, such as half of an upload or an answer that
+/// the client does not read. If such holds could stay, a few stalled clients would get all others
+/// refused. So their owner marks them as [evictable][Hold#evictable], with an action that cuts the
+/// client off. Before a request is refused, the budget tries to make room:
+/// 1. If the requesting client would exceed its share, only its own holds are evicted.
+/// 2. If the capacity would be exceeded, the client that holds most loses its oldest evictable
+///    hold, until the request fits.
+///
+/// A hold that has been evictable for less than a second is *young*: its client may well be making
+/// progress. A young hold is evicted only if its client holds more than the requesting client
+/// would. Otherwise, equal clients under load would keep cutting each other off.
 public final class Budget {
 
+  /// How long a hold counts as young after it became evictable.
   private static final long EVICTION_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final String unit;
   private final long capacity;
 
-  /// From what the other clients hold, to what one client may hold.
+  /// Computes the share of one client from the amount that all other clients hold.
   private final LongUnaryOperator share;
 
   private final LongSupplier clock;
@@ -40,7 +56,7 @@ public final class Budget {
   private static final class Account {
     private long held;
 
-    /// The oldest first.
+    /// The client's evictable holds that are not empty, oldest first.
     private final SequencedSet<Hold> evictable = new LinkedHashSet<>();
   }
 
@@ -53,27 +69,32 @@ public final class Budget {
     this.refusals = new Refusals(name);
   }
 
-  /// A number of things that cannot be evicted. One client may have half of what the others leave,
-  /// so the one that holds most is refused first (Choudhury and Hahne, dynamic thresholds, 1998).
+  /// A budget for a number of things that are never evicted, such as connections. A client's share
+  /// is half of what the other clients leave free. As the budget fills up, the client that holds
+  /// most is therefore refused first (Choudhury and Hahne, dynamic thresholds, 1998).
   ///
-  /// @param name for explanations and metrics, such as `watches`
+  /// @param name names the things in error messages and metrics, such as `watches`
+  /// @param most the capacity
   public static Budget ofCount(String name, int most) {
     return new Budget(name, name, most, others -> (most - others) / 2, System::nanoTime);
   }
 
-  /// Memory, of which one client may have three quarters: many nodes have only one client.
+  /// A budget for memory. A client's share is three quarters of it. Equal shares would leave most
+  /// of the memory unused on the many nodes that have only one client.
   ///
   /// @param clock monotonic time in nanoseconds
   public static Budget ofBytes(String name, long bytes, LongSupplier clock) {
     return new Budget(name, "bytes of " + name, bytes, _ -> bytes - bytes / 4, clock);
   }
 
-  /// A hold of nothing yet.
+  /// Opens an empty hold, which can [grow][Hold#grow] later.
+  ///
+  /// @param client as [Caller#client] or [ClientNetwork] names it
   public Hold open(String client) {
     return new Hold(client);
   }
 
-  /// A hold of an amount.
+  /// Opens a hold of the given amount, in the budget's unit.
   ///
   /// @throws ProblemException if there is no room
   public Hold take(String client, long amount) {
@@ -82,8 +103,12 @@ public final class Budget {
     return hold;
   }
 
-  /// Counts memory that is in use already, and cannot be refused. Beyond one and a half times the
-  /// capacity, even young holds are evicted.
+  /// Counts memory that is already in use, such as an answer that has been written. It is too late
+  /// to refuse it, so the new hold may exceed share and capacity. It is evictable from the start.
+  ///
+  /// Older holds are evicted first, by the usual rules. If all of them were young, the memory could
+  /// still grow without limit. So above one and a half times the capacity, young holds are evicted
+  /// too (`BudgetTest.whatCannotBeRefusedIsBoundedToo`).
   ///
   /// @param evict as in [Hold#evictable]
   public synchronized Hold force(String client, long amount, Runnable evict) {
@@ -116,6 +141,8 @@ public final class Budget {
     return account == null ? 0 : account.held;
   }
 
+  /// Evicts holds until `amount` more fits both `allowed`, the limit of this client, and the
+  /// capacity. Returns false if that is not possible; what was evicted on the way stays evicted.
   private boolean makeRoom(String client, long amount, long allowed) {
     while (heldBy(client) + amount > allowed) {
       Account own = accounts.get(client);
@@ -131,7 +158,10 @@ public final class Budget {
     return true;
   }
 
-  /// @param spared a client that holds no more than this keeps its young holds
+  /// Evicts the oldest evictable hold of the candidate that holds most. Returns false if no
+  /// candidate has a hold that may be evicted.
+  ///
+  /// @param spared a client that holds no more than this amount keeps its young holds
   private boolean evictLargest(Collection<Account> candidates, long spared) {
     long now = clock.getAsLong();
     Optional<Hold> oldest =
@@ -152,7 +182,7 @@ public final class Budget {
     return oldest.isPresent();
   }
 
-  /// What one request or connection has of the budget. It must be closed.
+  /// The part of the budget that one request or connection holds. It must be closed.
   public final class Hold implements AutoCloseable {
     private final String client;
     private long size;
@@ -166,20 +196,23 @@ public final class Budget {
       this.client = client;
     }
 
-    /// Takes more, or gives back a negative amount.
+    /// Takes `amount` more, or gives some back if `amount` is negative.
     ///
-    /// @throws ProblemException if there is no room; nothing is taken then
+    /// @throws ProblemException if there is no room, or if the hold was closed or evicted; nothing
+    ///   is taken then
     public void grow(long amount) {
       if (!tryGrow(amount)) {
         throw refuse();
       }
     }
 
-    /// A client's only hold may exceed its share, so that a small node takes a large request.
+    /// Like [#grow], but returns false instead of throwing. If the client holds nothing else, this
+    /// hold may grow beyond the share, up to the capacity. Otherwise a node with little memory
+    /// would refuse a large request even when idle.
     boolean tryGrow(long amount) {
       synchronized (Budget.this) {
         long allowed = heldBy(client) == size ? capacity : shareOf(client);
-        // Making room can evict this hold.
+        // Check isClosed again, because making room can evict this very hold.
         boolean fits = !isClosed && (amount <= 0 || makeRoom(client, amount, allowed)) && !isClosed;
         if (fits) {
           set(size + amount);
@@ -195,7 +228,7 @@ public final class Budget {
       }
     }
 
-    /// Counts a refusal, and explains it.
+    /// Counts a refusal in the metrics, and returns the exception to throw.
     ProblemException refuse() {
       refusals.count(client);
       synchronized (Budget.this) {
@@ -205,10 +238,11 @@ public final class Budget {
       }
     }
 
-    /// The hold waits for its client from now on, so it may be evicted.
+    /// Marks the hold as evictable, because from now on it only waits for its client to send or
+    /// read.
     ///
-    /// @param action frees what was held. It runs on any thread under the budget's lock, so it must
-    ///   only hand the work to an event loop
+    /// @param action cuts the client off after an eviction, which frees the memory. It runs on any
+    ///   thread, under the budget's lock, so it must only hand the work to an event loop
     public void evictable(Runnable action) {
       synchronized (Budget.this) {
         evict = action;
@@ -217,9 +251,9 @@ public final class Budget {
       }
     }
 
-    /// The hold no longer waits for its client.
+    /// Undoes [#evictable]: the client has done its part, and the node now works with the memory.
     ///
-    /// @return false if it was evicted before
+    /// @return false if the hold has already been evicted or closed
     public boolean pin() {
       synchronized (Budget.this) {
         evict = null;
@@ -243,7 +277,7 @@ public final class Budget {
       }
     }
 
-    /// Gives back everything, for good.
+    /// Gives back the whole amount. The hold cannot grow again. Closing it twice does no harm.
     @Override
     public void close() {
       synchronized (Budget.this) {

@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Who asks, and with which rights. [Authenticator] makes one for a request or for a connection.
+/// The identity and the rights of a client. [Authenticator] creates one for each request or
+/// connection.
 public final class Caller {
 
   private final ClientRights rights;
@@ -62,7 +63,8 @@ public final class Caller {
     return rights.name();
   }
 
-  /// Its name for the log, behind where the name comes from. No name can imitate another text.
+  /// The caller's name for the log, after its realm. Quotes in the name are replaced, so that a
+  /// name cannot imitate the rest of the line.
   String described() {
     String quoted = "'" + name().replace('\'', '?') + "'";
     return switch (realm) {
@@ -82,19 +84,20 @@ public final class Caller {
     return rights.grants();
   }
 
-  /// When its token ends; empty if it names no end.
+  /// When its token expires; empty if the token has no expiry.
   public Optional<Instant> expires() {
     return expires;
   }
 
-  /// What limits count as one client: callers with the same name and realm, and those without a
-  /// name in the same [ClientNetwork].
+  /// The name under which limits count this caller. Callers with the same token name and realm are
+  /// one client. So are callers without a name that come from the same [ClientNetwork].
   public String client() {
     return client;
   }
 
-  /// The request with an Idempotency-Key that only callers of this name share. All callers without
-  /// a token share theirs, since a retry may come from another address.
+  /// Mixes the caller's name into the request's Idempotency-Key. Otherwise two clients that choose
+  /// the same Idempotency-Key would get each other's outcomes. Callers without a token all share
+  /// one namespace, because their retry may come from another address.
   Request scoped(Request request) {
     if (request.idempotency() == 0 || realm == Realm.ANONYMOUS) {
       return request;
@@ -132,16 +135,18 @@ public final class Caller {
     return rights.allow(need) || grants().stream().anyMatch(grant -> allowsEscaped(grant, need));
   }
 
-  /// A prefix includes the names of database 0 that begin with it, wherever [StoredKeys] has them.
+  /// A grant for a prefix also covers the Redis names of database 0 that begin with that prefix,
+  /// even if [StoredKeys] stores them escaped under `trefoil/resp/0/`.
   private boolean allowsEscaped(Grant grant, Need need) {
     String escaped = StoredKeys.escaped(0, grant.prefix().getBytes(StandardCharsets.UTF_8));
     return need.keys().filter(keys -> keys.startsWith(escaped)).isPresent()
         && rights.allow(Need.of(need.role(), grant.prefix()));
   }
 
-  /// Refuses what the caller may not do now.
+  /// Checks that the caller is still [current][#isCurrent] and has a right. A refusal is logged.
   ///
-  /// @throws ProblemException if it lacks the right; a caller without a token is asked for one
+  /// @throws ProblemException `forbidden` if the caller lacks the right; `unauthenticated` if it
+  ///   has no token, or is no longer current
   public void require(Need need) {
     requireCurrent();
     if (!may(need)) {

@@ -4,8 +4,9 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.util.HexFormat;
 
-/// The part of an address that tells clients apart. A host with IPv6 has 2^64 addresses, which
-/// count as one client. IPv4 addresses count whole.
+/// Decides which addresses count as one client for limits. Each IPv4 address is a client. An IPv6
+/// host usually has a whole /64 network, and could evade a limit by changing its address, so only
+/// the first 64 bits count.
 public final class ClientNetwork {
 
   private static final int BYTES = 8;
@@ -21,7 +22,7 @@ public final class ClientNetwork {
     return host == null || host.startsWith("127.") || host.equals(LOOPBACK_6);
   }
 
-  /// The same text for addresses that count as one client.
+  /// The client's name: an IPv4 address, or 16 hexadecimal digits followed by `/64`.
   public static String of(InetAddress address) {
     byte[] bytes = address.getAddress();
     return bytes.length < BYTES
@@ -29,7 +30,7 @@ public final class ClientNetwork {
         : HexFormat.of().formatHex(bytes, 0, BYTES) + "/64";
   }
 
-  /// The same for an address of Vert.x. One of IPv4 need not be parsed.
+  /// Like [#of(InetAddress)], for an address of Vert.x.
   public static String of(SocketAddress from) {
     String address = String.valueOf(from.hostAddress());
     try {

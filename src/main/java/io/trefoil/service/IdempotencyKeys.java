@@ -7,7 +7,8 @@ import org.apache.commons.codec.digest.DigestUtils;
 public final class IdempotencyKeys {
   private IdempotencyKeys() {}
 
-  /// The same at every node, and never 0. Clients cannot construct a text for a given hash.
+  /// The first 64 bits of the text's SHA-256. The result is the same on every node, and never 0,
+  /// which stands for a request without an Idempotency-Key.
   public static long hash(String text) {
     long hash = ByteBuffer.wrap(DigestUtils.sha256(text)).getLong();
     return hash == 0 ? 1 : hash;

@@ -25,9 +25,11 @@ import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.jboss.logging.Logger;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 
-/// What a node asks of an identity provider's tokens beyond Quarkus's checks (decision 0079).
-/// Quarkus fetches the provider's keys only when a token has an unknown one, so it would take a
-/// withdrawn key for ever. And it checks no audience if the provider itself confirms a token.
+/// Adds the checks of an identity provider's tokens that Quarkus leaves out (decision 0079).
+/// - Quarkus fetches the provider's signing keys only when a token names an unknown key, so it
+///   would accept a withdrawn key for ever. This class fetches the keys periodically.
+/// - Quarkus does not check the audience of a token that the provider confirms by introspection.
+///   This class checks the audience of every token.
 @Singleton
 public final class IdentityProvider {
 
@@ -52,7 +54,8 @@ public final class IdentityProvider {
         config.getOptionalValues("quarkus.oidc.token.audience", String.class).orElse(List.of());
   }
 
-  /// Follows the provider's keys from now on, unless the settings have its only key.
+  /// Starts to fetch the provider's keys periodically. Does nothing if the settings contain a fixed
+  /// key instead of the provider's address.
   void follow(Vertx vertx) {
     if (ConfigProvider.getConfig().getOptionalValue(ADDRESS, String.class).isPresent()) {
       LiveSetting.showFailure(ADDRESS, () -> hasFailed);
@@ -60,7 +63,8 @@ public final class IdentityProvider {
     }
   }
 
-  /// Quarkus has no call that only fetches them. That the empty token is refused is no failure.
+  /// Quarkus has no method that only fetches the keys. So this asks it to fetch them and verify an
+  /// empty token, and ignores that the token is invalid.
   private void fetchKeys() {
     tenants
         .get()
@@ -130,8 +134,9 @@ public final class IdentityProvider {
         .toList();
   }
 
-  /// Tells an open connection whether the provider still has the key of its token. That is checked
-  /// once after each fetch of the keys.
+  /// Returns a check of whether the provider still publishes the key that signed this identity's
+  /// token, so that an open connection loses its rights when the key is withdrawn. A valid token is
+  /// verified again only once after each fetch of the keys.
   BooleanSupplier keyRemains(SecurityIdentity identity) {
     Optional<String> token = signed(identity).map(JsonWebToken::getRawToken);
     var checked = new AtomicLong(rounds.get());

@@ -41,15 +41,26 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/// The only way from a client's protocol to the keys. Each method checks the caller's rights on the
-/// parsed operation, applies the limits, and then asks the node.
+/// The single entrance from the client protocols, HTTP and Redis, to the keys (decision 0058).
+/// Rights and limits are enforced here, so that no protocol has to repeat them or can forget them.
 ///
-/// Call it on the event loop of the client's connection, and subscribe at once. A refusal is a
-/// [ProblemException], thrown or as the failure of the result.
+/// A request passes these steps:
+/// 1. **Rights.** The [Caller] must have the role for the parsed key or prefix.
+/// 2. **Rate.** [Admission] delays or refuses a client that sends too fast.
+/// 3. **Memory.** A batch or listing waits for memory for the values that it will read
+///    ([ReadMemory]). Uploads, watches and listings also count against a [Budget].
+/// 4. **Slots.** [Admission] queues operations on keys fairly while the node is busy.
+/// 5. **Execution.** [NodeFacade] passes the operations to the node, with what is left of their
+///    timeout.
+///
+/// Call the methods on the event loop of the client's connection, and subscribe to the result at
+/// once, because slots and memory may already be taken when a method returns. A refusal is a
+/// [ProblemException], either thrown or as the failure of the result. An operation that gets no
+/// slot in time ends as [Outcome.NotDone] instead.
 @Singleton
 public class KeyService {
 
-  /// How many keys this node explains at the same time. Each question goes to several nodes.
+  /// The maximum number of concurrent [#explain] requests. Each of them asks several nodes.
   public static final int MAX_EXPLAINED = 64;
 
   private static final Outcome OVERLOADED = new Outcome.NotDone(new Outcome.Reason.Overloaded());
@@ -65,7 +76,7 @@ public class KeyService {
   final ClientMemory memory;
   final ReadMemory readMemory;
 
-  /// An answer is full when its values have so many bytes.
+  /// The answer to a batch or listing is full when its values have this many bytes.
   final int answerBytes;
 
   private final int valueBytes;
@@ -98,34 +109,40 @@ public class KeyService {
         MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heap(), System::nanoTime);
   }
 
-  /// Gives a request memory for its body, until its work has ended.
+  /// Gives `work` an empty hold in the budget for uploads, which it grows as the request's body
+  /// arrives. The hold is closed when the work ends.
   public <T> Uni<T> upload(Caller caller, Function<Budget.Hold, Uni<T>> work) {
     Budget.Hold hold = memory.uploads().open(caller.client());
     return work.apply(hold).onTermination().invoke(hold::close);
   }
 
-  /// Executes one operation.
+  /// Executes one operation. The caller needs the role `reader` for a read of the key, and `writer`
+  /// for anything else.
   public Uni<Outcome> execute(Caller caller, Request request) {
     caller.require(needOf(request));
     return admit(caller, request, 1);
   }
 
-  /// Executes one operation for so many commands, each of which counts against the rate.
+  /// Executes one operation that carries several Redis commands. Each command counts against the
+  /// caller's rate.
   ///
-  /// @param writes whether any of them may write
+  /// @param writes whether any of the commands may write, which needs the role `writer`
   public Uni<Outcome> executeCommands(
       Caller caller, Request request, int commands, boolean writes) {
     caller.require(Need.of(writes ? Role.WRITER : Role.READER, visible(request.operation().key())));
     return admit(caller, request, commands);
   }
 
-  /// How many commands may share an operation, so that their client's next one is not refused.
+  /// The maximum number of commands to combine in one operation. With more, the rate limit would
+  /// delay or refuse the client's next request.
   public int burst() {
     return admission.burst();
   }
 
-  /// Executes an operation on one of the [HiddenKeys], for a caller with any role and prefix. It
-  /// counts against that caller's limits.
+  /// Executes an operation on one of the [HiddenKeys] on behalf of a caller, whatever its role and
+  /// prefix. The operation counts against that caller's limits.
+  ///
+  /// @throws IllegalArgumentException if the key is not hidden
   public Uni<Outcome> executeHidden(Caller caller, Request request) {
     if (!HiddenKeys.contains(request.operation().key())) {
       throw new IllegalArgumentException(request.operation().key() + " is not hidden");
@@ -158,9 +175,12 @@ public class KeyService {
   /// One operation of a batch. Exactly one of its consumers is called.
   public record Item(Request request, Consumer<Outcome> executed, Consumer<Problem> refused) {}
 
-  /// Executes operations, those of one key in their order. One that is not allowed fails alone.
+  /// Executes a batch. Operations on the same key take effect in their order; the batch is not a
+  /// transaction. An operation that the caller may not do is refused on its own, and the others go
+  /// ahead.
   ///
-  /// @param answer makes the answer, while the values that were read still have their memory
+  /// @param answer builds the answer after all items have their result. The memory for the values
+  ///   that were read stays reserved until it has finished
   public <T> Uni<T> batch(Caller caller, List<Item> items, Supplier<Uni<T>> answer) {
     caller.requireCurrent();
     List<Item> allowed = new ArrayList<>(items.size());
@@ -184,8 +204,10 @@ public class KeyService {
                     share -> runInStages(client, allowed, waited, share).chain(answer::get)));
   }
 
-  /// The node keeps the order of a key's changes, but not that of a read among them. So a key moves
-  /// to the next stage whenever it turns from changes to reads, or back.
+  /// Splits a batch into stages that run one after the other. The node executes the writes of one
+  /// key in their order, but a read that is submitted with them may see any of their states. So a
+  /// key moves on to the next stage whenever its operations switch between writing and reading. For
+  /// example, `put a, put b, get a` becomes `put a, put b` and then `get a`.
   private static List<List<Item>> stages(List<Item> items) {
     record Place(int stage, boolean isRead) {}
     Map<Key, Place> places = new HashMap<>();
@@ -205,7 +227,7 @@ public class KeyService {
     return stages;
   }
 
-  /// Each stage has the time that the earlier ones have left.
+  /// Runs the stages in order. Each gets what the earlier stages have left of the timeout.
   private Uni<?> runInStages(
       Admission.Client client, List<Item> items, long waited, ReadMemory.Share share) {
     List<List<Item>> stages = stages(items);
@@ -238,11 +260,16 @@ public class KeyService {
         .andFailFast();
   }
 
-  /// Reads keys, a few at a time, until the answer is full. The rest is left to another request.
+  /// Reads keys in groups, as many at a time as there is memory for. Once the answer is full, the
+  /// remaining reads are refused, and the client must send them again.
   ///
-  /// A key without a quorum takes all the time that it gets. So a group leaves half of the time to
-  /// later ones, and after such a key it gets only its even part.
+  /// A key without a quorum uses up whatever timeout it is given, which would leave no time for
+  /// healthy keys in later groups. So a group gets only half of the remaining time, or its
+  /// proportional part if that is more. After a key without a quorum, further groups get only their
+  /// proportional part.
   ///
+  /// @param left the reads that have not begun
+  /// @param waited the milliseconds of the timeout that are used up
   /// @param isOutage whether an earlier key had no quorum
   private Uni<List<Outcome>> read(
       Admission.Client client,
@@ -296,13 +323,16 @@ public class KeyService {
             });
   }
 
-  /// Begins a listing. It must be closed.
+  /// Begins a listing. The cursor must be closed.
+  ///
+  /// @throws ProblemException if the caller may not read the prefix, or has too many open listings
   public KeyCursor list(Caller caller, KeyCursor.Query query) {
     caller.require(Need.of(Role.READER, query.level().prefix()));
     return new KeyCursor(this, caller, query, listings.take(caller.client(), 1));
   }
 
-  /// One page of a partition's keys, for a backup; as [NodeFacade#keys].
+  /// Lists one page of a partition's keys, for a backup; see [NodeFacade#keys]. Needs the role
+  /// `operator`.
   public Uni<KeysView> partition(
       Caller caller, int number, Optional<Key> after, int most, long timeoutMillis) {
     caller.require(Need.of(Role.OPERATOR));
@@ -314,16 +344,17 @@ public class KeyService {
         .invoke(hold::close);
   }
 
-  /// What each replica of a key holds.
+  /// Asks each replica of a key what it holds. Needs the role `reader` for the key.
   public Uni<KeyView> explain(Caller caller, Key key) {
     caller.require(Need.of(Role.READER, visible(key)));
     Budget.Hold hold = explanations.take(caller.client(), 1);
     return atRate(caller, () -> node.explain(key)).onTermination().invoke(hold::close);
   }
 
-  /// A watch that is not started yet. It must be closed.
+  /// Creates a watch, without starting it. It must be closed.
   ///
   /// @param values whether changes come with their new values
+  /// @throws ProblemException if the caller may not read the keys, or has too many open watches
   public KeyWatch watch(Caller caller, WatchedKeys keys, boolean values) {
     String named =
         switch (keys) {
@@ -339,7 +370,9 @@ public class KeyService {
     return admission.atRate(admission.client(caller.client()), 1, _ -> work.get());
   }
 
-  /// Makes an answer of unknown size, unless the client has left too much unread.
+  /// Runs work that builds an answer of unknown size, once [ReadMemory] has room. The work is
+  /// refused if the budget for unread answers could not take one more value of the maximum size: a
+  /// client that does not read its answers should not make the node build more.
   <T> Uni<T> withMemory(Caller caller, Function<ReadMemory.Share, Uni<T>> work) {
     Context context = vertx.getOrCreateContext();
     return readMemory.use(
@@ -352,7 +385,10 @@ public class KeyService {
         });
   }
 
-  /// Executes operations together, in one admission slot of the client.
+  /// Executes operations as one request to [Admission]. They are not counted against the rate here.
+  ///
+  /// @param waited the milliseconds of their timeout that are used up
+  /// @return one outcome for each request, in the same order
   Uni<List<Outcome>> executeAll(Admission.Client client, List<Request> requests, long waited) {
     if (requests.isEmpty()) {
       return Uni.createFrom().item(List.of());
@@ -388,6 +424,7 @@ public class KeyService {
     return request.operation() instanceof Operation.Get;
   }
 
+  /// The bytes that an operation writes, plus an estimate of those that it returns.
   private static int valueBytes(Admission.Client client, Request request) {
     boolean bringsValue = isRead(request) || request.operation() instanceof Operation.Call;
     return request.operation().valueBytes() + (bringsValue ? client.readBytes() : 0);

@@ -10,20 +10,25 @@ import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/// The memory for values that are read for one answer: a batch or a list. The size of a value is
-/// not known before it is read. So a request waits until there is room for twice the largest value:
-/// half for the value that it reads, and half for those that it has read. With more room it reads
-/// more values at a time. Clients that wait take turns.
+/// Limits the memory for values that are read into one answer, such as that of a batch or a
+/// listing. Thread-safe.
+///
+/// The size of a value is unknown until it has been read, so each read must reserve the maximum
+/// size. A request first waits until there is room for two such values: one for the read in
+/// progress, and one for the values that it has collected. After that it never waits again, so
+/// requests that hold memory cannot block each other. It reads more values at a time if there is
+/// room, and ends its answer early if there is none ([Share#reserve]). Waiting clients are served
+/// round-robin.
 final class ReadMemory {
 
-  /// How many values a request reads at the same time. More are not faster.
+  /// The maximum number of values that a request reads at the same time. More would not be faster.
   private static final int MAX_VALUES = 64;
 
   private final Budget budget;
   private final long largestValue;
   private final Duration timeout;
 
-  /// By client, the next one first.
+  /// The waiting requests of each client, with the client to serve next first.
   private final SequencedMap<String, Queue<Share>> waiting = new LinkedHashMap<>();
 
   /// @param timeout how long a request waits for memory
@@ -33,8 +38,8 @@ final class ReadMemory {
     this.timeout = timeout;
   }
 
-  /// Reads values when there is room for them. The memory is free again when that has ended. Fails
-  /// with a [ProblemException], and has done nothing, if there is no room for too long.
+  /// Runs `work` when there is room, and frees its memory when it ends. If there is no room within
+  /// the timeout, the result fails with a [ProblemException], and the work has not begun.
   ///
   /// @param loop runs the work later, on the event loop of its request
   /// @param work reads the values and makes the answer
@@ -51,7 +56,7 @@ final class ReadMemory {
         .invoke(share::close);
   }
 
-  /// A share that holds nothing yet. It must be closed.
+  /// Opens an empty share without waiting. It must be closed.
   Share begin(String client) {
     return new Share(budget.open(client));
   }
@@ -62,6 +67,8 @@ final class ReadMemory {
     admit();
   }
 
+  /// Starts every waiting request that fits. A client that was served moves to the end of the
+  /// order.
   private synchronized void admit() {
     long first = Math.min(2 * largestValue, budget.capacity());
     Iterator<String> clients = waiting.keySet().iterator();
@@ -80,7 +87,8 @@ final class ReadMemory {
     }
   }
 
-  /// What one request holds.
+  /// The memory of one request: the values that it has read, and the room reserved for the next
+  /// ones.
   final class Share {
     private final Budget.Hold hold;
     private Runnable start;
@@ -92,7 +100,8 @@ final class ReadMemory {
       this.hold = hold;
     }
 
-    /// Takes memory for the next values, without waiting. Half of what is free is left to others.
+    /// Reserves memory for the next values, without waiting, and gives back what earlier reads did
+    /// not need. Beyond the first value, it leaves half of the free memory to other requests.
     ///
     /// @param wanted how many values the request still needs
     /// @return how many it may read now; 0 if there is no memory for one. That happens only after
@@ -114,19 +123,21 @@ final class ReadMemory {
       return fits;
     }
 
-    /// Takes memory for something that is there already, or throws a [ProblemException].
+    /// Takes memory for data that already exists.
+    ///
+    /// @throws ProblemException if there is no room
     void keep(long bytes) {
       synchronized (ReadMemory.this) {
         hold.grow(bytes);
       }
     }
 
-    /// Counts what was read.
+    /// Records that a value of this size was read. Its memory was reserved before.
     void add(long bytes) {
       read += bytes;
     }
 
-    /// The size of all that was read.
+    /// The total size in bytes of the values read so far.
     long bytes() {
       return read;
     }

@@ -6,8 +6,8 @@ import io.trefoil.runtime.observe.LogLimit;
 import java.time.Duration;
 import org.jboss.logging.Logger;
 
-/// Shows operators that clients are refused because of one limit: in a counter, and in one line of
-/// the log every ten seconds at most.
+/// Reports the refusals that one limit causes: each in the metric `trefoil.refusals`, and at most
+/// one every ten seconds in the log.
 final class Refusals {
 
   private static final Logger LOG = Logger.getLogger(Refusals.class);

@@ -6,8 +6,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.OptionalInt;
 
-/// Limits how often one address reads the metrics. That needs no token, and takes milliseconds on
-/// the worker threads that also answer health probes.
+/// Limits how often one address may read the metrics. Reading them needs no token, and takes
+/// milliseconds on the worker threads that also answer health probes. Without a limit, anybody
+/// could make the probes fail.
 @Singleton
 public final class ScrapeLimit {
 
@@ -26,7 +27,8 @@ public final class ScrapeLimit {
             "metrics can be read %d times a second".formatted(PER_SECOND));
   }
 
-  /// Ends when a [ClientNetwork] may read the metrics, or fails with the problem of a refusal.
+  /// Completes when a [ClientNetwork] may read the metrics, or fails with a `ProblemException` if
+  /// it asks too often.
   public Uni<Void> admit(String network) {
     return admission.atRate(admission.client(network), 1, _ -> Uni.createFrom().voidItem());
   }

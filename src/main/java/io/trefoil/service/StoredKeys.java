@@ -22,14 +22,15 @@ public final class StoredKeys {
   /// The number of databases. The first is 0.
   public static final int DATABASES = 16;
 
-  /// The keys with this prefix are no names in database 0.
+  /// A key with this prefix is never the plain form of a name. A name that begins with it is
+  /// escaped.
   public static final String RESERVED = "trefoil/";
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private StoredKeys() {}
 
-  /// The key of a name.
+  /// The key under which a name is stored.
   ///
   /// @throws ProblemException if it would be too long
   public static Key of(int database, byte[] name) {
@@ -59,8 +60,9 @@ public final class StoredKeys {
         .filter(name -> plain(database, name).isEmpty() && escaped(database, name).equals(text));
   }
 
-  /// The prefixes of the keys of all names with a beginning: that of the plain ones, then that of
-  /// the escaped ones, as far as there can be any. Other keys may have these prefixes too.
+  /// The key prefixes to list in order to find all names that start with `beginning`: first the
+  /// prefix of the plain names, then that of the escaped names. A prefix is left out if no such
+  /// name can exist. A listing may also find other keys, so the caller must filter it.
   public static List<String> prefixes(int database, byte[] beginning) {
     List<String> prefixes = new ArrayList<>();
     if (beginning.length > Key.MAX_BYTES) {

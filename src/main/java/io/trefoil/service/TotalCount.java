@@ -11,8 +11,9 @@ import io.trefoil.service.problem.ProblemKind;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Counts all keys of the store, partition by partition. That takes a tenth of the time of a list,
-/// because each node reads its registers as they lie on disk.
+/// Counts all keys of the store, partition by partition. This takes a tenth of the time of a
+/// listing in key order, because each node reads its registers in the order in which they are
+/// stored.
 final class TotalCount {
 
   private static final int AT_ONCE = 8;
@@ -27,7 +28,7 @@ final class TotalCount {
     this.endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
   }
 
-  /// The number. Fails with a [ProblemException].
+  /// The number of keys. Fails with a [ProblemException].
   Uni<Long> count() {
     return page(0, Optional.empty())
         .flatMap(
@@ -52,7 +53,7 @@ final class TotalCount {
             });
   }
 
-  /// The problem of a client that waits for less time than the counting takes.
+  /// The error for a count that does not finish within the client's timeout.
   static ProblemException late() {
     return new ProblemException(
         Problem.of(

@@ -1,3 +1,3 @@
-/// What lies between the protocols of clients and the node: rights, rate limits, fairness and
-/// memory. It knows no protocol. Begin with [KeyService].
+/// The layer between the client protocols and the node: rights, rate limits, fairness and memory
+/// limits. It does not depend on any protocol. Begin with [KeyService].
 package io.trefoil.service;
