@@ -9,21 +9,23 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Limits the connections of clients, and leaves some for others: one address may have only a part
-/// of all. Further ones are closed. [ClientNetwork] says which addresses count as one. Peers have a
-/// limit of their own.
+/// Limits the number of client connections, in total and per address, so that one address cannot
+/// lock others out. A connection beyond the limit is closed. [ClientNetwork] says which addresses
+/// count as one. Connections of peers are not counted here; the transport limits them.
 final class AddressLimit {
 
   private final int peerPort;
   private final int healthPort;
 
-  /// For all ports of clients together, whatever their protocol.
+  /// All client connections, on any port and with any protocol.
   private final Budget clients;
 
-  /// Those of them that may speak HTTP or TLS.
+  /// The client connections that may speak HTTP or TLS. They need more memory, so they have a limit
+  /// of their own.
   private final Budget heavy;
 
-  /// Health and metrics can have a port of their own, which clients must not use up.
+  /// Connections to the separate port for health and metrics. They are counted apart, so that a
+  /// node full of clients still answers its probes.
   private final Budget probes;
 
   /// @param all how many connections the node serves at once
@@ -38,8 +40,9 @@ final class AddressLimit {
     this.peerPort = peerPort;
   }
 
-  /// Counts a new connection, which Netty has accepted and not registered yet. If there are too
-  /// many, it is closed at once: its file descriptor may be the last one.
+  /// Counts a connection that Netty has accepted, but not yet registered with an event loop. One
+  /// beyond the limit is closed synchronously, because it may hold the process's last file
+  /// descriptor.
   void count(Channel channel) {
     if (!(channel.remoteAddress() instanceof InetSocketAddress remote
         && channel.localAddress() instanceof InetSocketAddress local

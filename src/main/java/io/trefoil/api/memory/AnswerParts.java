@@ -11,9 +11,9 @@ import io.netty.handler.stream.ChunkedStream;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 
-/// Sends the large answers of an HTTP/1 connection in parts, each when the client has read the
-/// parts before it. Netty copies everything that it is given at once into memory outside the heap,
-/// and its threads stand still when that is used up.
+/// Sends large HTTP/1 answers in parts, each only when the connection can take more. Netty copies
+/// everything that it is given into direct memory at once. Large answers to slow clients would use
+/// up that memory, and the event loops would then block.
 final class AnswerParts extends ChannelOutboundHandlerAdapter {
 
   private static final int PART = 32 << 10;
@@ -26,7 +26,7 @@ final class AnswerParts extends ChannelOutboundHandlerAdapter {
 
   private AnswerParts() {}
 
-  /// Has the large answers of a connection sent in parts from now on.
+  /// Adds the handler to a connection.
   static void install(ChannelPipeline pipeline) {
     pipeline.addBefore(ENCODER, null, new AnswerParts());
   }
@@ -43,8 +43,9 @@ final class AnswerParts extends ChannelOutboundHandlerAdapter {
     }
   }
 
-  /// The parts of one answer. Each one shows that the client reads: otherwise the connection would
-  /// count as idle until the whole answer is sent, and be closed.
+  /// The parts of one answer. Each part resets the idle timer. Netty otherwise sees progress only
+  /// when the whole answer is sent, and would close the connection of a slow client that is still
+  /// reading.
   private static final class Parts extends ChunkedStream {
 
     private final ChannelPipeline pipeline;

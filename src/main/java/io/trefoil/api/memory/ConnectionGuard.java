@@ -7,9 +7,8 @@ import io.trefoil.runtime.settings.MemoryPlan;
 import io.vertx.core.http.HttpServerOptions;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/// Limits every connection from its beginning: how long a request may take to arrive, and how many
-/// connections one address may have. Netty loads this class; Vert.x and Quarkus offer no place for
-/// it.
+/// Applies [AddressLimit] and [HeadTimer] to each connection as soon as it is accepted. Vert.x and
+/// Quarkus have no hook that runs so early, so Netty loads this class as an extension.
 public final class ConnectionGuard extends ChannelInitializerExtension {
 
   /// The system property that has Netty load extensions.
@@ -18,7 +17,8 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
   /// The value of the switch.
   public static final String ON = "serviceload";
 
-  /// Made for the first connection: the settings are not there when Netty loads this class.
+  /// Created with the first connection, because the configuration is not available yet when Netty
+  /// loads this class.
   private AddressLimit addresses;
 
   private HttpServerOptions options;

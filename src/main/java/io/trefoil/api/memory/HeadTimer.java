@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Closes a connection whose client takes too long for the head of a request. A client that sends a
-/// byte now and then could otherwise keep its connection for ever.
+/// Closes a connection whose client takes too long to send the head of a request: the request line
+/// and the headers. A client that sends one byte now and then is never idle, and could otherwise
+/// keep its connection for ever without authenticating (the Slowloris attack).
 ///
-/// In HTTP/2 the bytes do not show where a head begins. So such a connection is closed when no
-/// request has begun or waited for its answer between two looks.
+/// In HTTP/1, a head begins with the first byte after the previous request. In HTTP/2, this handler
+/// cannot tell from the bytes where a head begins. It checks such a connection every [#MAX_TIME]
+/// instead, and closes it if no request has begun or waited for its answer since the last check.
 final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   /// How long a head may take, from its first byte.
@@ -37,10 +39,12 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   private boolean hasRead;
 
-  /// The next look at the head; null if none is planned. One look serves many requests.
+  /// The scheduled check; null if there is none. It is not cancelled when a head is complete, so a
+  /// busy connection does not set a timer for each request.
   private Future<?> look;
 
-  /// HTTP/2: the newest request at the last look; -1 if one waited for its answer then.
+  /// For HTTP/2: the id of the newest stream at the last check; -1 if a request was waiting for its
+  /// answer then.
   private int lastStream;
 
   /// @param options how long the parts of a head may be
@@ -87,8 +91,9 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     look = context.executor().schedule(() -> look(context), nanos, TimeUnit.NANOSECONDS);
   }
 
-  /// Peers have connections without heads, and limits of their own. While an answer is on its way,
-  /// the client has time.
+  /// Closes the connection if its head is overdue, or schedules the next check. A pipelining client
+  /// gets more time while an earlier request is still being answered. A connection without an HTTP
+  /// decoder, such as a peer's, has no heads and is left alone.
   private void look(ChannelHandlerContext context) {
     look = null;
     ChannelPipeline pipeline = context.pipeline();
@@ -105,7 +110,8 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// The whole channel is closed, so that the client gets GOAWAY.
+  /// Checks an HTTP/2 connection. It is closed through the channel and not through this handler's
+  /// context, so that the HTTP/2 handler sees the close and sends GOAWAY.
   private void lookAt(Http2Connection connection, ChannelHandlerContext context) {
     int before = lastStream;
     lastStream = isAnswering(connection) ? -1 : connection.remote().lastStreamCreated();
@@ -116,7 +122,8 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /// A request that is answered does not count, even if its client never ends it.
+  /// Whether a stream still waits for its answer. An answered stream does not count, even if the
+  /// client leaves its own side open; otherwise such a stream would keep the connection for ever.
   private static boolean isAnswering(Http2Connection connection) {
     try {
       return connection.forEachActiveStream(stream -> !stream.state().localSideOpen()) != null;

@@ -11,12 +11,12 @@ import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.impl.VertxHttpRequestDecoder;
 
-/// Reads requests as Vert.x does, and refuses one as soon as it has too many headers. A header
-/// needs five bytes to send and takes more than a hundred in memory. So some hundred clients that
-/// never end their heads could stop a node.
+/// The request decoder of Vert.x, with a limit on the number of headers. A header takes five bytes
+/// to send, but more than a hundred bytes of memory, so the limit on the head's size is not enough.
+/// A few hundred clients with unfinished heads of tiny headers could exhaust the heap.
 final class LimitedDecoder extends VertxHttpRequestDecoder {
 
-  /// As with Apache and Tomcat.
+  /// The same default as in Apache and Tomcat.
   private static final int MAX_HEADERS = 100;
 
   private int headers;
@@ -63,7 +63,7 @@ final class LimitedDecoder extends VertxHttpRequestDecoder {
     return super.createMessage(requestLine);
   }
 
-  /// Called for each header, and for each line after a body in chunks.
+  /// Netty calls this for each header, and for each trailer of a chunked body.
   @Override
   protected AsciiString splitHeaderName(byte[] line, int start, int length) {
     headers++;

@@ -15,9 +15,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Counts the memory of requests that HTTP/1 clients have sent ahead of their answers. Each takes
-/// much more here than the client needs to send it. A connection for which the budget has no room
-/// is closed.
+/// Counts the memory of pipelined HTTP/1 requests: those that a client sends before its earlier
+/// requests are answered. Vert.x queues them, and a decoded request takes far more memory than its
+/// bytes on the wire. A connection is closed if the budget has no room for its requests, or evicts
+/// them.
 final class RequestsAhead extends ChannelDuplexHandler {
 
   /// About the memory of a request without a body, with a few headers.
@@ -31,7 +32,8 @@ final class RequestsAhead extends ChannelDuplexHandler {
 
   private final Budget.Hold memory;
 
-  /// What each unanswered request holds, the oldest first. One that was not sent ahead holds 0.
+  /// The bytes counted for each unanswered request, oldest first. A request that was not pipelined
+  /// counts as 0. The first entry is the request that caused this handler to be installed.
   private final Deque<Integer> waiting = new ArrayDeque<>(List.of(0));
 
   private RequestsAhead(Budget.Hold memory) {

@@ -27,12 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Counts answers in the [ClientMemory] until their clients have read them, and cuts off those that
-/// are evicted from it.
+/// Counts each HTTP answer in the [ClientMemory] until it has been handed to the operating system.
+/// A client that sends requests and never reads would otherwise fill the node's memory with
+/// answers. When a [Budget] evicts an answer, this class resets its HTTP/2 stream or closes its
+/// connection.
 @Singleton
 public final class UnreadAnswers {
 
-  /// What a static file counts while it is sent from a disk, part by part.
+  /// The bytes counted for a static file, which is sent from disk in parts.
   private static final int FILE_BYTES = 64 << 10;
 
   /// About the memory of an answer without its body.
@@ -57,7 +59,8 @@ public final class UnreadAnswers {
     this.memory = memory;
   }
 
-  /// A request has arrived: its connection is watched from now on.
+  /// Call this for each request. On the first request of an HTTP/1 connection, it installs
+  /// [AnswerParts] and [RequestsAhead].
   ///
   /// @throws java.util.NoSuchElementException if Vert.x has other handlers than expected
   public void received(HttpServerRequest request) {
@@ -70,8 +73,9 @@ public final class UnreadAnswers {
     }
   }
 
-  /// Goes on with a request as soon as the earlier answers on its connection are read: a client can
-  /// send many requests at once. HTTP/2 has limits of its own for that.
+  /// Runs `then` as soon as the connection's write queue has room. So a pipelining HTTP/1 client
+  /// that does not read cannot make the node produce more answers. HTTP/2 requests do not wait,
+  /// because that protocol limits its concurrent streams.
   public void await(HttpServerRequest request, Runnable then) {
     HttpServerResponse response = request.response();
     if (isHttp2(request) || !response.writeQueueFull()) {
@@ -96,15 +100,16 @@ public final class UnreadAnswers {
     }
   }
 
-  /// A part of a stream was written.
+  /// Counts one part of a streamed answer, which has just been written.
   ///
-  /// @param sent ends when the client has read it
+  /// @param sent completes when the part has been sent
   public void sending(HttpServerRequest request, String client, long bytes, Future<Void> sent) {
     Budget.Hold hold = memory.answers().force(client, bytes, cutOff(request));
     sent.onComplete(_ -> hold.close());
   }
 
-  /// An answer was written. A small one in HTTP/1 counts only if others wait before it.
+  /// Counts a complete answer, which has just been written. To keep the usual case cheap, a small
+  /// HTTP/1 answer is not counted unless unsent data has piled up on its connection.
   ///
   /// @param client empty if the request was not authenticated
   public void written(HttpServerRequest request, Optional<String> client) {
@@ -120,7 +125,7 @@ public final class UnreadAnswers {
             budget.force(
                 client.orElseGet(() -> networkOf(request)), bytes + HEAD_BYTES, cutOff(request));
     if (isHttp2(request)) {
-      // A large answer counts at once, so that the next one sees it.
+      // Count a large answer now, so that the check for the next answer already sees it.
       Budget.Hold large = bytes > ClientMemory.SMALL_ANSWER ? count.get() : null;
       channel
           .eventLoop()
@@ -159,8 +164,9 @@ public final class UnreadAnswers {
     return Optional.of(channel.attr(STREAMS).get());
   }
 
-  /// Drops what a client has not read; Vert.x would send that first. An HTTP/2 connection keeps its
-  /// other streams, unless it is stuck as a whole.
+  /// The action that evicts an answer. It discards the unsent data, whereas a close through Vert.x
+  /// would wait until that is sent. In HTTP/2 only this stream is reset, unless the whole
+  /// connection is stalled.
   private static Runnable cutOff(HttpServerRequest request) {
     Channel channel = channel(request);
     int stream = request.response().streamId();
