@@ -5,9 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How long each peer takes to answer, and after which time a question to it counts as lost. The
-/// estimate is that of TCP (RFC 6298): the smoothed time of an answer, and four times its
-/// variation. So a slow peer is not asked again and again, which would make it slower.
+/// Estimates how long each peer takes to answer, and from that the timeout after which a request to
+/// it is sent again. The formula is that of TCP (RFC 6298): the smoothed round-trip time plus four
+/// times its variation, here kept between 20 and 500 ms. With a fixed timeout, a slow peer would
+/// get every request several times, and become slower still.
 public final class AnswerTimes {
 
   /// The shortest timeout.
@@ -19,7 +20,7 @@ public final class AnswerTimes {
   private static final long MAX_NANOS = 500_000_000;
   private static final int MAX_PEERS = 10_000;
 
-  /// By peer; the one that answered first is forgotten first.
+  /// By peer. When the map is full, the oldest entry is dropped.
   private final Map<NodeId, Estimate> estimates =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
@@ -30,8 +31,8 @@ public final class AnswerTimes {
         }
       };
 
-  /// Counts the answer to a question that was asked once. An answer to a repeated question does not
-  /// say which of them it answers (Karn and Partridge, 1987).
+  /// Adds a measured round-trip time, in nanoseconds. Call this only for requests that were sent
+  /// once: after a retry, it is unknown which attempt was answered (Karn and Partridge, 1987).
   public void observe(NodeId peer, long nanos) {
     Estimate estimate = estimates.get(peer);
     if (estimate == null) {
@@ -41,8 +42,9 @@ public final class AnswerTimes {
     }
   }
 
-  /// A question to this peer counts as lost. Either it is, or the peer has become slower than its
-  /// estimate. So the timeout is doubled until the next answer is observed.
+  /// Records that a request to this peer timed out. The peer may have become slower than its
+  /// estimate, and answers to retries are not measured. So the timeout is doubled until the next
+  /// measurement.
   public void lost(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     if (estimate != null) {
@@ -50,13 +52,13 @@ public final class AnswerTimes {
     }
   }
 
-  /// Whether a question to this peer was lost, and it has not answered in time since.
+  /// Whether a request to this peer has timed out since its last measured answer.
   public boolean isLate(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     return estimate != null && estimate.leastNanos > MIN_NANOS;
   }
 
-  /// After how many nanoseconds a question to this peer is asked again.
+  /// After how many nanoseconds a request to this peer is sent again.
   public long timeoutNanos(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     return estimate == null ? FIRST_NANOS : estimate.timeoutNanos();

@@ -1,14 +1,15 @@
 package io.trefoil.core.clock;
 
-/// The clocks in a packet's header.
+/// The clock fields in a packet's header (docs/internals/protocols/time.md).
 ///
 /// @param wallMillis the sender's own wall clock, not corrected by others; milliseconds since 1970
-/// @param nanos the sender's monotonic clock
+/// @param nanos the sender's monotonic clock, in nanoseconds
 /// @param echoRun the receiver's run that `echoNanos` belongs to; 0 if the sender has not heard the
 ///   receiver
-/// @param echoNanos what the receiver's monotonic clock showed when the packet was sent, or earlier
-/// @param agreedMillis the latest that the cluster's time can be, as the sender knows it; 0 if it
-///   does not
+/// @param echoNanos a lower bound on what the receiver's monotonic clock showed when the packet was
+///   sent
+/// @param agreedMillis an upper bound on the cluster's time, in milliseconds since 1970; 0 if the
+///   sender has no agreed time
 public record ClockReading(
     long wallMillis, long nanos, long echoRun, long echoNanos, long agreedMillis) {
 

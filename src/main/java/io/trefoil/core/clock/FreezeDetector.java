@@ -3,19 +3,23 @@ package io.trefoil.core.clock;
 import io.trefoil.core.machine.Now;
 import java.time.Duration;
 
-/// Notices that the process was frozen, and tells how long a request may have waited for it in a
-/// buffer. The request itself does not say when it was sent.
+/// Notices that the process was frozen, as by a long garbage collection or SIGSTOP, and estimates
+/// how long requests have waited for it.
 ///
-/// A process that works does something at least every [#PULSE]. If a pulse is late and nothing was
-/// done in between, the process stood still. The requests of the next second may be as old as that.
-/// If much had piled up, the pulses stay late while the process works it off, and then old requests
-/// arrive for longer.
+/// Requests pile up in socket buffers during a freeze, and do not say when they were sent. If they
+/// got their full timeout afterwards, the node could execute a write long after its client has
+/// given up. So [#waitedMillis] is subtracted from their timeout (decision 0027).
+///
+/// A running process handles an input at least every [#PULSE]. A clearly longer gap is a freeze.
+/// For the next second, every request is assumed to be as old as the freeze was long. If the pulses
+/// keep coming late, the process is still working off its backlog, and that period is extended, by
+/// up to about ten seconds.
 public final class FreezeDetector {
 
   /// How often the process shows that it works.
   public static final Duration PULSE = Duration.ofMillis(250);
 
-  /// A pulse may be late by that much.
+  /// A gap may exceed [#PULSE] by this much without counting as a freeze.
   private static final long TOLERATED_MILLIS = 100;
 
   /// How long after a stall old requests still arrive.
@@ -24,7 +28,8 @@ public final class FreezeDetector {
   /// A process whose pulses are late by that much after a stall is still working off what piled up.
   private static final long BUSY_NANOS = 10_000_000;
 
-  /// After this time a process counts as busy, not as behind.
+  /// This long after a freeze, late pulses are put down to ordinary load, and no longer extend the
+  /// period.
   private static final long MAX_AFTERMATH_MILLIS = 10_000;
 
   private boolean isWorking;
@@ -33,9 +38,9 @@ public final class FreezeDetector {
   private long thawedMillis;
   private long aftermathUntil;
 
-  /// The process does something.
+  /// Records that the process handles an input now.
   ///
-  /// @return whether it stood still until now
+  /// @return whether this ends a freeze
   public boolean observe(Now now) {
     long idle = now.nanosSince(last) / 1_000_000;
     boolean stoodStill = isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS;
@@ -49,7 +54,8 @@ public final class FreezeDetector {
     return stoodStill;
   }
 
-  /// A pulse came late by so much.
+  /// Records how late a pulse was. After a freeze, a late pulse extends the period in which
+  /// requests count as old.
   public void pulsed(long lateNanos) {
     boolean isBehind =
         last.millis() < aftermathUntil
@@ -60,7 +66,8 @@ public final class FreezeDetector {
     }
   }
 
-  /// How long a request that is handled now may have waited already.
+  /// How many milliseconds a request that is handled now may already have waited; 0 unless there
+  /// was a recent freeze.
   public long waitedMillis() {
     return last.millis() < aftermathUntil ? stalledMillis : 0;
   }

@@ -9,18 +9,25 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The source of a node's timestamps and ballots.
+/// A node's source of the time, of timestamps and of ballots (docs/internals/protocols/time.md,
+/// decision 0006).
 ///
-/// Timestamps follow the cluster's time, the median of the nodes' wall clocks. They also follow the
-/// timestamps of other nodes, if these are at most [#MAX_AHEAD_MILLIS] ahead: a clock far in the
-/// future must not move the others.
+/// **The cluster's time** ([#wallMillis]) is the median of the nodes' wall clocks, as [MedianClock]
+/// estimates it. Expiry is computed and judged by this time.
 ///
-/// Ballots are unique whatever the clock does. Each contains a draw that is never repeated: the
-/// node's run, which is on disk before the first packet is sent, and a counter. So the clock may be
-/// set back.
+/// **Timestamps** ([#tick]) form a hybrid logical clock (Kulkarni et al., Logical Physical Clocks,
+/// 2014). They follow the cluster's time, and also move past the timestamps in packets from other
+/// nodes. A timestamp more than [#MAX_AHEAD_MILLIS] ahead is ignored, because one node with a wrong
+/// clock would otherwise drag all others into the future.
+///
+/// **Ballots** ([#draw]) contain a timestamp, so that a later proposal usually has the higher
+/// ballot. Safety needs only that no ballot is used twice, and that does not depend on any clock.
+/// Each ballot contains a *draw* made of a counter and the node's *run*, the number of its start.
+/// The run is on disk before the first packet is sent, so a draw never repeats, even after a
+/// restart with a clock that was set back (decision 0003).
 public final class HybridClock {
 
-  /// How far ahead another node's time may be to be followed.
+  /// Timestamps that are further ahead of the cluster's time than this are not followed.
   public static final long MAX_AHEAD_MILLIS = 500;
 
   /// A change of the local clock's error by this much is reported.
@@ -43,7 +50,7 @@ public final class HybridClock {
     this(node, run, Rule.ALL);
   }
 
-  /// The same without some rules of the protocols.
+  /// A clock that follows only the given rules, for tests that show what breaks without one.
   public HybridClock(NodeId node, long run, Set<Rule> rules) {
     this.node = node;
     this.run = run;
@@ -63,15 +70,17 @@ public final class HybridClock {
     return median.isAgreed(now);
   }
 
-  /// A map is in force. The only member of a cluster goes by its own clock.
+  /// Tells the clock the members of the cluster map that the node has adopted. If this node is the
+  /// only member, its own wall clock is the cluster's time.
   public void mapAdopted(List<NodeId> members) {
     median.keep(
         members.equals(List.of(node)) ? MedianClock.Company.NONE : MedianClock.Company.PEERS);
   }
 
-  /// How far the last [#wallMillis] may be from the median, in milliseconds. As long as no clock is
-  /// set, this is at most the round-trip time to most peers, under any load. A node that has just
-  /// started has heard no peer yet: then this is the median of one clock.
+  /// An upper bound on the distance between the last [#wallMillis] and the true median, in
+  /// milliseconds. Unless a clock has just been set, it is at most about the shortest round trip to
+  /// a majority of the peers, whatever the load. A node that has heard no peer yet measures against
+  /// its own clock only.
   public long errorMillis() {
     return median.errorMillis();
   }
@@ -81,8 +90,8 @@ public final class HybridClock {
     return median.skewMillis();
   }
 
-  /// The local clock's error, if it changed much since it was last returned: 0 when the clock is
-  /// right again.
+  /// Returns [#skewMillis] if it has changed enough since the last report to be worth logging, and
+  /// 0 once when the local clock is right again. Otherwise the result is empty.
   public OptionalLong takeSkewChange() {
     long skew = skewMillis();
     boolean right = Math.abs(skew) < REPORT_THRESHOLD_MILLIS / 2;
@@ -93,7 +102,11 @@ public final class HybridClock {
     return OptionalLong.of(toldSkew);
   }
 
-  /// What the header of a packet to a peer says about clocks.
+  /// The clock fields for the header of a packet to a peer.
+  ///
+  /// They contain this node's uncorrected wall clock. If nodes sent the cluster's time in its
+  /// place, they would only confirm each other's estimates, and a wrong time would stay for ever
+  /// (`Rule.TELL_OWN_CLOCK`).
   public ClockReading reading(NodeId peer, Now now) {
     long wall = rules.contains(Rule.TELL_OWN_CLOCK) ? now.wallMillis() : wallMillis(now);
     return median.reading(peer, wall, now);
@@ -112,8 +125,9 @@ public final class HybridClock {
     return isAhead(last, now) ? wall : wall.max(last);
   }
 
-  /// A timestamp above all that this clock has returned or followed, unless the wall clock was set
-  /// back since.
+  /// Advances the clock, and returns a timestamp above all that it has returned or followed. The
+  /// exception is that the cluster's time has stepped back by more than [#MAX_AHEAD_MILLIS]:
+  /// timestamps then step back too.
   public HybridTimestamp tick(Now now) {
     HybridTimestamp time = read(now);
     last = time.equals(last) ? last.next() : time;
@@ -130,7 +144,9 @@ public final class HybridClock {
     return run << COUNTER_BITS | ++counter;
   }
 
-  /// A new ballot above `floor`. A floor far in the future raises this ballot, but not the clock.
+  /// Draws a new ballot above `floor`. If the floor is far in the future, only this ballot is
+  /// raised above it. The clock stays, so that one key with a wrong timestamp does not affect the
+  /// others.
   ///
   /// @param epoch the partition's epoch
   /// @param floor the highest known ballot that the new one must exceed

@@ -7,78 +7,118 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Set;
 
-/// The cluster's time: the median of the wall clocks of this node and its peers. A minority of
-/// wrong clocks does not move it.
+/// Estimates the cluster's time: the median of the wall clocks of this node and its peers. A
+/// minority of wrong clocks cannot move it (docs/internals/protocols/time.md, decisions 0006 and
+/// 0062).
 ///
-/// Each clock is known to be within an interval ([PeerClock]). The median of the lower ends and
-/// that of the upper ends enclose the median of the clocks. From this range, the node takes the
-/// time that is closest to its present time. So its time runs evenly as long as it stays in the
-/// range.
+/// ## Leads
 ///
-/// An even number of clocks has two in the middle, and either may be the wrong one. Then the time
-/// goes on as it was agreed before, by the monotonic clock (!): NTP calls this holdover. Only there
-/// does the time of a peer count. Otherwise every node would take over the others' errors and add
-/// its own.
+/// This class stores every time as a *lead*: the time minus this node's monotonic clock, in
+/// nanoseconds. The lead of a clock that runs normally is constant, so readings from different
+/// moments can be compared. The cluster's time is the monotonic clock plus [#lead].
 ///
-/// A node that has started, or whose machine may have been suspended, has no agreed time. It takes
-/// the earliest that can be right, until the clocks agree or a peer knows better.
+/// ## The median
+///
+/// Packets take time, so each peer's clock is known only as an interval ([PeerClock]). The true
+/// median lies between the median of the lower ends and the median of the upper ends. The node
+/// keeps its lead while that is within this range, and otherwise moves it to the nearer end. So the
+/// time runs evenly, and does not jitter with each measurement.
+///
+/// ## Holdover
+///
+/// An even number of clocks has two in the middle, and either may be wrong. Suppose that one of
+/// three nodes is down, and one of the other two clocks is an hour slow. If the time followed the
+/// slow clock, it would jump forward by an hour when the third node returns, and fresh values would
+/// expire at once. So the node keeps the time that was agreed before, and advances it by the
+/// monotonic clock. NTP calls this holdover (`Rule.HOLD_AGREED_TIME`).
+///
+/// Packets also carry the sender's estimate of the cluster's time. It is used only where the wall
+/// clocks cannot decide. If it always counted, each node would take over the errors of the others
+/// and add its own.
+///
+/// ## Without an agreed time
+///
+/// After a start, or when its machine may have been suspended, a node has no agreed time to keep.
+/// It uses the earliest time that could be right, so that values expire late rather than early.
+/// This lasts until the middle clocks agree, or a peer tells it the agreed time ([#find]).
+/// Meanwhile the node must not compute an expiry (`Rule.EXPIRE_BY_AGREED_TIME`).
 final class MedianClock {
 
   static final long MILLI = 1_000_000;
 
-  /// The number of peers whose clocks count: those heard last.
+  /// The maximum number of peers whose clocks count. The most recently heard peers are kept.
   static final int PEERS = 15;
 
-  /// A peer counts until it has been silent for so long and another one has been heard.
+  /// A peer that has been silent for this long is dropped when another peer is heard. So a node
+  /// that is cut off from all peers keeps their clocks.
   static final long SILENCE_NANOS = 30_000_000_000L;
 
-  /// The median is computed at most this often, unless another clock becomes known: a node that has
-  /// just started must not go by a wrong clock of its own for longer than necessary.
+  /// The median is recomputed at most this often. The exception is a packet that makes a peer's
+  /// clock known, or that arrives while the time is not agreed: a node that has just started should
+  /// not follow its own, possibly wrong clock for longer than necessary.
   static final long PERIOD_NANOS = 100_000_000;
 
-  /// If the wall clock gains more than this on the monotonic clock, it counts as a jump.
+  /// A larger change of a lead counts as a jump, and not as drift or an error of measurement.
   static final long JUMP_NANOS = 250_000_000;
 
-  /// Clocks agree if they are known to be so close.
+  /// The middle clocks agree if they are known to be at most this far apart.
   static final long AGREEMENT_NANOS = 1_000_000_000;
 
   private final long run;
   private final boolean holdsOver;
 
-  /// By peer, the one that was heard last at the end.
+  /// The clock of each peer, the most recently heard last.
   private final LinkedHashMap<NodeId, PeerClock> peers = new LinkedHashMap<>();
 
+  /// When the median is next computed, on the monotonic clock.
   private long dueNanos = Long.MIN_VALUE;
+
+  /// The lead of the cluster's time; [Long#MAX_VALUE] until it is first computed.
   private long lead = Long.MAX_VALUE;
+
+  /// How far [#lead] can be from the median, in nanoseconds. Of two middle clocks, the earlier
+  /// counts.
   private long error;
+
+  /// The lead of this node's wall clock when it was last checked.
   private long ownLead;
 
+  /// An upper bound on the lead of the cluster's time, which peers are told. A peer in holdover
+  /// follows the earliest time that it hears. With a lower value, each exchange could pull the time
+  /// back by its error of measurement.
   private long latestLead;
+
   private boolean isAgreed;
   private Company company = Company.UNKNOWN;
 
-  /// Since when the clocks call for a step of the time; never, if they do not.
+  /// Since when the clocks have called for a jump of the time ([#goOn]); [Long#MAX_VALUE] if they
+  /// do not.
   private long stepSinceNanos = Long.MAX_VALUE;
 
-  /// Until then packets may arrive that have waited during a suspension, and look new.
+  /// After a suspension, packets that have waited in the socket's buffer look new, but carry old
+  /// times. The time does not count as agreed before this moment, on the monotonic clock.
   private long backlogUntilNanos = Long.MIN_VALUE;
 
-  /// Whether the cluster has other members.
+  /// Whether the cluster has other members. That is unknown until the node has a cluster map.
   enum Company {
     UNKNOWN,
     NONE,
     PEERS
   }
 
-  /// What some clocks say. Each time is given as its lead on the monotonic clock, in nanoseconds.
+  /// The bounds on the middle of a set of clocks, as leads. With an odd number of clocks, the lower
+  /// and the upper middle clock are the same.
   ///
-  /// @param from the lower middle clock at least
-  /// @param lowerTo the lower middle clock at most
-  /// @param to the upper middle clock at most
-  /// @param agreed the earliest of the times that the peers know; [Long#MAX_VALUE] for none
+  /// @param clocks the number of clocks, including this node's
+  /// @param from the lower bound of the lower middle clock
+  /// @param lowerTo the upper bound of the lower middle clock
+  /// @param to the upper bound of the upper middle clock
+  /// @param agreed the earliest agreed time that a peer has reported; [Long#MAX_VALUE] if none has
   private record Middle(int clocks, long from, long lowerTo, long to, long agreed) {
 
-    /// Where the time goes from there. In holdover all follow the slowest, so they stay together.
+    /// The lead that should replace the given one: the nearest lead between the middle clocks. In
+    /// holdover, nodes would drift apart, so each first falls back to the earliest agreed time of
+    /// its peers. This node's own clock alone never changes the lead.
     long follow(long lead) {
       return clocks == 1
           ? lead
@@ -92,18 +132,24 @@ final class MedianClock {
     this.holdsOver = rules.contains(Rule.HOLD_AGREED_TIME);
   }
 
+  /// Records whether the cluster has other members. A change causes a new computation.
   void keep(Company now) {
     dueNanos = now == company ? dueNanos : Long.MIN_VALUE;
     company = now;
   }
 
-  /// Without a map there is no cluster with which the time could disagree.
+  /// Whether the time is agreed. A node without a cluster map counts as agreed, because it has no
+  /// cluster to disagree with.
   boolean isAgreed(Now now) {
     millis(now);
     return isAgreed || company == Company.UNKNOWN;
   }
 
-  /// Handles the clocks in a peer's packet.
+  /// Handles the clock fields of a peer's packet.
+  ///
+  /// A peer's monotonic clock means nothing across its restarts, so a later run starts a new
+  /// [PeerClock]. Packets of an earlier run do not count, unless the later run has been silent for
+  /// a minute. Otherwise one packet with a false run would exclude the peer's real clock for ever.
   void hear(NodeId peer, long peerRun, ClockReading reading, Now now) {
     checkJump(now);
     PeerClock clock = peers.get(peer);
@@ -134,9 +180,9 @@ final class MedianClock {
     }
   }
 
-  /// What the next packet to a peer says about clocks.
+  /// The clock fields for the next packet to a peer.
   ///
-  /// @param wallMillis the wall clock to tell
+  /// @param wallMillis the wall clock to send, in milliseconds since 1970
   ClockReading reading(NodeId peer, long wallMillis, Now now) {
     checkJump(now);
     PeerClock clock = peers.get(peer);
@@ -165,14 +211,17 @@ final class MedianClock {
     return lead == Long.MAX_VALUE ? 0 : (ownLead - lead) / MILLI;
   }
 
-  /// If the wall clock jumps forward, somebody has set it, or the machine was suspended.
+  /// Starts over if the wall clock has jumped ahead of the monotonic clock. Either somebody has set
+  /// the wall clock, or the machine was suspended and the monotonic clock stood still. The node
+  /// cannot tell which, so it assumes a suspension.
   private void checkJump(Now now) {
     if (lead != Long.MAX_VALUE && now.leadNanos() > ownLead + JUMP_NANOS) {
       startOver(now);
     }
   }
 
-  /// The monotonic clock may have stood still, so nothing that was measured with it counts.
+  /// Discards all measurements of the peers' clocks, and the agreement. They are relative to the
+  /// monotonic clock, which may have stood still.
   private void startOver(Now now) {
     peers.values().forEach(peer -> peer.forget(now.nanos()));
     isAgreed = false;
@@ -199,8 +248,13 @@ final class MedianClock {
     error = Math.max(lead - middle.from, middle.lowerTo - lead);
   }
 
-  /// A step needs the clocks that were heard since it became due. Otherwise a machine whose node
-  /// was replaced would count twice.
+  /// Moves the lead towards `wanted`. A small correction applies at once. A jump goes only as far
+  /// as the clocks confirm that were heard after the jump was first called for.
+  ///
+  /// When a node is replaced on a machine with a wrong clock, that clock appears twice for a while:
+  /// under the old name and under the new one. Together they could outvote a right clock. The old
+  /// node sends no more packets, so it cannot confirm the jump
+  /// (`OneWrongClockTest.aMachineWhoseNodeIsReplacedCountsOnce`).
   private void goOn(long wanted, Now now) {
     if (Math.abs(wanted - lead) <= JUMP_NANOS) {
       stepSinceNanos = Long.MAX_VALUE;
@@ -212,6 +266,15 @@ final class MedianClock {
     }
   }
 
+  /// Chooses the lead while the time is not agreed, and decides whether it is agreed now.
+  /// - If no peer's clock is known, the node uses its own wall clock. If it has peers, it follows
+  ///   that clock backwards only, because a jump forward would expire values.
+  /// - If the middle clocks agree, it takes the time between them that is nearest to its own clock.
+  /// - If they disagree, it takes the agreed time of a peer, within the bounds of the middle
+  ///   clocks.
+  /// - If no peer has one, it takes the earlier middle clock, and the time is still not agreed.
+  ///
+  /// With three or more clocks, a jump forward must also be confirmed ([#goOn]).
   private void find(Middle middle, Now now) {
     if (middle.clocks == 1) {
       boolean hasPeers = company == Company.PEERS || !peers.isEmpty();
@@ -229,7 +292,8 @@ final class MedianClock {
     isAgreed = canTell && wanted - lead <= JUMP_NANOS && now.nanos() >= backlogUntilNanos;
   }
 
-  /// The own clock, and those of the peers that were heard since then.
+  /// The middle of this node's clock and the known clocks of the peers that were heard at or after
+  /// `sinceNanos`.
   private Middle middle(long sinceNanos, Now now) {
     var from = new long[peers.size() + 1];
     var to = new long[peers.size() + 1];

@@ -2,15 +2,24 @@ package io.trefoil.core.clock;
 
 import io.trefoil.core.machine.Now;
 
-/// The clocks of one run of a peer, as its packets tell them.
+/// What this node knows about the clocks of one run of a peer, from the headers of its packets.
 ///
-/// Only the monotonic clocks of the two nodes are compared, because nobody sets them. A packet
-/// limits their difference on both sides: it was sent before it arrived, and after the packet that
-/// it echoes. The limits are one round trip apart. The intervals of all packets are intersected. So
-/// the fastest packet in each direction decides, and slow ones change nothing. With time the
-/// interval grows, because one clock may run faster.
+/// The *offset* is the peer's monotonic clock minus this node's. Monotonic clocks are compared
+/// because nobody can set them, so old measurements stay valid. Each packet bounds the offset on
+/// both sides:
+/// - The packet was sent before it arrived. So the offset is at least the packet's `nanos` minus
+///   the time of arrival.
+/// - Its `echoNanos` is a time that this node's clock had already reached when the packet was sent.
+///   So the offset is at most `nanos` minus `echoNanos`.
 ///
-/// How far the peer's wall clock is from its monotonic clock is known exactly: a packet has both.
+/// For example, a packet with `nanos` 5,000 and `echoNanos` 100 arrives at 130. The offset is
+/// between 4,870 and 4,900: the interval is one round trip wide. The intervals of all packets are
+/// intersected, so the fastest packet in each direction decides, and slow packets do no harm.
+/// Between packets the interval widens, because the clocks may run at different speeds.
+///
+/// A packet contains both of the peer's clocks, so their difference is known to the millisecond.
+/// Adding it to the offset gives the *lead* of the peer's wall clock on this node's monotonic
+/// clock, which [MedianClock] uses.
 ///
 /// Sources: Marzullo and Owicki, Maintaining the Time in a Distributed System, 1983; the clock
 /// filter of NTP, RFC 5905, section 10.
@@ -26,7 +35,7 @@ final class PeerClock {
   /// The longest uptime that is believed: 36 years.
   private static final long MAX_NANOS = 1L << 60;
 
-  /// A longer round trip says nothing.
+  /// Echoes older than this are ignored. A peer also counts as [silent][#isSilent] after this time.
   private static final long MAX_ROUND_TRIP_NANOS = 60_000_000_000L;
 
   private final long run;
@@ -34,17 +43,20 @@ final class PeerClock {
   private long heardNanos;
   private boolean known;
 
-  /// The run of the last packet, if it was an earlier one; else 0.
+  /// The run of the last packet, if that came from an earlier run of the peer; otherwise 0.
   private long earlierRun;
 
   /// The monotonic clock of that run minus this node's.
   private long earlierLead;
 
-  /// When this node last noticed that its machine may have been suspended. Only packets that it
-  /// sent since then are compared.
+  /// When this node last noticed that its machine may have been suspended. Echoes of earlier times
+  /// are ignored, because the monotonic clock may have stood still since then.
   private long sinceNanos = Long.MIN_VALUE;
 
+  /// The offset was between `least` and `most` at `measuredNanos`. Valid only while `known` is
+  /// true.
   private long least;
+
   private long most;
   private long measuredNanos;
 
@@ -63,12 +75,15 @@ final class PeerClock {
     return heardNanos;
   }
 
-  /// Whether no newer reading has arrived for a long time. The last one may then have been false.
+  /// Whether no reading has been accepted for a minute. The last one may have been false, with a
+  /// time or run so high that all real packets look older. So the next packet is accepted even if
+  /// it looks older.
   boolean isSilent(Now now) {
     return now.nanos() - heardNanos > MAX_ROUND_TRIP_NANOS;
   }
 
-  /// Handles the reading of a packet. One that was overtaken by a later packet is left out.
+  /// Handles the clock fields of a packet. A packet that is older than the last accepted one, or
+  /// has impossible values, is ignored.
   ///
   /// @param ownRun this node's run
   void hear(ClockReading reading, long ownRun, Now now) {
@@ -79,7 +94,8 @@ final class PeerClock {
     }
     long before = wallLead();
     last = reading;
-    // The peer's machine may have been suspended, with its monotonic clock.
+    // If the peer's wall clock jumped ahead of its monotonic clock, its machine may have been
+    // suspended. The offset has then changed, and must be measured again.
     known &= wallLead() <= before + MedianClock.JUMP_NANOS;
     heardNanos = now.nanos();
     if (reading.echoRun() == ownRun
@@ -90,7 +106,9 @@ final class PeerClock {
     }
   }
 
-  /// The clock of an earlier run does not count, but is echoed: that may be the real process.
+  /// Handles a packet from an earlier run of the peer. Its clock does not count, but the next
+  /// packets echo it. The later run may have been false, and the real process needs echoes to
+  /// measure this node's clock.
   void hearEarlier(long peerRun, ClockReading reading, Now now) {
     earlierRun = peerRun;
     earlierLead = reading.nanos() - now.nanos();
@@ -104,8 +122,8 @@ final class PeerClock {
         && reading.wallMillis() < MAX_WALL_MILLIS;
   }
 
-  /// Limits the peer's monotonic clock minus this node's. If the old and the new interval do not
-  /// overlap, one of the clocks stood still, and only the new interval is true.
+  /// Intersects the interval of the offset with a new measurement. If the two do not overlap, one
+  /// of the monotonic clocks stood still, and the new interval replaces the old one.
   private void limit(long from, long to, long nanos) {
     long drift = (nanos - measuredNanos) / DRIFT;
     boolean agree = known && from <= most + drift && to >= least - drift;
@@ -121,7 +139,8 @@ final class PeerClock {
     known = false;
   }
 
-  /// Whether a packet seems to arrive before it was sent. Then this node's clocks stood still.
+  /// Whether, by the known offset, a packet arrives more than a second before it was sent. This
+  /// reveals a pause of this machine in which both of its clocks stood still.
   boolean isFromTheFuture(ClockReading reading, Now now) {
     long drift = (now.nanos() - measuredNanos) / DRIFT;
     return known
@@ -129,23 +148,25 @@ final class PeerClock {
         && reading.nanos() - now.nanos() > most + drift + MedianClock.AGREEMENT_NANOS;
   }
 
-  /// Whether a packet has made a round trip.
+  /// Whether the offset is known, which takes one round trip.
   boolean isKnown() {
     return known;
   }
 
-  /// The peer's wall clock minus this node's monotonic clock, at least, in nanoseconds.
+  /// The lower bound on the lead of the peer's wall clock, in nanoseconds.
   long leastLead(long nanos) {
     return wallLead() + least - (nanos - measuredNanos) / DRIFT;
   }
 
-  /// The peer's wall clock minus this node's monotonic clock, at most, in nanoseconds.
+  /// The upper bound on the lead of the peer's wall clock, in nanoseconds. It includes one
+  /// millisecond for the rounding of the wall clock.
   long mostLead(long nanos) {
     return wallLead() + MedianClock.MILLI + most + (nanos - measuredNanos) / DRIFT;
   }
 
-  /// The same for the cluster's time; [Long#MAX_VALUE] if the peer does not know that, or its own
-  /// clock is known too roughly.
+  /// The upper bound on the lead of the cluster's time, as the peer has reported it;
+  /// [Long#MAX_VALUE] if the peer has no agreed time, or if the interval of its clock is wider than
+  /// a second.
   long agreedLead(long nanos) {
     boolean isPrecise = mostLead(nanos) - leastLead(nanos) <= MedianClock.AGREEMENT_NANOS;
     return isPrecise && last.agreedMillis() != 0
@@ -157,9 +178,11 @@ final class PeerClock {
     return last.wallMillis() * MedianClock.MILLI - last.nanos();
   }
 
-  /// What this node's next packet to the peer says about clocks.
+  /// The clock fields for the next packet to the peer. The echo is the peer's last reading plus the
+  /// time since that arrived, so that the pause between packets does not count as part of the round
+  /// trip.
   ///
-  /// @param wallMillis the wall clock to tell
+  /// @param wallMillis the wall clock to send, in milliseconds since 1970
   ClockReading answer(long wallMillis, long agreedMillis, Now now) {
     if (earlierRun != 0) {
       return new ClockReading(

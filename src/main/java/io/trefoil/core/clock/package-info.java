@@ -1,3 +1,4 @@
-/// Hybrid logical time, and the correction of a wrong wall clock by the clocks of other nodes.
-/// Ballots are drawn here, each one once.
+/// The clocks of a node: the cluster's time, which is the median of the nodes' wall clocks; hybrid
+/// logical timestamps and unique ballots; and estimates of delays. Begin with [HybridClock] and
+/// docs/internals/protocols/time.md.
 package io.trefoil.core.clock;

@@ -6,27 +6,39 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Decides when a node's background work may go on (decision 0076). The rule is that of Garage's
-/// tranquilizer: work, then pause in proportion to the time that it took. Without clients there are
-/// no pauses.
+/// Throttles a node's background work, so that clients keep most of the node's time (decision
+/// 0076).
 ///
-/// Each [WorkKind] pauses by itself, so none can stop another. Work is reported when it has
-/// succeeded, so the wait for a dead peer costs nothing. All times are on the monotonic clock.
+/// As with Garage's tranquilizer, each piece of work is followed by a pause in proportion to the
+/// time that it took. With a share of 20 percent, 10 ms of work are followed by 40 ms of pause. On
+/// a busy node the work takes longer, so the pauses grow by themselves. There are no pauses while
+/// no client uses the node. A caller asks [#mayWork] before a piece of work, and calls [#worked]
+/// after it.
+///
+/// Each [WorkKind] has its own pauses, so that no kind can starve another. Kinds that are active at
+/// the same time divide the share by their weights. Only successful work is reported, so that
+/// waiting for a dead peer causes no pause.
+///
+/// Copying has a second limit in bytes per second ([#mayCopy], [#copied]), which also applies
+/// without clients. All times are on the monotonic clock.
 public final class Pacer {
 
   /// Clients count as present for so long after a request.
   private static final long PRESENT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /// Work may be so far ahead of its pace. Higher: fewer pauses, but longer bursts.
+  /// Work may run this far ahead of its pace before it must pause. A higher value gives fewer
+  /// pauses, but longer bursts.
   private static final long AHEAD_NANOS = Duration.ofMillis(100).toNanos();
 
-  /// What seems to have taken longer has waited for something, or the process stood still.
+  /// One piece of work counts as at most this long. A longer one has mostly waited, or the process
+  /// was frozen.
   private static final long MAX_WORK_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /// No kind pauses for longer, or other nodes would give up on their questions.
+  /// The longest pause. Other nodes may be waiting for this work, and would otherwise time out.
   private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /// Before all times, with room for arithmetic.
+  /// A time before all real times, far enough from [Long#MIN_VALUE] that arithmetic does not
+  /// overflow.
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
   private final int percent;
@@ -35,7 +47,8 @@ public final class Pacer {
   private long clientsUntilNanos = LONG_AGO;
   private long bytesPaidNanos = LONG_AGO;
 
-  /// Until when a kind's work is counted, and when its pauses will have paid for it.
+  /// The state of one kind of work. `countedNanos` is the end of the last work that was counted,
+  /// and `paidNanos` the end of the pause that all counted work has earned.
   private static final class Account {
     long countedNanos = LONG_AGO;
     long paidNanos = LONG_AGO;
@@ -51,12 +64,16 @@ public final class Pacer {
     }
   }
 
-  /// The node does something for a client: its own, or that of another node.
+  /// Records that the node works for a client, whether that is connected to this node or to
+  /// another.
   public void clientServed(Now now) {
     clientsUntilNanos = now.nanos() + PRESENT_NANOS;
   }
 
-  /// A piece of work has succeeded. The time in which pieces of one kind overlap counts once.
+  /// Records a successful piece of work, and extends the pause of its kind. If pieces of one kind
+  /// overlap, the common time counts once.
+  ///
+  /// @param beganNanos when the piece began, on the monotonic clock
   public void worked(WorkKind kind, long beganNanos, Now now) {
     if (now.nanos() >= clientsUntilNanos) {
       return;
@@ -70,6 +87,7 @@ public final class Pacer {
         Math.min(Math.max(own.paidNanos, from) + withPause, now.nanos() + MAX_PAUSE_NANOS);
   }
 
+  /// The total weight of `own` and of the kinds that were still working or pausing at `nanos`.
   private int weightsAtWork(WorkKind own, long nanos) {
     int sum = 0;
     for (WorkKind kind : accounts.keySet()) {
@@ -84,7 +102,8 @@ public final class Pacer {
     return hasCome(nanos, alarm, turn);
   }
 
-  /// Counts bytes against the limit; a negative number gives back what was counted too much.
+  /// Counts copied bytes against the limit. A negative number corrects an earlier estimate that was
+  /// too high.
   public void copied(long bytes, Now now) {
     bytesPaidNanos = Math.max(bytesPaidNanos, now.nanos()) + (long) (1e9 * bytes / bytesPerSecond);
   }

@@ -2,14 +2,16 @@ package io.trefoil.core.pacing;
 
 /// The kinds of background work, the most urgent first.
 public enum WorkKind {
-  /// Replicas for new voters.
+  /// Copying partitions to nodes that have newly become their voters.
   MISSING(32, "partitions"),
   /// Comparisons of replicas that may differ.
   DIFFERING(8, "partitions"),
 
-  /// The removal of expired values. Nobody counts them, so the backlog is the sweep's delay.
+  /// Removing expired values. Their number is unknown, so the backlog is how far the sweep is
+  /// behind.
   EXPIRY(4, "seconds"),
-  /// Repairs of keys that a voter may have missed. A comparison does the same at less cost.
+  /// Repairing single keys that a voter may have missed. The weight is low, because a comparison
+  /// fixes the same keys at less cost.
   PENDING(2, "keys"),
   /// The erasure of surplus replicas.
   ERASURE(2, "partitions"),
@@ -21,7 +23,7 @@ public enum WorkKind {
   /// Kinds that work at the same time divide the share in these proportions.
   final int weight;
 
-  /// In what its backlog is measured.
+  /// The unit of this kind's backlog.
   public final String unit;
 
   WorkKind(int weight, String unit) {
