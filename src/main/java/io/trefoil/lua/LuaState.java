@@ -73,8 +73,6 @@ final class LuaState {
     for (String name : List.of("base", "string", "table", "math", "debug")) {
       call(Api.CPCALL, library.findOrThrow("luaopen_" + name).address());
     }
-    // Java links a shape at its first call, which must not count as the time of a script.
-    CFunctions.callWithDouble(address(Api.TONUMBER), state, 1, 0);
   }
 
   long address(Api function) {
@@ -99,7 +97,7 @@ final class LuaState {
 
   /// Pushes a copy of a value. The keys of its tables must not be null or NaN.
   void push(Object value, StepMeter meter) {
-    meter.chargeTimed(STEPS_PER_VALUE);
+    meter.charge(STEPS_PER_VALUE);
     heap.requireRoom(0);
     switch (value) {
       case null -> call(Api.PUSHNIL, 0);
@@ -145,7 +143,7 @@ final class LuaState {
 
   /// Copies the value at a positive index of the stack.
   Object read(int index, int depth, StepMeter meter) {
-    meter.chargeTimed(STEPS_PER_VALUE);
+    meter.charge(STEPS_PER_VALUE);
     return switch (call(Api.TYPE, index)) {
       case NIL -> null;
       case BOOLEAN -> call(Api.TOBOOLEAN, index) != 0;

@@ -7,6 +7,7 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -27,8 +28,12 @@ public final class Sandbox {
   /// The longest script. The compiler cannot be interrupted, and its time can grow with the square.
   public static final int MAX_SOURCE_BYTES = 16 * 1024;
 
+  /// How much processor time a script may use. This is far more than a script needs for all its
+  /// steps, even while Java still loads and compiles code, so it ends only scripts with slow steps.
+  public static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(1);
+
   private static final int COUNT_MASK = 8;
-  private static final int MAX_INTERVAL = 128;
+  private static final int INSTRUCTIONS_PER_HOOK = 128;
   private static final int STEPS_PER_RUN = 500;
   private static final int STEPS_PER_CALLBACK = 10;
   private static final int STEPS_PER_SOURCE_BYTE = 2;
@@ -47,9 +52,6 @@ public final class Sandbox {
 
   /// Whether only frames of C lie between here and the place that catches Lua's errors.
   private boolean mayFail;
-
-  /// Instructions between two calls of the hook; fewer when large values can make each one slow.
-  private int interval;
 
   /// Java takes the user's locale, in which Lua might write 0.5 as `0,5`.
   private final long plainLocale =
@@ -86,13 +88,13 @@ public final class Sandbox {
   /// @param globals a table with the fields `KEYS` and `ARGV`
   /// @throws ScriptStopped if it passes a bound, the host stops it, or Lua cannot be loaded
   public static Ending run(String source, LuaTable globals, Host host, StepMeter meter) {
-    Sandbox sandbox = meter.untimed(Sandbox::ofThread);
+    Sandbox sandbox = ofThread();
     return sandbox.compileThen(source, meter, () -> sandbox.execute(source, globals, host));
   }
 
   /// As [#run], but it only compiles.
   public static Ending compile(String source, StepMeter meter) {
-    return meter.untimed(Sandbox::ofThread).compileThen(source, meter, () -> new Returned(null));
+    return ofThread().compileThen(source, meter, () -> new Returned(null));
   }
 
   private static Sandbox ofThread() {
@@ -121,17 +123,17 @@ public final class Sandbox {
     lua.call(Api.PUSHCCLOSURE, callbacks[2]);
     lua.call(Api.PUSHLIGHTUSERDATA, 0);
     if (!isCompiled || (int) lua.call(Api.PCALL, 2, 1, 0) != 0) {
-      throw new IllegalStateException(lua.popAll(new StepMeter(StepMeter.MAX_STEPS)).toString());
+      throw new IllegalStateException(lua.popAll(_ -> {}).toString());
     }
     fresh = heap.snapshot();
   }
 
-  private Ending compileThen(String source, StepMeter meter, Supplier<Ending> next) {
+  private Ending compileThen(String source, StepMeter steps, Supplier<Ending> next) {
+    meter = new DeadlineMeter(steps);
     meter.charge(STEPS_PER_RUN + (long) STEPS_PER_SOURCE_BYTE * source.length());
-    this.meter = meter;
     heap.restore(fresh);
     stopped = null;
-    hookEvery(MAX_INTERVAL);
+    lua.call(Api.SETHOOK, hook, COUNT_MASK, INSTRUCTIONS_PER_HOOK);
     long locale = CFunctions.call(useLocale, plainLocale, 0, 0, 0);
     try {
       return protectedCall(() -> lua.compile("user_script", source))
@@ -165,11 +167,6 @@ public final class Sandbox {
       throw stopped;
     }
     return isDone;
-  }
-
-  private void hookEvery(int instructions) {
-    interval = instructions;
-    lua.call(Api.SETHOOK, hook, COUNT_MASK, instructions);
   }
 
   private void stop(Throwable cause) {
@@ -208,10 +205,7 @@ public final class Sandbox {
   private boolean admits(long size) {
     try {
       heap.requireRoom(size);
-      meter.chargeTimed(STEPS_PER_CALLBACK + size / ALLOCATED_BYTES_PER_STEP);
-      if (stopped == null && size * interval > meter.unwatchedBytes()) {
-        hookEvery(Integer.highestOneBit((int) Math.max(1, meter.unwatchedBytes() / size)));
-      }
+      meter.charge(STEPS_PER_CALLBACK + size / ALLOCATED_BYTES_PER_STEP);
     } catch (Throwable failure) {
       stop(failure);
     }
@@ -221,7 +215,7 @@ public final class Sandbox {
   static long onHook(long state, long unused1, long unused2, long unused3) {
     Sandbox sandbox = OF_THREAD.get();
     try {
-      sandbox.meter.chargeTimed(STEPS_PER_CALLBACK + sandbox.interval);
+      sandbox.meter.charge(STEPS_PER_CALLBACK + INSTRUCTIONS_PER_HOOK);
     } catch (Throwable failure) {
       sandbox.stop(failure);
     }
@@ -247,7 +241,7 @@ public final class Sandbox {
     List<Object> arguments = lua.popAll(meter);
     String function = (String) arguments.removeFirst();
     try {
-      Object result = meter.untimed(() -> host.call(function, arguments));
+      Object result = host.call(function, arguments);
       lua.push(true, meter);
       lua.push(result, meter);
     } catch (LuaError error) {

@@ -4,7 +4,6 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// One key while commands run on it. A collection is decoded when first used, and encoded at the
@@ -28,11 +27,10 @@ public final class Slot {
   /// To decode or to encode a collection.
   private static final long WORK_PER_BYTE = 10;
 
-  private static final long MAX_UNWATCHED_WORK = 20_000;
-
   private final Context context;
   private final long nowMillis;
   private final SplittableRandom random;
+  private final WorkBudget budget;
 
   /// Empty if the key has no value, or if only `decoded` has the newest.
   private Optional<Value> encoded;
@@ -40,17 +38,14 @@ public final class Slot {
   private Optional<Structure> decoded = Optional.empty();
   private long expiresAtMillis;
   private boolean wasWritten;
-  private long workLeft;
-  private long unwatchedWork;
-  private BooleanSupplier isOverdue = () -> false;
 
   /// A key with this record, at this time of the cluster in milliseconds since 1970.
   ///
-  /// @param mostWork see [#charge]
-  public Slot(Context context, Optional<Record> record, long nowMillis, long mostWork) {
+  /// @param budget pays for the work of all commands on this slot
+  public Slot(Context context, Optional<Record> record, long nowMillis, WorkBudget budget) {
     Optional<Record> visible = record.filter(found -> found.visibleAt(nowMillis));
     this.context = context;
-    this.workLeft = mostWork;
+    this.budget = budget;
     this.nowMillis = nowMillis;
     this.random = new SplittableRandom(context.seed());
     this.encoded = visible.flatMap(Record::value);
@@ -77,29 +72,16 @@ public final class Slot {
     return random;
   }
 
-  /// Counts work, in estimated nanoseconds, and ends the command if it is too much. Then all that
-  /// happened in this slot must be discarded.
+  /// The budget of the program that runs on this slot.
+  public WorkBudget budget() {
+    return budget;
+  }
+
+  /// Charges work, in estimated nanoseconds, to the [#budget].
+  ///
+  /// @throws CommandException if the budget is exceeded; the slot must be discarded then
   public void charge(long work) {
-    workLeft -= work;
-    unwatchedWork += work;
-    if (unwatchedWork > MAX_UNWATCHED_WORK) {
-      unwatchedWork = 0;
-      workLeft = isOverdue.getAsBoolean() ? Math.min(workLeft, -1) : workLeft;
-    }
-    if (workLeft < 0) {
-      throw new CommandException("ERR too much work at once");
-    }
-  }
-
-  /// A last resort for estimates that are too low: [#charge] asks now and then, and after a yes no
-  /// work is left.
-  public void stopWhen(BooleanSupplier isOverdue) {
-    this.isOverdue = isOverdue;
-  }
-
-  /// How much more may be charged; negative if it was too much.
-  public long workLeft() {
-    return workLeft;
+    budget.charge(work);
   }
 
   /// Whether the key has a value.
@@ -215,7 +197,7 @@ public final class Slot {
   public State state() {
     if (encoded.isEmpty()) {
       encoded = decoded.map(changed -> new Value(changed.encode(), changed.type().contentType()));
-      workLeft -= codingWork();
+      budget.add(codingWork());
     }
     return new State(encoded, expiresAtMillis, wasWritten);
   }

@@ -9,6 +9,7 @@ import io.trefoil.redis.CommandTable;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.redis.Slot;
+import io.trefoil.redis.WorkBudget;
 import io.trefoil.redis.command.ExpiryCommands;
 import io.trefoil.redis.command.GenericCommands;
 import io.trefoil.redis.command.HashCommands;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /// Commands on one key that take effect together: one command, neighbours in a pipeline, or a
 /// transaction. A command that fails leaves the others in effect.
@@ -54,9 +54,6 @@ public record Program(
 
   /// The same for a program that only reads. A collection of short members grows when it is sent.
   public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
-
-  /// The most work of a program, in estimated nanoseconds. Its node does nothing else meanwhile.
-  public static final long MAX_WORK = 100_000_000;
 
   /// The reply to every command of a program whose replies or work are above their limit.
   public static final Reply.Encoded REPLIES_TOO_LARGE =
@@ -91,38 +88,29 @@ public record Program(
   /// @param record what the key's register contains; it may have expired
   /// @param nowMillis the cluster's time, in milliseconds since 1970
   public Result run(Optional<Record> record, long nowMillis) {
-    return run(record, nowMillis, MAX_WORK);
+    return run(record, nowMillis, WorkBudget.MAX_WORK);
   }
 
-  /// The same, but it gives up as soon as its work is above `mostWork`.
-  public Result run(Optional<Record> record, long nowMillis, long mostWork) {
-    return run(record, nowMillis, mostWork, () -> false);
-  }
-
-  Result run(Optional<Record> record, long nowMillis, long mostWork, BooleanSupplier isOverdue) {
-    long budget = Math.min(mostWork, MAX_WORK);
-    Slot slot =
-        new Slot(
-            new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS),
-            record,
-            nowMillis,
-            budget);
-    slot.stopWhen(isOverdue);
+  /// The same, but it gives up as soon as its work is above `maxWork`.
+  public Result run(Optional<Record> record, long nowMillis, long maxWork) {
+    var budget = new WorkBudget(maxWork);
+    var context = new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS);
+    var slot = new Slot(context, record, nowMillis, budget);
     Slot.State before = slot.state();
     List<Reply.Encoded> replies = new ArrayList<>(commands.size());
     int maxBytes = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
     int bytes = 0;
     for (List<Bytes> words : commands) {
-      int room = (int) Math.min(maxBytes - FRAME_BYTES, slot.workLeft()) - bytes;
+      int room = (int) Math.min(maxBytes - FRAME_BYTES, budget.left()) - bytes;
       Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room);
       bytes += FRAME_BYTES + reply.map(encoded -> encoded.length).orElse(room);
-      if (reply.isEmpty() || slot.workLeft() < bytes) {
-        return new Result(before, tooLarge(), budget - slot.workLeft() + bytes);
+      if (reply.isEmpty() || budget.left() < bytes) {
+        return new Result(before, tooLarge(), budget.used() + bytes);
       }
       replies.add(new Reply.Encoded(Bytes.of(reply.get())));
     }
     Slot.State after = slot.state();
-    return new Result(after, replies, budget - slot.workLeft() + bytes);
+    return new Result(after, replies, budget.used() + bytes);
   }
 
   private static Reply run(Slot slot, List<Bytes> words) {

@@ -2,9 +2,9 @@ package io.trefoil.redis.script;
 
 import io.trefoil.lua.Sandbox;
 import io.trefoil.lua.ScriptStopped;
-import io.trefoil.lua.StepMeter;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
+import io.trefoil.redis.WorkBudget;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -64,7 +64,7 @@ public record LuaScript(Bytes body, boolean mayWrite) {
   /// Throws a [CommandException] unless it can be compiled.
   public void requireWellFormed() {
     try {
-      if (Sandbox.compile(source(), new StepMeter(StepMeter.MAX_STEPS))
+      if (Sandbox.compile(source(), new WorkBudget(WorkBudget.MAX_WORK).forScript())
           instanceof Sandbox.Malformed wrong) {
         throw refusal(wrong);
       }

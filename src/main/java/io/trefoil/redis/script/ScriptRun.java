@@ -22,27 +22,23 @@ import org.apache.commons.codec.digest.DigestUtils;
 /// stopped, by a bound or for a second key, writes nothing.
 final class ScriptRun implements Sandbox.Host {
 
-  /// In the unit of [Slot#charge].
-  private static final long WORK_PER_STEP = 30;
-
   private static final long STEPS_PER_NUMBER = 20;
   private static final long STEPS_PER_COMMAND = 100;
 
   private final Slot slot;
   private final List<Bytes> keys;
   private final boolean mayWrite;
+  private final Slot.State before;
   private final StepMeter meter;
   private final LuaFunctions functions;
   private LuaReplies replies = new LuaReplies(false);
-
-  /// The steps that commands have charged to the slot themselves.
-  private long stepsOfCommands;
 
   ScriptRun(Slot slot, List<Bytes> keys, boolean mayWrite) {
     this.slot = slot;
     this.keys = keys;
     this.mayWrite = mayWrite;
-    this.meter = new StepMeter(slot.workLeft() / WORK_PER_STEP);
+    this.before = slot.state();
+    this.meter = slot.budget().forScript();
     this.functions = new LuaFunctions(meter, slot.random());
   }
 
@@ -50,7 +46,6 @@ final class ScriptRun implements Sandbox.Host {
     Map<String, LuaTable> globals = new LinkedHashMap<>();
     globals.put("KEYS", LuaTable.of(keys.stream().map(LuaReplies::string).toList()));
     globals.put("ARGV", LuaTable.of(arguments.stream().map(LuaReplies::string).toList()));
-    Slot.State before = slot.state();
     try {
       return switch (Sandbox.run(script.source(), new LuaTable(List.of(), globals), this, meter)) {
         case Sandbox.Returned(Object value) -> replies.toReply(value);
@@ -63,8 +58,6 @@ final class ScriptRun implements Sandbox.Host {
     } catch (ScriptStopped stopped) {
       slot.restore(before);
       return new Reply.Failure(stopped.getMessage() + " Nothing was written.");
-    } finally {
-      slot.charge(WORK_PER_STEP * Math.max(0, meter.steps() - stepsOfCommands));
     }
   }
 
@@ -138,7 +131,6 @@ final class ScriptRun implements Sandbox.Host {
   private Bytes word(Object argument) {
     return switch (argument) {
       case String text -> LuaReplies.bytes(text);
-
       case Double number -> {
         meter.charge(STEPS_PER_NUMBER);
         yield Bytes.of(Numbers.format(number));
@@ -157,12 +149,7 @@ final class ScriptRun implements Sandbox.Host {
     if (keys.isEmpty() || !command.keys(words).stream().allMatch(slot.key()::equals)) {
       throw new ScriptStopped(ScriptCommands.ONE_KEY);
     }
-    long left = slot.workLeft();
-    Reply reply = command.run(slot, words);
-    long steps = (left - slot.workLeft()) / WORK_PER_STEP;
-    stepsOfCommands += steps;
-    meter.charge(steps);
-    return reply;
+    return command.run(slot, words);
   }
 
   /// Redis may know the command, and would have gone on. So the script must not stay half done.

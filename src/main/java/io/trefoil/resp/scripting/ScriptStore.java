@@ -12,6 +12,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
+import io.trefoil.redis.WorkBudget;
 import io.trefoil.redis.program.Program;
 import io.trefoil.redis.script.LuaScript;
 import io.trefoil.resp.PlanRun;
@@ -72,7 +73,8 @@ final class ScriptStore {
 
   private static Map<String, LuaScript> scripts(Outcome.Found found) {
     var context = new Slot.Context(LIST, 2, 0, Value.MAX_BYTES, Program.COMMANDS);
-    var slot = new Slot(context, found.record(), found.wallMillis(), Long.MAX_VALUE);
+    var budget = new WorkBudget(WorkBudget.MAX_WORK);
+    var slot = new Slot(context, found.record(), found.wallMillis(), budget);
     List<Bytes> range = List.of(Bytes.of("LRANGE"), LIST, Bytes.of(0), Bytes.of(-1));
     var bodies =
         (Reply.Array) Program.COMMANDS.find(range.getFirst()).orElseThrow().run(slot, range);

@@ -3,12 +3,15 @@ package io.trefoil.redis.script;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.lua.Sandbox;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.program.Program;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -65,7 +68,6 @@ class ScriptCommandsTest {
         LARGE + "while true do redis.sha1hex(s) end",
         LARGE + "while true do redis.call('set', KEYS[1], s) end",
         LARGE + "return s:find(s:sub(100000) .. 'x', 1, true)",
-        "local s = ('\\0'):rep(1000):rep(900) while s <= s do end",
         "local s = ('x'):rep(3000) for i = 1e5, 1e6 do local t = s .. i .. 'end' end",
         "local t = {} while true do t = {t} end",
         "local t = {} for i = 1, 16384 do t[-i] = 1 end for i = 1, 1e9 do t[-i] ="
@@ -96,6 +98,36 @@ class ScriptCommandsTest {
   void aScriptThatPassesABoundWritesNothingAndTheNextOneRuns(String attack) {
     assertStopped("-ERR The script passed its limit of", eval(WRITE + attack));
     assertEquals("+PONG", reply(eval("return redis.call('ping')")));
+  }
+
+  /// Each comparison is one step, but calls `strcoll` 200,000 times. The steps would last minutes.
+  @Test
+  void aScriptWithSlowStepsEndsAtTheDeadlineAndCountsAsLongWork() {
+    var threads = ManagementFactory.getThreadMXBean();
+    long began = threads.getCurrentThreadCpuTime();
+    Program.Result result =
+        eval(WRITE + "local s = ('\\0'):rep(1000):rep(200) while s <= s do end");
+    long took = threads.getCurrentThreadCpuTime() - began;
+
+    assertStopped("-ERR The script passed its limit of 1000000 steps or 1 s of processor", result);
+    assertTrue(took < 10 * Sandbox.MAX_PROCESSOR_TIME.toNanos(), "took " + took);
+    assertTrue(result.work() > 30_000_000, "work " + result.work());
+  }
+
+  @Test
+  void theScriptsOfATransactionShareOneBudget() {
+    List<String> script = List.of("EVAL", WRITE + "for i = 1, 8e5 do end return 1", "1", "k");
+    assertEquals(":1", reply(program(Collections.nCopies(3, script)).run(Optional.empty(), NOW)));
+    assertStopped(
+        "-" + Program.REPLIES_TOO_LARGE.line(),
+        program(Collections.nCopies(4, script)).run(Optional.empty(), NOW));
+  }
+
+  @Test
+  void theCommandsThatAScriptCallsUseUpItsSteps() {
+    String script = "for i = 1, %d do redis.call('setrange', KEYS[1], 1e6, 'x') end return 1";
+    assertEquals(":1", reply(eval(script.formatted(25))));
+    assertStopped("-ERR The script passed its limit of", eval(script.formatted(35)));
   }
 
   @ParameterizedTest
