@@ -4,44 +4,38 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.Queue;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// Work for clients that changes nothing, and is too long for an event loop. One thread does it, so
-/// it takes one processor and the memory of one task. Clients take turns.
+/// Runs work for clients that has no side effects and takes too long for an event loop, such as
+/// reading a large collection. Tasks run in the order of their arrival on one Vert.x worker thread,
+/// so together they use at most one processor and the memory of one task.
 @Singleton
 public class Computations {
 
   private final Vertx vertx;
   private final ClientMemory memory;
   private final Refusals tooLate = new Refusals("computations");
-  private final Executor thread =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().name("trefoil-compute").daemon().factory());
-
-  /// The tasks of each client, the next client first.
-  private final SequencedMap<String, Queue<Runnable>> waiting = new LinkedHashMap<>();
+  private final WorkerExecutor worker;
 
   @Inject
   Computations(Vertx vertx, ClientMemory memory) {
     this.vertx = vertx;
     this.memory = memory;
+    this.worker = vertx.createSharedWorkerExecutor("trefoil-compute", 1);
   }
 
-  /// Does work when its client gets a slot, and goes on at the caller's event loop. Subscribe at
-  /// once.
+  /// Runs `work` on the worker, and emits its result on the caller's event loop. The caller must
+  /// subscribe at once, because memory is reserved from this call until the result is emitted.
   ///
-  /// @param heldBytes the size of its input, which counts as an unread answer meanwhile
-  /// @param timeout if the slot comes later, it fails with a [ProblemException]
+  /// @param heldBytes the size of the work's input, which counts as an unread answer of `client`
+  /// @param timeout if the work cannot start within this time, it is skipped, and the result fails
+  ///   with a [ProblemException]
   /// @throws ProblemException if there is no memory for the input
   public <T> Uni<T> run(String client, long heldBytes, Duration timeout, Supplier<T> work) {
     Context context = vertx.getOrCreateContext();
@@ -57,27 +51,15 @@ public class Computations {
               }
               return work.get();
             })
-        .runSubscriptionOn(task -> add(client, task))
+        .runSubscriptionOn(task -> worker.executeBlocking(Executors.callable(task), false))
         .emitOn(task -> handOver(context, task))
         .onTermination()
         .invoke(input::close);
   }
 
-  /// Waits until the event loop has the result. Results that piled up there would fill the heap.
+  /// Blocks the worker until the event loop has taken the result. A result can have megabytes that
+  /// no budget counts yet, so results that piled up at a busy event loop would fill the heap.
   private static void handOver(Context context, Runnable task) {
     CompletableFuture.runAsync(task, step -> context.runOnContext(_ -> step.run())).join();
-  }
-
-  private synchronized void add(String client, Runnable task) {
-    waiting.computeIfAbsent(client, _ -> new ArrayDeque<>()).add(task);
-    thread.execute(() -> next().run());
-  }
-
-  private synchronized Runnable next() {
-    var client = waiting.pollFirstEntry();
-    if (client.getValue().size() > 1) {
-      waiting.putLast(client.getKey(), client.getValue());
-    }
-    return client.getValue().remove();
   }
 }

@@ -61,7 +61,7 @@ class BadInputTest extends TestPort {
 
   @ParameterizedTest
   @ValueSource(strings = {"SCARD big", "SRANDMEMBER small -1000", "SCRIPT LOAD return", "KEYS *"})
-  void longWorkWaitsForASlotAwayFromTheEventLoop(String command) throws IOException {
+  void longWorkWaitsAwayFromTheEventLoop(String command) throws IOException {
     RawResp client = start("resp.timeout=50s");
     client.expect(
         "SADD big " + "x".repeat(MIB / 2) + "; SADD small " + "x".repeat(4_000), ":1; :1");
@@ -100,11 +100,11 @@ class BadInputTest extends TestPort {
   }
 
   @Test
-  void clientsTakeTurnsWithLongWork() throws IOException {
+  void longWorkRunsInOrderAndIsSkippedIfItWaitedTooLong() throws IOException {
     start();
     var gate = new CompletableFuture<String>();
     List<String> order = new CopyOnWriteArrayList<>();
-    for (String client : List.of("first", "many", "many", "many", "few")) {
+    for (String client : List.of("first", "many", "many", "few")) {
       services
           .computations()
           .run(client, 1, WaitLimit.MAX_WAIT, () -> order.add(gate.join() + client))
@@ -118,7 +118,7 @@ class BadInputTest extends TestPort {
     gate.complete("");
 
     await(late::isCompletedExceptionally);
-    assertEquals(List.of("first", "many", "few", "many", "many"), order);
+    assertEquals(List.of("first", "many", "many", "few"), order);
   }
 
   @Test
