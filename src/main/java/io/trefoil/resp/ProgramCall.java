@@ -87,7 +87,7 @@ public final class ProgramCall {
     }
     Program program = program(words.size());
     return execute(
-        session.call(key, program, condition),
+        new Operation.Call(key, program.encode(), condition),
         outcome -> Uni.createFrom().item(checked(program.unpack(replyOf(outcome).bytes()))));
   }
 

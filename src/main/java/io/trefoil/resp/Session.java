@@ -2,13 +2,11 @@ package io.trefoil.resp;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
-import io.trefoil.redis.program.Program;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.RespSettings;
@@ -238,11 +236,6 @@ public final class Session {
     return keys()
         .execute(caller(), request(operation))
         .map(outcome -> definite(outcome, !(operation instanceof Operation.Get)));
-  }
-
-  /// A program as an operation of this client.
-  public Operation.Call call(Key key, Program program, Condition condition) {
-    return new Operation.Call(key, program.encode(), condition, client().hashCode());
   }
 
   /// Does work that is too long for an event loop; see [io.trefoil.service.Computations#run].

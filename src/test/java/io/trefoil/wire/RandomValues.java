@@ -206,7 +206,7 @@ public final class RandomValues {
           case 0 -> new Operation.Put(key, value(300), condition());
           case 1 -> new Operation.Delete(key, condition());
           case 2 -> new Operation.Expire(key, condition());
-          case 3 -> new Operation.Call(key, value(300).bytes(), condition(), key.text().hashCode());
+          case 3 -> new Operation.Call(key, value(300).bytes(), condition());
           default -> new Operation.Add(key, bits(), size(0), condition());
         };
     return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1), bits() < 0);

@@ -107,22 +107,15 @@ public sealed interface Operation {
   /// [short][io.trefoil.core.model.DedupState#SHORT_REPLY_BYTES].
   ///
   /// @param program shared and never copied, so nothing may change it
-  /// @param client stands for who asks; clients with long programs take turns
-  record Call(Key key, byte[] program, Condition condition, int client) implements Change {
+  record Call(Key key, byte[] program, Condition condition) implements Change {
 
     /// The longest program and the longest reply: the longest value, and room around it.
     public static final int MAX_BYTES = Value.MAX_BYTES + (64 << 10);
-
-    /// A call of client 0.
-    public Call(Key key, byte[] program, Condition condition) {
-      this(key, program, condition, 0);
-    }
 
     @Override
     public boolean equals(Object other) {
       return other instanceof Call call
           && key.equals(call.key)
-          && client == call.client
           && Arrays.equals(program, call.program)
           && condition.equals(call.condition);
     }

@@ -99,7 +99,8 @@ final class ScriptStore {
               script.requireWellFormed();
               return listOf(script.sha());
             })
-        .chain(list -> execute(session, session.call(list, program, new Condition.Always())));
+        .map(list -> new Operation.Call(list, program.encode(), new Condition.Always()))
+        .chain(call -> execute(session, call));
   }
 
   /// Removes all scripts.

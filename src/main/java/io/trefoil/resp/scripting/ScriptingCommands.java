@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
@@ -100,7 +101,7 @@ public final class ScriptingCommands {
     long seed = ThreadLocalRandom.current().nextLong();
     var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
     var register = HiddenKeys.of("scripts/none/" + session.client().hashCode());
-    var call = session.call(register, program, new Condition.Always());
+    var call = new Operation.Call(register, program.encode(), new Condition.Always());
     return ScriptStore.execute(session, call)
         .map(outcome -> program.unpack(((Outcome.Unchanged) outcome).reply().bytes()).getFirst());
   }

@@ -77,8 +77,7 @@ final class BatchCodec {
       case Operation.Put put -> wire.setPut(ModelCodec.encode(put.value()));
       case Operation.Delete _ -> wire.setDelete(ModelProto.Change.Delete.getDefaultInstance());
       case Operation.Expire _ -> wire.setExpire(ModelProto.Change.Expire.getDefaultInstance());
-      case Operation.Call call ->
-          wire.setCall(UnsafeByteOperations.unsafeWrap(call.program())).setClient(call.client());
+      case Operation.Call call -> wire.setCall(UnsafeByteOperations.unsafeWrap(call.program()));
       case Operation.Add add ->
           wire.setAdd(
               ModelProto.Change.Add.newBuilder()
@@ -97,8 +96,7 @@ final class BatchCodec {
       case EXPIRE -> new Operation.Expire(key, condition);
       case ADD ->
           new Operation.Add(key, wire.getAdd().getAmount(), wire.getAdd().getMaxBytes(), condition);
-      case CALL ->
-          new Operation.Call(key, wire.getCall().toByteArray(), condition, wire.getClient());
+      case CALL -> new Operation.Call(key, wire.getCall().toByteArray(), condition);
       case FUNCTION_NOT_SET -> throw UndecodableException.newer();
     };
   }
