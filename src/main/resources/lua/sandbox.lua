@@ -1,8 +1,10 @@
--- What a script can see (decision 0072). The globals of this file are Lua's own, and those of a
--- script are in `offered`. A script may change its tables, since all memory is put back after it.
+-- Defines what a script can see (decision 0072). This file runs with Lua's real globals; a script
+-- gets only the table `offered`. A script may modify these tables, because all of Lua's memory is
+-- reset before the next script.
 --
--- A function of C is offered as it is only if its time is at most linear in one of its arguments.
--- The others pay their steps first, or are replaced.
+-- The hook counts a call of a C function as one instruction, however long it runs. So a C function
+-- is offered directly only if its time is at most linear in one of its arguments. The others are
+-- wrapped to charge steps for their work, or are replaced by functions in Java.
 
 local host, json_null = ...
 local error, select, type, unpack = error, select, type, unpack
@@ -14,7 +16,7 @@ local abs, floor, max, min = math.abs, math.floor, math.max, math.min
 
 local is_one_line
 
--- The line that the script is at. After `return f()` Lua has forgotten it, and it is "?".
+-- The script's current line. A tail call, `return f()`, drops the script's frame: then it is "?".
 local function line()
   for level = 2, 16 do
     local frame = debug.getinfo(level, "Sl")
@@ -46,7 +48,7 @@ local function number(value, position, name)
   return tonumber(value) or typed("number", value, position, name)
 end
 
--- So small that sums in C cannot overflow.
+-- An integer argument. It must be below 2^30, so that sums of two cannot overflow in Lua's C code.
 local function integer(value, position, name)
   value = number(value, position, name)
   if not (abs(value) < 2 ^ 30) then bad(position, name, "out of range") end
@@ -73,7 +75,7 @@ local function charge_arguments(steps_for_each, ...)
   charge(steps)
 end
 
--- A table with some names of a library. Those in `refused` say that they are not offered.
+-- Copies the listed names of a library. Using a name in `refused` raises an error that explains it.
 local function library(from, names, prefix, refused)
   local chosen, messages = {}, {}
   for name in string.gmatch(names, "%S+") do chosen[name] = from[name] end
@@ -100,7 +102,7 @@ function offered.tonumber(value, base)
   return tonumber(value, base)
 end
 
--- Numbers stand for addresses, which would help an attacker.
+-- Lua's tostring prints memory addresses, which differ between runs. This one numbers the values.
 local names, named = {}, 0
 local function name_of(value)
   if type(value) ~= "table" and type(value) ~= "function" then return tostring(value) end
@@ -130,10 +132,12 @@ end
 
 function offered.pcall(...) return caught(message_of, pcall(...)) end
 
--- Lua's own would call the handler inside the hook, where nothing counts its steps.
+-- When the hook stops a script, Lua's own xpcall would call the handler inside the hook. Hooks are
+-- off there, so an endless handler would never end. This one calls the handler after unwinding.
 function offered.xpcall(body, handler) return caught(handler, pcall(body)) end
 
--- Tables. The length of a table with holes can be far more than it holds.
+-- Tables. For a table with holes, `#` can be far larger than the number of entries, and Lua's C
+-- functions loop over that length. So they are charged by the length first.
 
 local tables = library(table, "getn", "table.", "foreach foreachi setn")
 offered.table = tables
@@ -209,7 +213,7 @@ function strings.rep(part, times)
   return rep(part, times)
 end
 
--- The arguments of a search, with the offset at which it begins.
+-- Checks the arguments of a search. Returns the subject, the pattern, and the start offset from 0.
 local function search(name, subject, pattern, first)
   subject, first = text(subject, 1, name), integer(first or 1, 3, name)
   local offset = first < 0 and #subject + first or first - 1
@@ -342,7 +346,7 @@ function redis.sha1hex(...)
   return java("sha1hex", subject)
 end
 
--- Only the effect of a script is ever replicated.
+-- Old scripts call this to have their effect replicated instead of their text, as always happens.
 function redis.replicate_commands() return true end
 
 function redis.log(level, ...)
@@ -363,7 +367,7 @@ local globals = setmetatable({}, {
 })
 offered._G, offered.KEYS, offered.ARGV = globals, false, false
 
--- Returns the script's result; or the text of its error, and the line.
+-- Sandbox.java calls this for each script. Returns the result, or an error message and its line.
 return function(script, given, has_one_line)
   is_one_line = has_one_line
   offered.KEYS, offered.ARGV = given.KEYS, given.ARGV

@@ -14,11 +14,13 @@ import org.graalvm.word.WordFactory;
 
 /// Calls C functions by their address.
 ///
-/// Integers and pointers lie in registers, and a function ignores those that it does not take. So
-/// one shape serves all functions without a `double`. A result of type `int` must be cast.
+/// On the supported platforms, integer and pointer arguments are passed in registers, and a C
+/// function ignores the registers that it does not need. So one signature, four `long`s to a
+/// `long`, can call every function that has no `double`. If the function returns an `int`, the
+/// caller must cast the result, because the upper half of the register is undefined.
 ///
-/// A native executable interprets the handles of `java.lang.foreign`, so it uses GraalVM's function
-/// pointers.
+/// In the native executable, method handles of `java.lang.foreign` are interpreted and slow. So
+/// GraalVM's function pointers are used there instead.
 @SuppressWarnings("restricted")
 final class CFunctions {
 
@@ -27,6 +29,7 @@ final class CFunctions {
 
   private CFunctions() {}
 
+  /// The one signature of all calls and callbacks without a `double`.
   static FunctionDescriptor shape() {
     return FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG);
   }
@@ -41,7 +44,7 @@ final class CFunctions {
     }
   }
 
-  /// For functions that take or return a `double`, which has a register of its own.
+  /// Calls a function that takes or returns a `double`, which is passed in a different register.
   static double callWithDouble(long function, long a, long b, double number) {
     try {
       return isExecutable

@@ -7,7 +7,7 @@ public final class LuaError extends RuntimeException {
 
   private final transient Object value;
 
-  /// @param value what is raised in Lua: a text or a table
+  /// @param value the error value that the script sees: a `String` or a [LuaTable]
   public LuaError(Object value) {
     super(null, null, false, false);
     this.value = value;

@@ -6,14 +6,15 @@ import java.util.function.IntBinaryOperator;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 
-/// The functions of `sandbox.lua` that are written in Java and need no key, for one script. Their
-/// arguments have been checked there.
+/// The functions of `sandbox.lua` that are written in Java and do not touch a key: patterns, JSON,
+/// bit operations, random numbers and logging. One instance serves one script. `sandbox.lua` has
+/// already checked the types of the arguments.
 public final class LuaFunctions implements Sandbox.Host {
 
   private final StepMeter meter;
   private RandomGenerator random;
 
-  /// @param random for `math.random`, until the script gives a seed
+  /// @param random the source of `math.random`, until the script calls `math.randomseed`
   public LuaFunctions(StepMeter meter, RandomGenerator random) {
     this.meter = meter;
     this.random = random;
@@ -57,7 +58,8 @@ public final class LuaFunctions implements Sandbox.Host {
     };
   }
 
-  /// Where a part begins, counted from 1; null if nowhere.
+  /// The first position of `part` in `text` at or after the offset `from`, counted from 1 as in
+  /// Lua; null if there is none.
   private Double index(String text, String part, int from) {
     for (int at = from; at + part.length() <= text.length(); at++) {
       if (part.isEmpty() || text.charAt(at) == part.charAt(0)) {

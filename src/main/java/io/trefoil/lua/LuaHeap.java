@@ -6,22 +6,27 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/// All memory of one Lua state. Blocks are handed out one after the other, and never freed. So a
-/// copy of the first bytes is the whole state, and to put it back undoes all that a script did.
+/// All memory of one Lua state, outside Java's heap. Blocks are allocated one after the other and
+/// never freed. So a copy of the used part is a snapshot of the whole state, and restoring the
+/// snapshot undoes everything that a script did.
+///
+/// The layout is [#MAX_BYTES] for blocks, then the [#RESERVE], then an area for [#stage].
 final class LuaHeap {
 
-  /// How much a script may allocate in all.
+  /// How many bytes a script may allocate in total, including its garbage.
   static final int MAX_BYTES = 16 << 20;
 
-  /// The largest string or table. It bounds the time of one instruction.
+  /// The maximum size of a string or table, in bytes. It also bounds the time of one instruction.
   static final int LARGEST_BLOCK = (2 << 20) + 1024;
 
-  /// For the one call from Java that passes a bound, which must not fail (see [Sandbox]). At most
-  /// it makes one block and doubles another.
+  /// Extra room beyond the limit. Allocations during a call from Java must not fail (see
+  /// [Sandbox]), so the limit is checked only before the call, and one call can exceed it. At worst
+  /// that call creates one block and doubles another.
   private static final int RESERVE = 4 * LARGEST_BLOCK;
 
-  /// Lua 5.1.5 can write 200 values beyond its stack (CVE-2014-5461). So each block of at least
-  /// this size, as the stack is, has as many spare bytes, which move with it.
+  /// Lua 5.1.5 can write up to 200 values beyond the end of its stack (CVE-2014-5461). To make that
+  /// harmless, each block of at least this many bytes is followed by this many spare bytes, which
+  /// are copied along when the block grows. [LuaState] makes the stack large enough to get them.
   static final int SPARE = 4096;
 
   private static final int STAGE = MAX_BYTES + RESERVE;
@@ -30,7 +35,7 @@ final class LuaHeap {
   private final ByteBuffer memory;
   private int used;
 
-  /// The system gives a page only when it is first used.
+  /// Reserves the address range. The operating system supplies a page only when it is first used.
   @SuppressWarnings("restricted")
   LuaHeap() {
     int size = STAGE + LARGEST_BLOCK;
@@ -45,7 +50,7 @@ final class LuaHeap {
             .asByteBuffer();
   }
 
-  /// Stops the script if a block would pass a bound.
+  /// Throws [ScriptStopped] if a new block of `size` bytes would exceed a limit.
   void requireRoom(long size) {
     if (size > LARGEST_BLOCK || used + size > MAX_BYTES) {
       throw new ScriptStopped(
@@ -53,7 +58,8 @@ final class LuaHeap {
     }
   }
 
-  /// The address of a new block that begins with the bytes of an old one, if there is one.
+  /// Allocates a block, copies the block at address `old` into it unless `old` is 0, and returns
+  /// the new address.
   long grow(long old, long oldSize, long size) {
     int at = used;
     used += withSpare(size) + 7 & ~7;
@@ -67,7 +73,8 @@ final class LuaHeap {
     return (int) (size < SPARE ? size : size + SPARE);
   }
 
-  /// Puts bytes where C can read them until the next call, and returns their address.
+  /// Copies bytes to where C can read them, and returns their address. The next call of this method
+  /// overwrites them.
   long stage(String bytes) {
     memory.put(STAGE, bytes.getBytes(ISO_8859_1));
     return base + STAGE;

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// `cjson.encode` and `cjson.decode`, with the defaults of Lua CJSON. Bytes above 127 pass as they
-/// are, also if they are not UTF-8.
+/// `cjson.encode` and `cjson.decode`, with the defaults of Lua CJSON. Bytes above 127 are passed
+/// through unchanged, even if they are not valid UTF-8.
 final class LuaJson {
 
   private static final int STEPS_PER_CALL = 100;
@@ -31,8 +31,9 @@ final class LuaJson {
   private static final int STEPS_PER_FRACTION = 100;
   private static final MathContext DIGITS = new MathContext(14, RoundingMode.HALF_EVEN);
 
-  /// While it is parsed, a byte above 127 is this lone surrogate plus the byte. That tells it from
-  /// a character that was written as an escape, and which becomes UTF-8.
+  /// Before parsing, each byte above 127 is replaced by this lone surrogate plus the byte. After
+  /// parsing, such a byte can then be told from a character that was written as a JSON escape. The
+  /// byte must stay as it is, whereas the escaped character must be encoded as UTF-8.
   private static final int RAW = 0xDC00;
 
   private static final JsonFactory JSON =
@@ -97,7 +98,8 @@ final class LuaJson {
     out.writeEndObject();
   }
 
-  /// The highest key if all are positive integers, else 0.
+  /// The length of a table as a JSON array: its highest key, if all keys are positive integers.
+  /// Otherwise 0, and the table becomes a JSON object.
   private static int arrayLength(LuaTable table) {
     double highest = table.items().size();
     for (Object key : table.fields().keySet()) {
@@ -112,7 +114,7 @@ final class LuaJson {
     return (int) highest;
   }
 
-  /// As `%.14g` in C.
+  /// Formats a number like `%.14g` in C.
   private String print(double number) {
     if (!Double.isFinite(number)) {
       throw new LuaError("Cannot serialise number: must not be NaN or Inf");

@@ -10,9 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Loads the build of Lua that the project luajava publishes. The system loads only files, so the
-/// library is one for a moment: in the node's own folder, or else in the temporary folder, which
-/// may be read-only or forbid execution.
+/// Loads the shared library of Lua 5.1 that the luajava project publishes. The library is packaged
+/// as a resource, but the operating system can load only files. So it is written to a file, loaded,
+/// and deleted again. The node's own folder is tried first, because the temporary folder may be
+/// read-only or forbid execution.
 public final class LuaLibrary {
 
   static final String SANDBOX = "lua/sandbox.lua";
@@ -22,7 +23,7 @@ public final class LuaLibrary {
 
   private LuaLibrary() {}
 
-  /// Names the folder that is tried first. Nothing is loaded before the first script.
+  /// Sets the folder that is tried first. The library is loaded only when the first script runs.
   public static void prefer(Path folder) {
     preferred = folder;
   }

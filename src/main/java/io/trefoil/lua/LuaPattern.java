@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A pattern of Lua (Reference Manual, section 5.4.1), as a regular expression. Lua's own matcher
-/// can take exponential time and cannot be interrupted. Here each character that is read counts.
+/// A Lua pattern (Reference Manual, section 5.4.1), translated to a Java regular expression.
+///
+/// Lua's own matcher can take exponential time, and cannot be interrupted. Java's can be as slow,
+/// but it reads the text through [Counted], which charges steps for each character. So a match that
+/// backtracks without end exceeds the script's limit like any other loop.
 final class LuaPattern {
 
   private static final int MAX_LENGTH = 256;
@@ -17,9 +20,11 @@ final class LuaPattern {
   private final String source;
   private final StepMeter meter;
   private final Pattern pattern;
+
+  /// The numbers of the groups that the translation has opened and not yet closed.
   private final List<Integer> open = new ArrayList<>();
 
-  /// The groups `()`, which capture a position.
+  /// The numbers of the empty groups, `()`, which capture a position instead of text.
   private final BitSet positions = new BitSet();
 
   private int groups;
@@ -44,12 +49,13 @@ final class LuaPattern {
     pattern = Pattern.compile(expression.toString());
   }
 
-  /// The matches from an offset on. Each has its first and last position, then its captures.
-  LuaTable matches(String text, int from, int most) {
+  /// Finds up to `max` matches, starting at the offset `from`. Each match is a table: its first and
+  /// last position, counted from 1 as in Lua, and then its captures.
+  LuaTable matches(String text, int from, int max) {
     Matcher matcher = pattern.matcher(new Counted(text, meter, 1 + source.length() / 8));
     matcher.region(from, text.length()).useTransparentBounds(true);
     List<LuaTable> found = new ArrayList<>();
-    while (found.size() < most
+    while (found.size() < max
         && (source.startsWith("^") ? found.isEmpty() && matcher.lookingAt() : matcher.find())) {
       meter.charge(10L * (1 + groups));
       List<Object> match = new ArrayList<>(List.of(matcher.start() + 1.0, (double) matcher.end()));

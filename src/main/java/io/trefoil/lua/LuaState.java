@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// A `lua_State` with the functions of Lua's C interface (Lua 5.1 Reference Manual, section 3).
 final class LuaState {
 
-  /// The functions, without `lua_`.
+  /// The C functions that are used, named without their prefix `lua_`.
   enum Api {
     CHECKSTACK,
     CPCALL,
@@ -58,7 +58,10 @@ final class LuaState {
   private final LuaHeap heap;
   private final long state;
 
-  /// A state that collects no garbage, and has no libraries for files, processes or modules.
+  /// Creates a state whose garbage collector is off, and which has no libraries for files,
+  /// processes or modules.
+  ///
+  /// @param allocator the address of a `lua_Alloc` function that allocates from `heap`
   LuaState(SymbolLookup library, LuaHeap heap, long allocator) {
     this.heap = heap;
     functions =
@@ -87,9 +90,11 @@ final class LuaState {
     return CFunctions.call(address(function), state, a, b, c);
   }
 
-  /// Pushes a function and returns true, or else pushes the compiler's message.
+  /// Compiles a script. Pushes the function and returns true, or pushes the compiler's error
+  /// message and returns false.
   boolean compile(String name, String source) {
-    // Lua takes for bytecode what begins with an escape character. So nothing does.
+    // Lua loads text that begins with an escape character as bytecode, which it does not verify.
+    // The leading space rules that out.
     String text = " " + source;
     long at = heap.stage(text + "@" + name + "\0");
     return (int) CFunctions.call(loadBuffer, state, at, text.length(), at + text.length()) == 0;
@@ -130,7 +135,7 @@ final class LuaState {
     }
   }
 
-  /// Copies all values of the stack, and removes them.
+  /// Removes all values from the stack, and returns copies of them, the lowest first.
   List<Object> popAll(StepMeter meter) {
     int count = call(Api.GETTOP, 0);
     List<Object> values = new ArrayList<>(count);
@@ -184,7 +189,7 @@ final class LuaState {
     return new LuaTable(items, fields);
   }
 
-  /// Makes room for a table, a key and a value.
+  /// Grows Lua's stack, if needed, so that it can take a table, a key and a value.
   private void requireStack() {
     heap.requireRoom(0);
     if (call(Api.CHECKSTACK, 4) == 0) {

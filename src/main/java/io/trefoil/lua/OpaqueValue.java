@@ -1,6 +1,6 @@
 package io.trefoil.lua;
 
-/// A Lua value of which Java knows only the kind.
+/// Stands for a Lua value that cannot be copied to Java.
 public enum OpaqueValue {
   /// Any function.
   FUNCTION,

@@ -11,21 +11,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Runs scripts. Each thread has a state of its own, which is made for its first script. Every
-/// script finds that state byte for byte as `sandbox.lua` has left it.
+/// Runs Lua scripts, isolated from each other and from the process. Each thread has its own Lua
+/// state, which is created for the thread's first script. Before every script, the state's memory
+/// is reset to exactly what it was after `sandbox.lua` had run (see [LuaHeap]).
 ///
-/// Lua raises an error by a jump, which must never pass a frame of Java, and an exception must
-/// never leave a callback. Either would end the process. Therefore:
-/// - Outside of `lua_pcall` and the compiler, Java calls only what fails for no reason but memory.
-///   Such a call always gets its memory; [LuaState] checks the bounds before it.
-/// - A callback that stops the script makes `lua_error` the hook of every instruction, and returns.
-///   A script that catches this error gets it again with its next instruction.
+/// Lua raises an error with a `longjmp`. If that jump passed over a Java frame, or if a Java
+/// exception left a callback into C, the process would crash. Two rules prevent this:
+/// - Outside `lua_pcall` and the compiler, Java calls only those Lua functions that can fail solely
+///   for lack of memory, and the allocator never refuses them. [LuaState] checks the memory limit
+///   before each such call instead.
+/// - A callback that must stop the script does not throw. It stores the reason, installs
+///   `lua_error` as the hook of every instruction, and returns. If the script catches that error
+///   with `pcall`, its next instruction raises it again, so the script cannot go on.
 public final class Sandbox {
 
   /// How many bytes a script may allocate.
   public static final int MAX_BYTES = LuaHeap.MAX_BYTES;
 
-  /// The longest script. The compiler cannot be interrupted, and its time can grow with the square.
+  /// The maximum length of a script. Lua's compiler cannot be interrupted, and its time can grow
+  /// with the square of the length.
   public static final int MAX_SOURCE_BYTES = 16 * 1024;
 
   /// How much processor time a script may use. This is far more than a script needs for all its
@@ -43,56 +47,69 @@ public final class Sandbox {
 
   private final LuaHeap heap = new LuaHeap();
   private LuaState lua;
+
+  /// The address at which C calls [#onHook].
   private long hook;
+
+  /// The heap as `sandbox.lua` left it; null while the sandbox is still being set up.
   private byte[] fresh;
 
   private StepMeter meter;
   private Host host;
+
+  /// Why the current script must end; null while it may go on.
   private ScriptStopped stopped;
 
-  /// Whether only frames of C lie between here and the place that catches Lua's errors.
+  /// Whether the allocator may refuse a request. A refusal raises a Lua error, which is safe only
+  /// while no Java frame lies between the running code and the `lua_pcall` that catches it.
   private boolean mayFail;
 
-  /// Java takes the user's locale, in which Lua might write 0.5 as `0,5`.
+  /// The "C" locale, in which scripts run. The JVM sets the process to the user's locale, in which
+  /// Lua might print 0.5 as `0,5`.
   private final long plainLocale =
       CFunctions.call(CFunctions.ofSystem("newlocale"), 0, heap.stage("C\0"), 0, 0);
 
   private final long useLocale = CFunctions.ofSystem("uselocale");
 
-  /// The functions that `sandbox.lua` leaves to Java.
+  /// Implements the functions that `sandbox.lua` delegates to Java, such as `redis.call`.
   @FunctionalInterface
   public interface Host {
-    /// Returns a Lua value, or throws [LuaError] or [ScriptStopped].
+    /// Calls the named function with Lua values, and returns a Lua value.
+    ///
+    /// @throws LuaError to raise an error that the script can catch
+    /// @throws ScriptStopped to end the script
     Object call(String function, List<Object> arguments);
   }
 
-  /// How a script has ended by itself.
+  /// How a script ended, unless it was [stopped][ScriptStopped].
   public sealed interface Ending {}
 
-  /// With a result.
+  /// The script returned a Lua value.
   public record Returned(Object value) implements Ending {}
 
-  /// With an error that it did not catch.
+  /// The script raised an error, and did not catch it.
   ///
   /// @param message begins with a code such as `ERR`
-  /// @param line a number, or `?`
+  /// @param line the line number in the script, or `?` if Lua does not know it
   public record Raised(String message, String line) implements Ending {}
 
-  /// It could not be compiled.
+  /// The script could not be compiled; `message` is the compiler's.
   public record Malformed(String message) implements Ending {}
 
   private Sandbox() {}
 
   /// Runs a script of at most [#MAX_SOURCE_BYTES].
   ///
+  /// @param source one character for each byte
   /// @param globals a table with the fields `KEYS` and `ARGV`
-  /// @throws ScriptStopped if it passes a bound, the host stops it, or Lua cannot be loaded
+  /// @param meter receives the steps of the script, and ends it when they are too many
+  /// @throws ScriptStopped if it exceeds a limit, the host stops it, or Lua cannot be loaded
   public static Ending run(String source, LuaTable globals, Host host, StepMeter meter) {
     Sandbox sandbox = ofThread();
     return sandbox.compileThen(source, meter, () -> sandbox.execute(source, globals, host));
   }
 
-  /// As [#run], but it only compiles.
+  /// Like [#run], but only compiles the script. A well-formed script gives `Returned(null)`.
   public static Ending compile(String source, StepMeter meter) {
     return ofThread().compileThen(source, meter, () -> new Returned(null));
   }
@@ -113,7 +130,8 @@ public final class Sandbox {
     return OF_THREAD.get();
   }
 
-  /// Leaves on the stack the function that `sandbox.lua` returns.
+  /// Creates the Lua state and runs `sandbox.lua`. That file returns the function which runs a
+  /// script. The function stays on Lua's stack, so it is part of the snapshot.
   private void open(SymbolLookup library) {
     long[] callbacks = callbacks().stream().mapToLong(CFunctions::of).toArray();
     lua = new LuaState(library, heap, callbacks[0]);
@@ -179,7 +197,8 @@ public final class Sandbox {
     }
   }
 
-  /// The allocator, the hook and the host's function, each with [CFunctions#shape].
+  /// The methods that C calls: the allocator, the hook, and the entry to the [Host]. All have the
+  /// signature [CFunctions#shape], so some of their parameters are unused.
   private static List<MethodHandle> callbacks() {
     MethodType type =
         MethodType.methodType(long.class, long.class, long.class, long.class, long.class);
@@ -193,6 +212,8 @@ public final class Sandbox {
     }
   }
 
+  /// Lua's allocator (`lua_Alloc`). Returns the block's address, or 0 to refuse. Freeing and
+  /// shrinking do nothing, because the whole heap is reset before the next script.
   static long onAllocation(long unused, long block, long oldSize, long size) {
     if (size <= oldSize) {
       return size == 0 ? 0 : block;
@@ -212,6 +233,7 @@ public final class Sandbox {
     return stopped == null;
   }
 
+  /// Lua calls this after every [#INSTRUCTIONS_PER_HOOK] instructions.
   static long onHook(long state, long unused1, long unused2, long unused3) {
     Sandbox sandbox = OF_THREAD.get();
     try {
@@ -222,7 +244,9 @@ public final class Sandbox {
     return 0;
   }
 
-  /// Takes a function's name and arguments. Gives true and its result, or false and its error.
+  /// The function `host` of `sandbox.lua`. Lua's stack holds a function's name and arguments. They
+  /// are replaced by `true` and the result, or by `false` and an error, which `sandbox.lua` raises.
+  /// Returns the number of values on the stack.
   static long onCall(long state, long unused1, long unused2, long unused3) {
     Sandbox sandbox = OF_THREAD.get();
     sandbox.mayFail = false;

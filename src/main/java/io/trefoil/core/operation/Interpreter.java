@@ -13,8 +13,9 @@ public interface Interpreter {
   /// @param program from any node, so it may be malformed
   /// @param current the key's record; empty if it has no value
   /// @param wallMillis the cluster's time, in milliseconds since 1970
-  /// @param mostWork it may give up as soon as it has done more work. Its update is then ignored
-  Execution run(byte[] program, Optional<Record> current, long wallMillis, long mostWork);
+  /// @param maxWork the budget, in the unit of [Execution#work]. The run may stop as soon as it has
+  ///   exceeded the budget. It then reports more work than `maxWork`, and its update is ignored
+  Execution run(byte[] program, Optional<Record> current, long wallMillis, long maxWork);
 
   /// What a run did.
   ///

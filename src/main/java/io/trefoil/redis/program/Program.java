@@ -24,14 +24,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Commands on one key that take effect together: one command, neighbours in a pipeline, or a
-/// transaction. A command that fails leaves the others in effect.
+/// Redis commands on one key that take effect atomically: a single command, consecutive commands of
+/// a pipeline, or a transaction. As in Redis, a command that fails does not undo the others. But if
+/// the program exceeds its [WorkBudget] or the limit for replies, none of them takes effect.
 ///
 /// @param key as the client named it
 /// @param commands each with all its words, beginning with the name
 /// @param protocol 2 or 3: the version of RESP for the replies
-/// @param seed of all random choices
-/// @param maxValueBytes the size limit for values
+/// @param seed the seed of all random choices, so that running the program again repeats them
+/// @param maxValueBytes the maximum size of a value, in bytes
 public record Program(
     Bytes key, List<List<Bytes>> commands, int protocol, long seed, int maxValueBytes) {
 
@@ -48,11 +49,12 @@ public record Program(
               SetCommands.ALL,
               SortedSetCommands.ALL));
 
-  /// The most bytes of all replies of a program that may write, which travel between nodes: the
-  /// largest value and a little more.
+  /// The maximum size of all replies together, for a program that may write. These replies are
+  /// stored and sent between nodes, so there is only a little more room than for the largest value.
   public static final int MAX_WRITE_REPLY_BYTES = (1024 + 16) * 1024;
 
-  /// The same for a program that only reads. A collection of short members grows when it is sent.
+  /// The maximum size of all replies together, for a program that only reads. A collection of short
+  /// members is several times larger in RESP than as a stored value.
   public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
 
   /// The reply to every command of a program whose replies or work are above their limit.
@@ -60,16 +62,16 @@ public record Program(
       new Reply.Encoded(
           Bytes.of("-ERR too large a reply or too much work at once; nothing was written\r\n"));
 
-  /// What protobuf adds to a reply, at most.
+  /// The maximum number of bytes that protobuf adds to each reply.
   private static final int FRAME_BYTES = 4;
 
   /// What a program did.
   ///
   /// @param state what the key holds afterwards
   /// @param replies one for each command
-  /// @param work estimated nanoseconds; a byte of a reply counts as one
+  /// @param work in the unit of [WorkBudget], including one for each byte of the replies
   public record Result(Slot.State state, List<Reply.Encoded> replies, long work) {
-    /// The replies in one array, for [Program#unpack].
+    /// The replies in one array, for [Program#unpack]. It is empty if the program exceeded a limit.
     public byte[] packedReplies() {
       return replies.stream().allMatch(REPLIES_TOO_LARGE::equals)
           ? new byte[0]
@@ -83,7 +85,8 @@ public record Program(
         .anyMatch(words -> COMMANDS.find(words.getFirst()).filter(CommandSpec::writes).isPresent());
   }
 
-  /// Runs the commands. The same arguments always give the same result.
+  /// Runs the commands with the largest budget. The same arguments always give the same result,
+  /// unless a script reaches its deadline (see [WorkBudget]).
   ///
   /// @param record what the key's register contains; it may have expired
   /// @param nowMillis the cluster's time, in milliseconds since 1970
@@ -91,7 +94,8 @@ public record Program(
     return run(record, nowMillis, WorkBudget.MAX_WORK);
   }
 
-  /// The same, but it gives up as soon as its work is above `maxWork`.
+  /// Runs the commands with a budget of `maxWork`. If that is not enough, nothing is written, and
+  /// the result's work is above the budget. The caller can then try again with a larger one.
   public Result run(Optional<Record> record, long nowMillis, long maxWork) {
     var budget = new WorkBudget(maxWork);
     var context = new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS);

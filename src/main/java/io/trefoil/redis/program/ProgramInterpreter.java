@@ -7,7 +7,8 @@ import io.trefoil.core.operation.Operation.Update;
 import io.trefoil.redis.Slot;
 import java.util.Optional;
 
-/// Runs a [Program] at its key's proposer. The reply is for [Program#unpack].
+/// Runs an encoded [Program] at its key's proposer. The reply of the resulting update holds the
+/// replies of all commands, which [Program#unpack] extracts.
 public final class ProgramInterpreter implements Interpreter {
 
   @Override

@@ -1,2 +1,3 @@
-/// Commands on one key that take effect together, and the list of all such commands.
+/// A [Program] is a list of Redis commands on one key that take effect atomically. This package
+/// encodes and runs programs, and has the table of all commands that they can contain.
 package io.trefoil.redis.program;

@@ -27,7 +27,7 @@ record LuaReplies(boolean isResp3) {
     return Bytes.of(string.getBytes(ISO_8859_1));
   }
 
-  /// A string of Lua as the text of a status or an error.
+  /// Converts a Lua string to the text of a status or error reply, which must be a single line.
   static String line(String string) {
     return bytes(string).text().replace('\r', ' ').replace('\n', ' ');
   }
@@ -50,7 +50,8 @@ record LuaReplies(boolean isResp3) {
     };
   }
 
-  /// A view, so that an item is converted only when its steps are counted.
+  /// Converts the items lazily, as they are pushed to Lua and charged. So a huge reply exceeds the
+  /// script's limit before all of it has been converted.
   private LuaTable list(List<? extends Reply> items) {
     return LuaTable.of(
         new AbstractList<Object>() {

@@ -17,7 +17,8 @@ public record LuaScript(Bytes body, boolean mayWrite) {
 
   private static final String NO_WRITES = "no-writes";
 
-  /// The others are about states that a node does not have, or about several keys.
+  /// The flags that Redis knows. Only `no-writes` has an effect here. The others are accepted and
+  /// ignored: they concern states that a Trefoil node does not have, or scripts with several keys.
   private static final List<String> FLAGS =
       List.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
@@ -56,12 +57,14 @@ public record LuaScript(Bytes body, boolean mayWrite) {
     return flags;
   }
 
-  /// Its name: the SHA-1 hash, in 40 small hexadecimal digits.
+  /// The script's name for EVALSHA: its SHA-1 hash, as 40 lowercase hexadecimal digits.
   public String sha() {
     return DigestUtils.sha1Hex(body.array());
   }
 
-  /// Throws a [CommandException] unless it can be compiled.
+  /// Compiles the script without running it. This can take milliseconds.
+  ///
+  /// @throws CommandException if it cannot be compiled
   public void requireWellFormed() {
     try {
       if (Sandbox.compile(source(), new WorkBudget(WorkBudget.MAX_WORK).forScript())
@@ -78,6 +81,7 @@ public record LuaScript(Bytes body, boolean mayWrite) {
         "ERR Error compiling script (new function): " + LuaReplies.line(wrong.message()));
   }
 
+  /// The text for Lua. A `#!` line is left empty, so that errors have the right line numbers.
   String source() {
     String text = LuaReplies.string(body);
     return text.startsWith("#!") ? text.substring(text.indexOf('\n')) : text;

@@ -10,7 +10,8 @@ import io.trefoil.redis.Slot;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// EVAL and EVAL_RO.
+/// EVAL and EVAL_RO as commands of a program. EVALSHA is rewritten to one of them at the Redis
+/// port.
 public final class ScriptCommands {
 
   /// Both commands.
@@ -24,9 +25,9 @@ public final class ScriptCommands {
 
   private ScriptCommands() {}
 
-  /// Takes the number of keys, and the keys. They are none, or all the same.
+  /// Consumes the argument `numkeys` and the keys that follow it, and returns the keys.
   ///
-  /// @throws CommandException otherwise
+  /// @throws CommandException if the number is invalid, or the keys are not all the same key
   public static List<Bytes> takeKeys(Arguments arguments) {
     long count = arguments.nextLong();
     if (count < 0) {

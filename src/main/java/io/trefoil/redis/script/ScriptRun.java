@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/// One script on one key. As in Redis, an error keeps what was written before it. A script that is
-/// stopped, by a bound or for a second key, writes nothing.
+/// One execution of a script on one key. It implements the functions of the Lua table `redis`.
+///
+/// As in Redis, a Lua error does not undo what the script wrote before. But if the script is
+/// stopped, because it exceeded a limit or used a second key, all its writes are undone.
 final class ScriptRun implements Sandbox.Host {
 
   private static final long STEPS_PER_NUMBER = 20;
@@ -91,7 +93,8 @@ final class ScriptRun implements Sandbox.Host {
     };
   }
 
-  /// The first of several words is taken for the error's code.
+  /// `redis.error_reply`. As in Redis, the first of several words is taken as the error code, and a
+  /// single word gets the code `ERR`.
   private static LuaTable errorReply(String text) {
     String plain = text.startsWith("-") ? text.substring(1) : text;
     return plain.contains(" ") ? LuaTable.of("err", plain) : error(plain);
@@ -152,7 +155,9 @@ final class ScriptRun implements Sandbox.Host {
     return command.run(slot, words);
   }
 
-  /// Redis may know the command, and would have gone on. So the script must not stay half done.
+  /// Finds a command that scripts may call. A missing one stops the script and undoes its writes.
+  /// Redis may well have that command, so the author does not expect an error at this point, and an
+  /// ordinary error would leave the script half done.
   private CommandSpec offered(Bytes name) {
     return slot.context()
         .commands()

@@ -24,27 +24,32 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// The scripts of the cluster, in hidden registers. A script's hash chooses one of a fixed number
-/// of lists, and a full list drops its oldest script. Only bodies are stored, and whoever reads one
-/// computes its hash, so no body can stand under another's name.
+/// Stores scripts for the whole cluster, so that EVALSHA works at every node.
 ///
-/// A node remembers the lists. It trusts a script in them for a second, and longer if the register
-/// cannot be read. At worst it runs a script that was flushed. It is safe for threads.
+/// The scripts are in a fixed number of Redis lists under hidden keys. A script's hash selects its
+/// list, and a full list drops its oldest script. Only the bodies are stored, and a reader computes
+/// their hashes, so a hash can never lead to the wrong script.
+///
+/// Each node caches the lists that it has read. A cached script is used for one second without
+/// reading its list again, and for longer if the list cannot be read. At worst the node runs a
+/// script that has been flushed. Thread-safe.
 final class ScriptStore {
 
   private static final int LISTS = 64;
 
-  /// So many of the longest scripts fit into a value, also if every byte must be escaped.
+  /// This many scripts of the maximum length fit into one value, even if every byte is escaped.
   private static final int PER_LIST = 10;
 
   private static final long TRUSTED_NANOS = 1_000_000_000;
   private static final Bytes LIST = Bytes.of("scripts");
 
+  /// A cached list, and the `System.nanoTime` from which it is trusted for a second.
   private record Seen(Map<String, LuaScript> bySha, long atNanos) {}
 
   private final Map<Key, Seen> seen = new ConcurrentHashMap<>();
 
-  /// The script with a hash, from memory if possible.
+  /// Finds a script by its hash, in the cache if possible. When a cached list has become too old,
+  /// only the first caller reads it again, and the others go on using it meanwhile.
   Uni<Optional<LuaScript>> find(Session session, String sha) {
     Key key = listOf(sha);
     Seen last = seen.get(key);
@@ -58,7 +63,7 @@ final class ScriptStore {
         : Uni.createFrom().item(known);
   }
 
-  /// The script with a hash, from its register.
+  /// Finds a script by its hash with a linearizable read of its list, and caches the list.
   Uni<Optional<LuaScript>> read(Session session, String sha) {
     Key key = listOf(sha);
     long began = System.nanoTime();
@@ -85,7 +90,6 @@ final class ScriptStore {
 
   /// Stores a script. Fails with a [CommandException] if it cannot be compiled.
   Uni<?> add(Session session, LuaScript script) {
-
     List<List<Bytes>> commands =
         List.of(
             List.of(Bytes.of("LREM"), LIST, Bytes.of(0), script.body()),
@@ -126,7 +130,8 @@ final class ScriptStore {
     return HiddenKeys.of("scripts/" + number);
   }
 
-  /// All of these operations can be repeated, so none has an unknown outcome for the client.
+  /// Executes an operation on a hidden key. Repeating any of these operations is harmless, so an
+  /// unknown outcome is reported as `TRYAGAIN` instead of `UNKNOWN`.
   static Uni<Outcome> execute(Session session, Operation operation) {
     return Uni.createFrom()
         .deferred(() -> session.keys().executeHidden(session.caller(), session.request(operation)))

@@ -28,8 +28,11 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 
-/// EVAL, EVALSHA and SCRIPT. Scripts are stored and found while plans are made, which happens in
-/// the order of the commands, also in a pipeline or a transaction.
+/// EVAL, EVALSHA and SCRIPT at the Redis port.
+///
+/// Scripts are stored and looked up while a command's [CommandPlan] is made, before it runs. Plans
+/// are made in the order of the commands, even in a pipeline or a transaction. So an EVALSHA finds
+/// the script of a SCRIPT LOAD that was sent just before it.
 public final class ScriptingCommands {
 
   private static final Bytes EVAL = Bytes.of("EVAL");
@@ -59,7 +62,8 @@ public final class ScriptingCommands {
         });
   }
 
-  /// The script also runs if it cannot be stored now.
+  /// Stores the script for later EVALSHAs, and runs it. If the script cannot be stored at the
+  /// moment, for example for lack of a quorum, it still runs.
   private Uni<CommandPlan> eval(Session session, List<Bytes> words, boolean mayWrite) {
     LuaScript script = LuaScript.of(words.get(1));
     return store
@@ -95,8 +99,9 @@ public final class ScriptingCommands {
         : Uni.createFrom().item(CommandPlan.of(new KeyCommand(keys.getFirst(), words)));
   }
 
-  /// It runs on a register that stays empty, to get the cluster's time and the limits of all calls.
-  /// Each client has its own, because the calls of one register wait for each other.
+  /// Runs a script that has no key as a call on a hidden key, which is never written. That way the
+  /// script gets the cluster's time, and the same limits and slow lane as any other call. Calls on
+  /// one key wait for each other, so each client has its own hidden key.
   private static Uni<Reply> withoutKey(Session session, List<Bytes> words) {
     long seed = ThreadLocalRandom.current().nextLong();
     var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
@@ -145,7 +150,7 @@ public final class ScriptingCommands {
         .map(Reply.Array::new);
   }
 
-  /// It concerns all clients, so one with a prefix may not do it.
+  /// SCRIPT FLUSH removes the scripts of all clients, so it needs the right to write every key.
   private Uni<Reply> flush(Session session, List<Bytes> options) {
     if (options.size() > 1
         || !options.stream().allMatch(each -> each.is("SYNC") || each.is("ASYNC"))) {

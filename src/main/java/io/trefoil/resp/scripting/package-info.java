@@ -1,2 +1,3 @@
-/// The commands for scripts, and the registers in which all nodes find a script by its hash.
+/// The Redis port's commands for scripts, and the store in which every node finds a script by its
+/// hash.
 package io.trefoil.resp.scripting;

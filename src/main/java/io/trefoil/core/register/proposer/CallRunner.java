@@ -10,12 +10,14 @@ import io.trefoil.core.operation.Operation.Update;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Optional;
 
-/// Runs the programs of one round, within the work that the [SlowLane] allows. What a program does
-/// is known only afterwards. So the limits that other changes meet before they begin are applied
-/// here.
+/// Runs the programs of the calls in one round, within the work that the [SlowLane] allows.
+///
+/// Other changes are checked for their size and for disk space before they begin. What a program
+/// writes is known only after it has run, so the same checks are applied to its result here.
 final class CallRunner {
 
-  /// One run counts for no more, whatever the interpreter says.
+  /// One run counts as at most this much work, so that an absurd estimate cannot close the slow
+  /// lane for long.
   private static final long MAX_WORK = 1_000_000_000;
 
   private static final long EARLIEST_MILLIS = 1;
@@ -23,7 +25,7 @@ final class CallRunner {
   private final ProposerContext context;
   private final ReplicaSet voters;
   private final Now now;
-  private final long mostWork;
+  private final long maxWork;
   private long work;
   private long longWork;
 
@@ -31,18 +33,21 @@ final class CallRunner {
     this.context = context;
     this.voters = voters;
     this.now = now;
-    this.mostWork = mayRunLong ? Long.MAX_VALUE : SlowLane.QUICK_WORK;
+    this.maxWork = mayRunLong ? Long.MAX_VALUE : SlowLane.QUICK_WORK;
   }
 
-  /// The work of the programs that were not quick.
+  /// The total work of the programs that needed more than [SlowLane#QUICK_WORK].
   long longWork() {
     return longWork;
   }
 
-  /// What a call does to a record; empty if it needs more work than this round has left.
+  /// Runs a call's program on the key's current record. Returns empty if the program needs more
+  /// work than this round allows; the call must then wait for a later round.
   ///
-  /// A node that cannot tell the time runs it for two times, and refuses it if that matters (!).
-  Optional<Update> run(Operation.Call call, Optional<Record> current, int mostReplyBytes) {
+  /// If this node does not know the cluster's time, a program that uses the time could store a
+  /// wrong expiry. So the program runs a second time, with a time in 1970, and the call is refused
+  /// if the two results differ (`CallsTest.withoutTheTimeOnlyCallsThatDoNotDependOnItAreDone`).
+  Optional<Update> run(Operation.Call call, Optional<Record> current, int maxReplyBytes) {
     if (work >= SlowLane.SLICE_WORK) {
       return Optional.empty();
     }
@@ -52,19 +57,19 @@ final class CallRunner {
         && !update.equals(runAt(EARLIEST_MILLIS, call, current))) {
       return Optional.of(new Update.Impossible(Cause.TIME_UNKNOWN));
     }
-    return update.map(made -> limited(made, mostReplyBytes));
+    return update.map(made -> limited(made, maxReplyBytes));
   }
 
   private Optional<Update> runAt(long wallMillis, Operation.Call call, Optional<Record> current) {
     Interpreter.Execution run;
     try {
-      run = context.interpreter().run(call.program(), current, wallMillis, mostWork);
+      run = context.interpreter().run(call.program(), current, wallMillis, maxWork);
     } catch (RuntimeException | StackOverflowError | LinkageError _) {
       run =
           new Interpreter.Execution(
               new Update.Impossible(Cause.PROGRAM_FAILED), SlowLane.QUICK_WORK);
     }
-    if (run.work() > mostWork) {
+    if (run.work() > maxWork) {
       return Optional.empty();
     }
     long counted = Math.clamp(run.work(), 0, MAX_WORK);
@@ -73,7 +78,8 @@ final class CallRunner {
     return Optional.of(withoutExpired(run.update(), current, wallMillis));
   }
 
-  /// A value that has expired already is a deletion, and to delete nothing changes nothing.
+  /// Turns the write of a value that has already expired into a deletion. If the key has no value,
+  /// a deletion would change nothing, so it becomes a plain reply.
   private static Update withoutExpired(Update update, Optional<Record> current, long wallMillis) {
     if (update instanceof Update.To(var value, long expiresAtMillis, var reply)
         && (value.isEmpty() || expiresAtMillis != 0 && expiresAtMillis <= wallMillis)) {
@@ -84,8 +90,8 @@ final class CallRunner {
     return update;
   }
 
-  private Update limited(Update update, int mostReplyBytes) {
-    if (update.replyBytes() > mostReplyBytes) {
+  private Update limited(Update update, int maxReplyBytes) {
+    if (update.replyBytes() > maxReplyBytes) {
       return new Update.Impossible(Cause.REPLY_TOO_LARGE);
     }
     if (update instanceof Update.To(var value, _, _) && value.isPresent()) {
