@@ -2,6 +2,7 @@ package io.trefoil.lua;
 
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// Passes steps on to a script's meter, and exhausts that meter once the script has used
 /// [Sandbox#MAX_PROCESSOR_TIME]. This ends a script whose steps are few but very slow.
@@ -15,7 +16,7 @@ final class DeadlineMeter implements StepMeter {
   private final LongSupplier elapsedNanos;
 
   /// By `processorNanos`.
-  private final long deadline;
+  private long deadline;
 
   /// By `elapsedNanos`. Reading the processor time costs a system call. A thread cannot use more
   /// processor time than has elapsed, so there is no need to read it before this moment.
@@ -37,6 +38,18 @@ final class DeadlineMeter implements StepMeter {
   @Override
   public void charge(long steps) {
     meter.charge(isOverdue() ? Long.MAX_VALUE : steps);
+  }
+
+  /// Runs a function that is written in Java, and moves the deadline by the time that this takes.
+  /// Such functions count their work accurately, so they need no deadline. But they are many times
+  /// slower until Java has loaded and compiled them, and that must not make a script fail.
+  <T> T excluding(Supplier<T> function) {
+    long began = elapsedNanos.getAsLong();
+    try {
+      return function.get();
+    } finally {
+      deadline += elapsedNanos.getAsLong() - began;
+    }
   }
 
   private boolean isOverdue() {

@@ -76,6 +76,8 @@ final class LuaState {
     for (String name : List.of("base", "string", "table", "math", "debug")) {
       call(Api.CPCALL, library.findOrThrow("luaopen_" + name).address());
     }
+    // Java links this signature at its first call. Do that now, before a script's deadline runs.
+    CFunctions.callWithDouble(address(Api.TONUMBER), state, 1, 0);
   }
 
   long address(Api function) {

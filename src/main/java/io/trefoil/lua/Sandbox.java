@@ -32,9 +32,10 @@ public final class Sandbox {
   /// with the square of the length.
   public static final int MAX_SOURCE_BYTES = 16 * 1024;
 
-  /// How much processor time a script may use. This is far more than a script needs for all its
-  /// steps, even while Java still loads and compiles code, so it ends only scripts with slow steps.
-  public static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(1);
+  /// How much processor time a script may use in Lua itself. A million ordinary steps need about a
+  /// tenth of this, so it ends only scripts with slow steps. It must stay well below the timeout of
+  /// a request, or the client would get a timeout instead of the script's error.
+  public static final Duration MAX_PROCESSOR_TIME = Duration.ofMillis(250);
 
   private static final int COUNT_MASK = 8;
   private static final int INSTRUCTIONS_PER_HOOK = 128;
@@ -54,7 +55,7 @@ public final class Sandbox {
   /// The heap as `sandbox.lua` left it; null while the sandbox is still being set up.
   private byte[] fresh;
 
-  private StepMeter meter;
+  private DeadlineMeter meter;
   private Host host;
 
   /// Why the current script must end; null while it may go on.
@@ -265,7 +266,7 @@ public final class Sandbox {
     List<Object> arguments = lua.popAll(meter);
     String function = (String) arguments.removeFirst();
     try {
-      Object result = host.call(function, arguments);
+      Object result = meter.excluding(() -> host.call(function, arguments));
       lua.push(true, meter);
       lua.push(result, meter);
     } catch (LuaError error) {

@@ -78,8 +78,8 @@ public final class WorkBudget {
       add(WORK_PER_STEP * Math.clamp(steps, 0, stepsLeft + 1));
       if (used > end) {
         throw new ScriptStopped(
-            "ERR The script passed its limit of %s steps or %s s of processor time."
-                .formatted(MAX_SCRIPT_STEPS, Sandbox.MAX_PROCESSOR_TIME.toSeconds()));
+            "ERR The script passed its limit of %s steps or %s ms of processor time."
+                .formatted(MAX_SCRIPT_STEPS, Sandbox.MAX_PROCESSOR_TIME.toMillis()));
       }
     };
   }

@@ -13,7 +13,7 @@ class DeadlineMeterTest {
   private long processorNanos = 7 * LIMIT;
   private long elapsedNanos = -3 * LIMIT;
   private final List<Long> charged = new ArrayList<>();
-  private final StepMeter meter =
+  private final DeadlineMeter meter =
       new DeadlineMeter(charged::add, () -> processorNanos, () -> elapsedNanos);
 
   @Test
@@ -30,6 +30,18 @@ class DeadlineMeterTest {
     run(LIMIT / 2 - 1);
     run(1);
     assertEquals(List.of(5L, 5L, Long.MAX_VALUE), charged);
+  }
+
+  @Test
+  void timeInJavaFunctionsDoesNotCount() {
+    meter.excluding(
+        () -> {
+          processorNanos += 10 * LIMIT;
+          return elapsedNanos += 10 * LIMIT;
+        });
+    run(LIMIT - 1);
+    run(1);
+    assertEquals(List.of(5L, Long.MAX_VALUE), charged);
   }
 
   /// The script computes for this long, and then reports five steps.

@@ -109,7 +109,7 @@ class ScriptCommandsTest {
         eval(WRITE + "local s = ('\\0'):rep(1000):rep(200) while s <= s do end");
     long took = threads.getCurrentThreadCpuTime() - began;
 
-    assertStopped("-ERR The script passed its limit of 1000000 steps or 1 s of processor", result);
+    assertStopped("-ERR The script passed its limit of 1000000 steps or 250 ms", result);
     assertTrue(took < 10 * Sandbox.MAX_PROCESSOR_TIME.toNanos(), "took " + took);
     assertTrue(result.work() > 30_000_000, "work " + result.work());
   }
