@@ -660,6 +660,7 @@
             <maven.home>${maven.home}</maven.home>
             <!-- The logs of the nodes stay after a failure. -->
             <junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
+            <junit.jupiter.tempdir.factory.default>io.trefoil.TestFolders</junit.jupiter.tempdir.factory.default>
             <native.image.path>${trefoil.executable}</native.image.path>
             <!-- Quarkus reads the node's port there, and would read that of the other process in a file for both. -->
             <quarkus.log.file.path>${project.build.directory}/quarkus-${surefire.forkNumber}.log</quarkus.log.file.path>
@@ -835,7 +836,8 @@
                   <excludes>
                     <exclude>**/*$*,${trefoil.excluded-quarkus-tests}</exclude>
                   </excludes>
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags}</argLine>
+                  <!-- Quarkus leaves a temporary folder for each profile. Surefire removes target/surefire at its end. -->
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} ${trefoil.real-time-flags} "-Djava.io.tmpdir=${project.build.directory}/surefire"</argLine>
                 </configuration>
               </execution>
               <execution>

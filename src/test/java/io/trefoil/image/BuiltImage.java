@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,6 +35,11 @@ record BuiltImage(String name, JsonNode config, List<Path> layers, Path root) {
     for (String part : List.of("pom.xml", "mvnw", ".mvn")) {
       Shell.run(folder, "cp", "-r", Path.of(part).toAbsolutePath().toString(), "project/");
     }
+    // Jib does not remove its temporary folders.
+    Files.writeString(
+        project.resolve(".mvn/jvm.config"),
+        "-Djava.io.tmpdir=" + folder + "\n",
+        StandardOpenOption.APPEND);
     copy("src/main", project.resolve("src"));
     copy("target/classes", project.resolve("target"));
     Path base = BaseImage.make(Files.createDirectories(folder.resolve("base")));

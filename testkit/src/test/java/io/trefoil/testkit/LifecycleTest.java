@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -77,8 +79,13 @@ class LifecycleTest {
     assertEquals(List.of("on purpose"), failures(run(Failing.class)));
     assertFalse(used.isAlive());
     assertTrue(Files.readString(used.log()).contains(used.endpoint()));
-    Files.delete(used.log());
-    Files.delete(used.log().getParent());
+    deleteWithItsFolder(used.log());
+  }
+
+  /** Removes what the kit keeps after a failure. Throws if the folder has more than this log. */
+  private static void deleteWithItsFolder(Path log) throws IOException {
+    Files.delete(log);
+    Files.delete(log.getParent());
   }
 
   static class Pausing {
@@ -126,10 +133,14 @@ class LifecycleTest {
   }
 
   @Test
-  void aNodeThatCannotStartSaysWhy() {
+  void aNodeThatCannotStartSaysWhy() throws IOException {
     TrefoilCluster cluster = TrefoilCluster.of(1).withSetting("trefoil.storage.engine", "paper");
-    assertRefused("paper", cluster::start);
+    String message = assertThrows(IllegalStateException.class, cluster::start).getMessage();
+    assertTrue(message.contains("paper"), message);
     assertRefused("does not run", cluster::endpoints);
+    Matcher log = Pattern.compile("The end of (.*):\n").matcher(message);
+    assertTrue(log.find(), message);
+    deleteWithItsFolder(Path.of(log.group(1)));
   }
 
   @Test
