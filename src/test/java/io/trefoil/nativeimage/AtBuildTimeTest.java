@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nothing is found out when a native executable is built that is another when it runs.
+@Tag("slow")
 class AtBuildTimeTest {
 
   private final List<String> later;

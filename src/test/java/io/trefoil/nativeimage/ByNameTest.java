@@ -10,12 +10,14 @@ import io.trefoil.house.MainClasses;
 import java.nio.charset.Charset;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every place that reaches something by name or by reflection is known, and why it works in a
 /// native executable. A new one belongs here only after what it reaches has been registered.
+@Tag("slow")
 class ByNameTest {
 
   private static final Set<String> KNOWN =

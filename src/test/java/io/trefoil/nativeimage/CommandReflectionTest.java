@@ -18,11 +18,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /// picocli finds options by reflection. Its annotation processor writes down what it will look for;
 /// here it is held to the annotations in the compiled classes, read without picocli.
+@Tag("slow")
 class CommandReflectionTest {
 
   private static final List<Class<? extends Annotation>> MEMBERS =

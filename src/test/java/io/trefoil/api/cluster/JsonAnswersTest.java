@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Quarkus registers for reflection what the methods of resources return, and what that is made of;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /// be annotated.
 @QuarkusTest
 @TestProfile(FakeNode.class)
+@Tag("slow")
 class JsonAnswersTest extends ApiTest {
 
   private static final PreviewView.Share SHARE = new PreviewView.Share("node-a", 16, 11);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Requests that are made from the OpenAPI description: its examples, changed at random. Each gets
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /// `-Dtrefoil.seed=N` and `-Dtrefoil.requests=N` make others, and more.
 @QuarkusTest
 @TestProfile(FakeNode.class)
+@Tag("slow")
 class GeneratedRequestsTest extends ApiTest {
 
   private static final int REQUESTS = Integer.getInteger("trefoil.requests", 300);
