@@ -27,21 +27,26 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/// Reads the keys of a listing part by part. Each part counts as an operation against the caller's
-/// rate, and so does each further value in it. Results fail with a [ProblemException].
+/// Reads a listing part by part, so that a long listing is never in memory as a whole.
+///
+/// The node lists only keys. If values are wanted, the cursor reads them afterwards with ordinary
+/// reads, as many at a time as [ReadMemory] allows. Each part counts as one operation against the
+/// caller's rate, and so does each value after the first. Results fail with a [ProblemException].
 public final class KeyCursor implements AutoCloseable {
 
   /// How many keys are listed at a time, if their values are not wanted.
   private static final int KEYS = 2_000;
 
-  /// The same, if they are. A page of large values uses only a few.
+  /// How many keys are listed at a time if their values are wanted. It is lower, because an answer
+  /// has room for only a few large values.
   private static final int KEYS_WITH_VALUES = 250;
 
   /// If a listing returns no keys, as when they have expired, the next one multiplies the number of
   /// keys that it asks for by this factor.
   private static final int GROWTH = 4;
 
-  /// How many keys are asked for in place of each folder, while folders are not skipped.
+  /// When the node does not skip folders, this many keys are requested for each entry that is
+  /// wanted.
   private static final int SMALL_FOLDER = 16;
 
   private final KeyService service;
@@ -62,9 +67,9 @@ public final class KeyCursor implements AutoCloseable {
   /// The least number of keys to ask for.
   private int least;
 
-  /// Whether the last page ended early although folders were skipped, as it does at a folder whose
-  /// first key is in doubt. Then the next one skips nothing, and so settles many small folders at
-  /// once.
+  /// Whether the last page ended early while the node was skipping the contents of folders. That
+  /// happens at a folder whose first key may have been deleted. The next page then skips nothing,
+  /// so that many such small folders do not take one request each.
   private boolean wasCutShort;
 
   private final long endNanos;
@@ -119,17 +124,18 @@ public final class KeyCursor implements AutoCloseable {
     return left > 0 && after.isPresent();
   }
 
-  /// Whether the client has waited for long enough.
+  /// Whether the query's timeout has passed since the cursor was created.
   private boolean isLate() {
     return System.nanoTime() - endNanos > 0;
   }
 
-  /// The list goes on behind this key or folder; empty if it has ended.
+  /// The key or folder after which the listing continues; empty before the first part of a listing
+  /// from the beginning, and at its end.
   public Optional<Key> position() {
     return after.map(key -> key.equals(level.endOf(key)) ? level.folderOf(key).orElse(key) : key);
   }
 
-  /// What any part so far has left out.
+  /// The partitions that a partial listing has left out so far.
   public Unavailable unavailable() {
     return unavailable;
   }
@@ -224,12 +230,13 @@ public final class KeyCursor implements AutoCloseable {
             });
   }
 
-  /// No part ends at such a key: to a client, the name of a folder means the folder's end.
+  /// Whether a key's text is exactly the name of a folder. A part must not end at such a key: when
+  /// the client passed it as `after`, it would mean the end of the whole folder.
   private boolean isBeginningOfFolder(Key key) {
     return level.isFolder(key) && !key.equals(level.endOf(key));
   }
 
-  /// Asks the node for one page, and notes what that lacks.
+  /// Asks the node for one page, and records the partitions that the page leaves out.
   Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most, long timeoutMillis) {
     return service
         .node

@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The watch of one caller. It can pause while its client reads, and fails when the caller loses
-/// its rights. Used on the event loop of the client's connection.
+/// The watch of one caller, with the checks of rights and limits around [NodeFacade#watch]. The
+/// protocol can pause it while a slow client catches up. It fails when the caller loses its rights.
+/// Use it only on the event loop of the client's connection.
 ///
-/// Its first start counts against the caller's rate. So does each value that changed before,
-/// because a client can ask for these again and again.
+/// The first start counts as one operation against the caller's rate. A watch that resumes from an
+/// earlier position makes the node send old values, and a client could repeat that without limit.
+/// So each of these values counts against the rate, too.
 public final class KeyWatch implements AutoCloseable {
 
   /// How often a watch without events checks the rights.
@@ -29,15 +31,16 @@ public final class KeyWatch implements AutoCloseable {
   private final Budget.Hold place;
   private final ReadMemory.Share kept;
 
-  /// What ends the current run. Each run has its own list; the events of an earlier one are
-  /// dropped.
+  /// The actions that end the current run, which lasts from [#start] to [#pause]. The identity of
+  /// the list also identifies the run, so that late events of an earlier run can be dropped.
   private List<Runnable> run = List.of();
 
   private boolean isStarted;
   private boolean isCaughtUp;
 
-  /// The values of earlier changes in this run, and how many were counted. After a pause the node
-  /// tells them again.
+  /// `replayed` is the number of old values that this run has delivered while catching up, and
+  /// `counted` the number that was already counted against the rate. The node delivers old values
+  /// again after a pause, and they should count only once.
   private int replayed;
 
   private int counted;
@@ -51,7 +54,7 @@ public final class KeyWatch implements AutoCloseable {
     this.kept = service.readMemory.begin(caller.client());
   }
 
-  /// Starts, or goes on after a pause; as [NodeFacade#watch].
+  /// Starts the watch, or resumes it after a pause; see [NodeFacade#watch].
   ///
   /// @param watcher may throw a [ProblemException], which ends the watch
   /// @param failed is told why the watch has ended
@@ -127,14 +130,15 @@ public final class KeyWatch implements AutoCloseable {
     return caller;
   }
 
-  /// Makes room for changes that are sent now; as [ClientMemory#admitAnswer].
+  /// Checks that changes of this size in bytes may be sent now; see [ClientMemory#admitAnswer].
   public void admit(long bytes) {
     service.memory.admitAnswer(caller.client(), bytes);
   }
 
-  /// Takes memory for changes that are sent later, until the watch is closed.
+  /// Takes memory for changes that are collected to be sent later. It is held until the watch is
+  /// closed.
   ///
-  /// @throws ProblemException if there is none
+  /// @throws ProblemException if there is no room
   public void keep(long bytes) {
     boolean wasSmall = kept.bytes() <= ClientMemory.SMALL_ANSWER;
     kept.add(bytes);
@@ -144,7 +148,7 @@ public final class KeyWatch implements AutoCloseable {
     }
   }
 
-  /// Stops the events.
+  /// Stops the events until the next [#start].
   public void pause() {
     run.forEach(Runnable::run);
     run = List.of();
