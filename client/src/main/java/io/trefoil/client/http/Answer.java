@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpResponse;
 
-/** The result of an HTTP request. */
+/** The result of an HTTP request after all retries: {@link Done} or {@link Failed}. */
 public sealed interface Answer {
 
   /**
-   * The header of every answer that comes from a node, with the node's name. Other servers also
-   * answer with 200, and did nothing.
+   * The header in which a node names itself. A 2xx answer without it is not a success: another web
+   * server at the same address may answer 200 without having done anything.
    */
   String COORDINATOR = "Trefoil-Coordinator";
 
@@ -44,7 +44,10 @@ public sealed interface Answer {
       return response.body();
     }
 
-    /** The body as JSON; a missing node if it is none. See {@link HttpCall#expecting}. */
+    /**
+     * The body as JSON; Jackson's {@code MissingNode} if it is not JSON. See {@link
+     * HttpCall#expecting}.
+     */
     public JsonNode json() {
       if (json == null) {
         json = Json.parse(body());

@@ -13,8 +13,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Many operations in one request. Those that were not done are sent again, unless that would change
- * the order of a key.
+ * Sends many operations as one request, {@code POST /v1/kv:batch}. {@link Failover} retries the
+ * request as a whole. This class handles answers in which only some operations failed, by sending
+ * those again.
+ *
+ * <p>A retry must not change the order of the operations on a key. So an operation is not sent
+ * again if a later one on its key may have been executed.
  */
 final class Batch {
   private static final Duration NODE_TIME = Duration.ofSeconds(8);
@@ -34,7 +38,9 @@ final class Batch {
   }
 
   /**
-   * Idempotency-Keys do not keep the order within a key: a repeated read would see a later write.
+   * The rule for retrying the whole request after an unknown outcome. That is safe only if every
+   * write has an Idempotency-Key and no key occurs twice. Idempotency-Keys do not preserve order:
+   * in a retry of "read a, write a", the read would see the write of the first attempt.
    */
   private static Repeat safeRepeat(List<ObjectNode> operations) {
     Set<JsonNode> keys = new HashSet<>();
@@ -79,7 +85,10 @@ final class Batch {
     return open.stream().map(operations::get).allMatch(Batch::isRead);
   }
 
-  /** What a node has said about an operation itself tells more, as long as it is still true. */
+  /**
+   * Ends all open operations after the request as a whole has failed. An operation keeps the error
+   * from an earlier answer, which is more specific, unless the last request may have executed it.
+   */
   private void failAll(RequestProblem problem) {
     for (int i : open) {
       fail(
@@ -106,7 +115,8 @@ final class Batch {
       }
     }
     open.removeIf(this::isOvertaken);
-    // A node reads only as many values as fit into one answer.
+    // A node refuses the reads that no longer fit into its answer. If it has made progress and only
+    // reads are left, it is healthy, so ask it again at once.
     if (open.size() < sent.size() && areReadsLeft()) {
       failover.stay();
     }
@@ -125,7 +135,10 @@ final class Batch {
                     && !(isRead(operation) && isRead(later)));
   }
 
-  /** If an earlier attempt may have done a write, that is still so when this one did not. */
+  /**
+   * Records the failure of an operation. A write that an earlier attempt may have executed stays
+   * unknown, even if this attempt did nothing. A read is never unknown.
+   */
   private void fail(int i, RequestProblem problem) {
     RequestProblem known = problem;
     if (problem.outcome() == OutcomeKind.NONE && has(i, OutcomeKind.UNKNOWN)) {

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** The headers of every request, among them the token. No message shows their values. */
+/**
+ * The token and the extra headers that go with every request. Error messages never show their
+ * values. Thread-safe.
+ */
 public final class Credentials {
 
   /** As in RFC 6750. */
@@ -26,11 +29,14 @@ public final class Credentials {
   private volatile long readAt = System.nanoTime();
 
   /**
-   * Checks them.
+   * Checks the headers and the token.
    *
    * @param headers names and values, alternating
-   * @param file where the token came from. It is read again each second of use
-   * @throws IllegalArgumentException if one of them is wrong
+   * @param token the bearer token; empty for none
+   * @param file the file that the token came from, if any. While requests are sent, it is read
+   *     again once a second
+   * @throws IllegalArgumentException if a header cannot be set or is not printable ASCII, or if the
+   *     token has characters that RFC 6750 does not allow
    */
   public Credentials(List<String> headers, Optional<String> token, Optional<Path> file) {
     for (int i = 0; i < headers.size(); i += 2) {
@@ -48,7 +54,10 @@ public final class Credentials {
     this.file = file.filter(Files::isRegularFile);
   }
 
-  /** Whether this is the name of a header that HTTP itself does not set. */
+  /**
+   * Whether an application may set this header: its name is valid, and the HTTP client does not set
+   * it itself.
+   */
   public static boolean canBeSet(String name) {
     try {
       HttpRequest.newBuilder().header(name, "");
@@ -59,7 +68,7 @@ public final class Credentials {
   }
 
   /**
-   * The token that is all that a file has.
+   * Reads a token from a file that contains nothing else, apart from white space around it.
    *
    * @throws IllegalArgumentException if the file cannot be read or has no token
    */
@@ -103,7 +112,9 @@ public final class Credentials {
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
   }
 
-  /** Whether the file has another token by now than this request had. */
+  /**
+   * Reads the token file again, and returns whether its token differs from the one in this request.
+   */
   boolean haveChangedSince(HttpRequest request) {
     readAgain();
     return token.isPresent()

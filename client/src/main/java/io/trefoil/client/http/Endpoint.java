@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the address of a node's HTTP API, and begins requests to it. */
+/** Parses the addresses of nodes' HTTP APIs, and builds requests to them. */
 public final class Endpoint {
 
   private static final String HOST = "Host";
@@ -18,12 +18,12 @@ public final class Endpoint {
   private static final int MAX_PORT = 65_535;
 
   /**
-   * A host name with an underscore, as container networks have them, and a port. Java takes it for
-   * no host at all.
+   * A host name that may contain underscores, as in container networks, and an optional port.
+   * {@link URI} does not recognize such a name as a host.
    */
   private static final Pattern UNDERSCORED = Pattern.compile("([A-Za-z0-9._-]+)(:(\\d{1,5}))?");
 
-  /** The end of an address that has the path of requests too. */
+  /** Matches an address that wrongly ends in the path of the API. */
   private static final Pattern API = Pattern.compile("/v1(/kv)?/*$");
 
   private static final Pattern THIS_MACHINE =
@@ -32,7 +32,7 @@ public final class Endpoint {
   private Endpoint() {}
 
   /**
-   * Reads addresses with commas between them.
+   * Parses addresses that are separated by commas.
    *
    * @throws IllegalArgumentException as {@link #parse}
    */
@@ -41,8 +41,9 @@ public final class Endpoint {
   }
 
   /**
-   * Reads the address of a node so that no token goes out in plain text by a slip. Without a scheme
-   * it means https if TLS is set up, or if a token would leave this machine.
+   * Parses an address so that a token is not sent unencrypted by mistake. An address without a
+   * scheme means https if TLS is set up, or if a token would leave this machine. Otherwise it means
+   * http.
    *
    * @param hasTls whether the client was told what to trust, or has a certificate
    * @param hasToken whether requests carry a token or other credentials
@@ -96,9 +97,9 @@ public final class Endpoint {
   }
 
   /**
-   * Begins a request. Java has no requests to a host with an underscore. For those the name is
-   * replaced by its address, and told in the header {@code Host}, by which a proxy finds the node,
-   * if the JVM allows that header.
+   * Begins a request. Java's HTTP client rejects host names with an underscore, so such a name is
+   * replaced by its IP address. A proxy may need the name, so it is sent in the header {@code Host}
+   * if the JVM allows setting that.
    *
    * @param path raw path and query below the endpoint
    * @throws UnknownHostException if a name with an underscore has no address

@@ -2,14 +2,20 @@ package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** Takes the server-sent events of {@link Transport#follow}. */
+/** Receives the server-sent events of {@link Transport#follow}, on the thread that called it. */
 @FunctionalInterface
 public interface EventListener {
 
-  /** Takes one event. Returning false ends the stream. */
+  /**
+   * Receives one event.
+   *
+   * @param name the event's type, such as {@code put}
+   * @param data the event's JSON object
+   * @return false to end the stream
+   */
   boolean onEvent(String name, ObjectNode data);
 
-  /** No node sends events. It is told once, and the nodes are asked on. */
+  /** Called once when no node can serve the stream. The client keeps trying. */
   default void onOutage(RequestProblem cause) {}
 
   /** A node sends events again after an outage. */

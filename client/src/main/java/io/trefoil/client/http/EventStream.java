@@ -19,8 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows server-sent events from node to node, on the thread of its caller. Each node is told the
- * last {@code id}, so that it can go on from there.
+ * Follows a stream of server-sent events, and moves to another node when the stream breaks. It runs
+ * on the caller's thread. Each new connection sends the last event's {@code id} as {@code
+ * Last-Event-ID}, so that the node can resume from there.
+ *
+ * <p>The listener is told of an <i>outage</i> when all nodes have failed since the last event, or
+ * when the current node keeps the stream open but fails its probes. The stream goes on trying
+ * during an outage.
  */
 final class EventStream {
 
@@ -82,7 +87,9 @@ final class EventStream {
   }
 
   /**
-   * A proxy may answer anything while its nodes are away. Only its refusal of the caller counts.
+   * Whether a problem ends the stream for good. While its nodes are away, a proxy may answer with
+   * any status, such as 404. So once the stream has worked, an answer without a problem document is
+   * final only if it is 401 or 403.
    */
   private boolean isFinal(RequestProblem problem) {
     boolean isOfProxy = hasBegun && problem.document().isMissingNode();
@@ -90,8 +97,8 @@ final class EventStream {
   }
 
   /**
-   * The stream of one node. A line is requested when one was taken, so a slow listener slows only
-   * its own connection.
+   * The stream from one node. A further line is requested only when one has been handled, so a slow
+   * listener slows down its connection instead of filling memory.
    */
   private final class Connection implements Flow.Subscriber<String> {
     private static final int LINES_AHEAD = 32;
@@ -99,7 +106,7 @@ final class EventStream {
 
     private final Node node;
 
-    /** Lines, and at last an {@link Answer}. */
+    /** The received lines as strings, followed by an {@link Answer} when the request has ended. */
     private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
 
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
@@ -162,7 +169,8 @@ final class EventStream {
     }
 
     /**
-     * A node without a quorum keeps its streams open. Two failed probes in a row count as an
+     * Probes the node every two seconds. A node without a quorum keeps its streams open, so the
+     * stream alone would not reveal that no changes can arrive. Two failed probes in a row begin an
      * outage.
      */
     private void check() {
@@ -187,7 +195,10 @@ final class EventStream {
       }
     }
 
-    /** If all nodes seem silent, it may be this process that is slow. */
+    /**
+     * Whether this node is silent and another one is ready. If all nodes seem silent, this process
+     * may be the slow one, and a change of node would not help.
+     */
     private boolean isAnotherBetter(long heardAt) {
       return nodes.all.size() > 1
           && node.isSilent(heardAt)
@@ -197,7 +208,11 @@ final class EventStream {
                       other != node && other.probe().getNow(Node.Sign.NONE) == Node.Sign.READY);
     }
 
-    /** An event counts when the empty line behind it has come, and its id with it. */
+    /**
+     * Handles one line, and returns a problem if it ends the stream. An event and its id count only
+     * when the empty line after them has arrived. Otherwise a broken connection could make the next
+     * node resume after an event that was never delivered.
+     */
     private Optional<RequestProblem> take(String line) {
       if (!line.isEmpty()) {
         String[] parts = line.split(":", 2);
@@ -208,8 +223,8 @@ final class EventStream {
       JsonNode data = Json.parse(fields.getOrDefault("data", "").getBytes(StandardCharsets.UTF_8));
       if (name.equals("end")) {
         RequestProblem end = ProblemReader.of(node.endpoint, true, data, Duration.ZERO);
-        // The token of this stream has expired or was replaced. The next request may have a new
-        // one.
+        // A 401 on a stream that has worked means that its token has expired or was replaced.
+        // Reconnect instead of failing, because the client may have a new token by now.
         return Optional.of(
             hasServed && end.status() == 401 ? ProblemReader.late(node.endpoint, call) : end);
       }

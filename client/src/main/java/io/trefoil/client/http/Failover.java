@@ -19,14 +19,37 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One request on its way through the nodes, on the thread of its caller (decision 0066).
+ * Sends one request to one node after another, until it has an outcome or its time is over
+ * (decision 0066). An instance serves one request, and runs on the caller's thread. Only the HTTP
+ * exchanges, called <i>attempts</i>, run on other threads.
  *
- * <p>The next node is asked when the last one has failed, is {@linkplain Node silent}, or is
- * overdue. No attempt is cancelled before the end: the first answer that settles the request wins.
- * So taking a busy node for a frozen one costs one more request, and nothing else.
+ * <h2>When the next node is asked</h2>
  *
- * <p>A write is in doubt while an attempt is open, and for ever after one whose outcome is unknown.
- * It is then repeated only as its {@link Repeat} allows, and cannot end as "not done".
+ * <p>In a <i>round</i>, each node is asked once. Rounds are separated by growing pauses ({@link
+ * RetryPolicy}). The next attempt begins when every earlier one has failed or is <i>stuck</i>: its
+ * node does not pass a probe ({@link Node#isSilent}), or it has taken longer than a healthy node
+ * would ({@link #isOverdue}). A stuck attempt is not cancelled, and the first answer that settles
+ * the request wins. So mistaking a busy node for a frozen one costs only one extra request.
+ *
+ * <h2>Why a write is never done twice</h2>
+ *
+ * <p>A write is <i>in doubt</i> while an attempt is open, and permanently once an attempt has ended
+ * with an unknown outcome: a node may have executed it. Two rules follow.
+ *
+ * <ul>
+ *   <li>A write in doubt is sent again only if its {@link Repeat} rule allows that ({@link
+ *       #mayRepeat}). Usually it has an Idempotency-Key, and is retried only while the nodes still
+ *       remember that key.
+ *   <li>It can no longer end as "not done". If node A drops the connection and node B then reports
+ *       that it has no quorum, A may still have executed the write. The caller gets "unknown"
+ *       ({@link #withDoubt}).
+ * </ul>
+ *
+ * <p>An unknown outcome is the hardest one for an application, so the client avoids causing it. It
+ * probes a doubtful node before it sends a write that cannot be retried, and does not begin a retry
+ * that the deadline would cut off.
+ *
+ * <p>All times in this class are values of {@link System#nanoTime}.
  */
 final class Failover {
 
@@ -34,11 +57,24 @@ final class Failover {
   private final RetryPolicy policy;
   private final Stopwatch stopwatch;
   private final long deadline;
+
+  /**
+   * No new round begins after this time. A bulk request gets only one round if the previous request
+   * reached no node, so that a large job fails quickly when the cluster is down.
+   */
   private final long lastRoundAt;
+
+  /** The nodes that are still to be asked in this round, the next one first. */
   private final Deque<Node> round;
+
+  /** The attempts whose answer has not been handled yet, oldest first. */
   private final List<Attempt> open = new ArrayList<>();
+
   private final BlockingQueue<Attempt> answered = new LinkedBlockingQueue<>();
+
+  /** For each node, the most informative failure after which it had certainly done nothing. */
   private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
+
   private final Set<Node> probed = new HashSet<>();
 
   private HttpCall call;
@@ -47,9 +83,19 @@ final class Failover {
   private int rounds;
   private long pauseEnd = System.nanoTime();
   private Duration requestedPause = Duration.ZERO;
+
+  /**
+   * How long the last attempt took that got an HTTP error with the outcome "not done"; 0 if there
+   * was none. The next attempt is expected to take as long.
+   */
   private long failureNanos;
+
   private boolean hasReconnected;
+
+  /** When the earliest attempt began that ended with an unknown outcome. */
   private OptionalLong inDoubtSince = OptionalLong.empty();
+
+  /** The last failure with an unknown outcome in the current {@link #send}. */
   private Optional<RequestProblem> doubt = Optional.empty();
 
   private static final class Attempt {
@@ -75,8 +121,8 @@ final class Failover {
   }
 
   /**
-   * Sends a request until it is settled or the time is over. A batch calls it again with what is
-   * left of it.
+   * Sends a request until it is settled or the time is over. A {@link Batch} calls this again with
+   * its remaining operations; the calls share the deadline and the rounds.
    */
   Answer send(HttpCall request) {
     call = request;
@@ -98,17 +144,20 @@ final class Failover {
         : answer;
   }
 
-  /** What a problem of a write means after the other attempts of the last {@link #send}. */
+  /**
+   * Turns "not done" into "unknown" if another attempt of the last {@link #send} may have executed
+   * the write. Other problems are returned unchanged.
+   */
   RequestProblem withDoubt(RequestProblem problem) {
     return doubt.map(problem::after).orElse(problem);
   }
 
-  /** The last answer was a success as a whole, but a part of it had this problem. */
+  /** Records that one operation in the last, otherwise successful answer to a batch has failed. */
   void partFailed(RequestProblem problem) {
     note(last, problem);
   }
 
-  /** The node that answered last is asked again at once. */
+  /** Makes the node that answered last the next one to be asked, without a pause. */
   void stay() {
     round.addFirst(last.node);
   }
@@ -117,6 +166,10 @@ final class Failover {
     return attempts;
   }
 
+  /**
+   * Starts attempts and handles their answers, until one settles the request. Empty if the time is
+   * over, or if no attempt is left that could succeed.
+   */
   private Optional<Answer> settle() throws InterruptedException {
     while (true) {
       if (Thread.interrupted()) {
@@ -139,7 +192,7 @@ final class Failover {
     }
   }
 
-  /** Begins another attempt if one is due. False if none may begin. */
+  /** Begins another attempt if one is due. Returns false if no further attempt may begin. */
   private boolean advance() throws InterruptedException {
     if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
       return false;
@@ -151,7 +204,8 @@ final class Failover {
       beginRound();
     }
     long pause = pauseEnd - System.nanoTime();
-    // A write that the deadline cuts off would turn "not done" into "unknown".
+    // Do not retry a write if too little time is left for the answer. If the deadline cut the retry
+    // off, a clear "not done" would become "unknown".
     if ((rounds > 0 || failureNanos > 0)
         && !call.isRead()
         && left() < Math.max(0, pause) + failureNanos + Node.TICK) {
@@ -166,6 +220,15 @@ final class Failover {
     return true;
   }
 
+  /**
+   * Whether another attempt is safe. A request that is not in doubt may always be sent again.
+   *
+   * <p>After the nodes have forgotten an Idempotency-Key, they would execute a retry as a new
+   * write. So the time counts from the start of the first attempt that may have been executed, and
+   * includes any time in which this machine was suspended ({@code
+   * FailoverTest.aWriteIsNotRepeatedWhenTheNodesHaveForgottenIt}). If the nodes' idempotency time
+   * is not known yet, {@link #isFit} learns it first, and this check runs again.
+   */
   private boolean mayRepeat() {
     OptionalLong since = open.isEmpty() ? inDoubtSince : earlierDoubt(open.get(0));
     return since.isEmpty()
@@ -184,13 +247,18 @@ final class Failover {
         : OptionalLong.of(attempt.startedAt);
   }
 
+  /**
+   * Whether the request should also go to another node. A single node is not probed, because there
+   * is no other node to turn to.
+   */
   private boolean isStuck(Attempt attempt) {
     return isOverdue(attempt) || nodes.all.size() > 1 && attempt.node.isSilent(attempt.startedAt);
   }
 
   /**
-   * A healthy node would have answered by now. The connection may be lost, or lead through a load
-   * balancer to a frozen node. The time grows with the open attempts, which may share a slow line.
+   * Whether a healthy node would have answered by now. Probes cannot detect every failure: this one
+   * connection may be broken, or lead through a load balancer to a frozen node. The limit is
+   * multiplied by the number of open attempts, because they may be sharing a slow link.
    */
   private boolean isOverdue(Attempt attempt) {
     Duration usual =
@@ -200,6 +268,10 @@ final class Failover {
     return System.nanoTime() - attempt.startedAt > usual.plusSeconds(1).toNanos() * open.size();
   }
 
+  /**
+   * Plans the next round and the pause before it. A node with an open attempt is left out, unless
+   * that attempt is overdue.
+   */
   private void beginRound() {
     round.addAll(nodes.order(policy.isBulk()));
     open.stream()
@@ -212,12 +284,15 @@ final class Failover {
   }
 
   /**
-   * Whether an attempt may begin at a node now. If not, the node may get a later place in the
-   * round.
+   * Whether an attempt may begin at this node now. If a probe is needed, this blocks for up to
+   * {@link Node#QUIET}. A node whose probe is still open then is skipped. If no further round will
+   * follow, it goes to the end of this round, so that a node that is only far away still gets its
+   * chance.
    */
   private boolean isFit(Node node) throws InterruptedException {
     boolean isInDoubt = inDoubtSince.isPresent() || !open.isEmpty();
-    // A write in doubt is repeated only when a node has told for how long that is safe.
+    // A write in doubt may be retried only within the nodes' idempotency time, which the client
+    // learns from the answer to a probe.
     boolean needsTime =
         call.repeat() == Repeat.WHILE_KNOWN && isInDoubt && nodes.idempotencyTime.isEmpty();
     if (!needsTime && !needsSignOfLife(node)) {
@@ -238,13 +313,24 @@ final class Failover {
       problems.putIfAbsent(node, ProblemReader.late(node.endpoint, HttpCall.get("/")));
       return false;
     }
-    // A node that is down or not ready is asked all the same: its problem names the cause.
+    // Ask a node even if it is down or not ready. It fails quickly, and its error tells the caller
+    // the cause.
     return true;
   }
 
   /**
-   * A write to a frozen node is in doubt for good, and a second request to a slow cluster makes it
-   * slower. So a node is probed first, unless it is the only hope.
+   * Whether to probe a node before sending it the request. The only node, or one that has just
+   * answered, is never probed. Other nodes are probed in three cases:
+   *
+   * <ul>
+   *   <li>Another attempt is open. If the whole cluster is slow, a second request would only add
+   *       load.
+   *   <li>A node has already answered "not done". An attempt at a frozen node would turn that into
+   *       "unknown" ({@code FailoverTest.aFrozenNodeDoesNotTurnNotDoneIntoUnknown}).
+   *   <li>The request cannot be retried, and there are other nodes or rounds to try. Once sent to a
+   *       frozen node, it could go nowhere else ({@code
+   *       FailoverTest.whatCannotBeRepeatedAvoidsAFrozenNode}).
+   * </ul>
    */
   private boolean needsSignOfLife(Node node) {
     if (nodes.all.size() == 1 || node.isLively() || probed.contains(node) && !node.isSuspect()) {
@@ -257,8 +343,10 @@ final class Failover {
   }
 
   /**
-   * The retry timeout of a bulk is for repetitions. What cannot be repeated gets the rest of the
-   * timeout.
+   * Whether to keep waiting for the open attempts when no new one may begin. Normally they get
+   * until the deadline. The timeout of a bulk request may include a long retry timeout, which is
+   * meant for outages and not for a single attempt. So there the newest attempt gets only the
+   * difference between the two timeouts.
    */
   private boolean isWorthWaiting() {
     long rest = policy.timeout().minus(policy.retryTimeout()).toNanos();
@@ -283,6 +371,10 @@ final class Failover {
             });
   }
 
+  /**
+   * Handles the answer to an attempt, and returns whether it ends the request: it is a success, a
+   * refusal, or a failure that a retry cannot fix.
+   */
   private boolean settles(Attempt attempt) {
     last = attempt;
     if (!(attempt.answer instanceof Answer.Failed failed)
@@ -295,7 +387,8 @@ final class Failover {
     if (problem.document().isMissingNode()) {
       attempt.node.suspect();
     }
-    // The time for a connection also ends if this process stalls. Nothing was sent then.
+    // A connect timeout also occurs when this process was stalled. Nothing was sent, so if this was
+    // the last node of the round, try it once more.
     if (round.isEmpty() && !hasReconnected && ProblemReader.isConnectTimeout(problem)) {
       hasReconnected = true;
       stay();
@@ -303,6 +396,10 @@ final class Failover {
     return !problem.isPassing();
   }
 
+  /**
+   * Records a failed attempt: as doubt if its outcome is unknown, and otherwise for the error
+   * message.
+   */
   private void note(Attempt attempt, RequestProblem problem) {
     if (problem.outcome() == OutcomeKind.UNKNOWN) {
       inDoubtSince = earlierDoubt(attempt);
@@ -322,7 +419,8 @@ final class Failover {
   private void abandonOpenAttempts() {
     for (Attempt attempt : open) {
       attempt.task.cancel(true);
-      // With timeouts too short for a probe, the next request still begins elsewhere.
+      // Suspect the node, so that the next request begins elsewhere even if the timeout is too
+      // short for a probe to fail.
       if (left() <= 0 || isOverdue(attempt)) {
         attempt.node.suspect();
       }
@@ -340,7 +438,10 @@ final class Failover {
         : new Answer.Failed(RequestProblem.mostTelling(problems.values()));
   }
 
-  /** An end that no node has caused. */
+  /**
+   * A failure that the client itself causes, such as an interrupt. For a write in doubt, its
+   * outcome is unknown.
+   */
   private Answer own(String name, String detail) {
     RequestProblem problem = RequestProblem.notDone(name, detail, nodes.all.get(0).endpoint);
     boolean isInDoubt = !call.isRead() && (doubt.isPresent() || !open.isEmpty());

@@ -26,15 +26,18 @@ public final class HttpCall {
   /** The header that makes the repetitions of a write one operation. */
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-  /** Whether a request may be sent again although it may have been done. */
+  /**
+   * Whether a request may be sent again after an attempt whose outcome is unknown. After an attempt
+   * that certainly did nothing, every request may be retried.
+   */
   public enum Repeat {
-    /** Yes: it changes nothing. */
+    /** Yes, because the request changes nothing. The default for GET. */
     READ,
     /** Yes: doing it twice does no harm. */
     ALWAYS,
-    /** As long as the nodes know its Idempotency-Key. */
+    /** Only as long as the nodes remember its Idempotency-Key. */
     WHILE_KNOWN,
-    /** No. */
+    /** No. The default for all other methods. */
     NEVER
   }
 
@@ -53,12 +56,17 @@ public final class HttpCall {
     this.repeat = method.equals("GET") ? Repeat.READ : Repeat.NEVER;
   }
 
-  /** Any request. The body must not be changed afterwards. */
+  /**
+   * A request with any method.
+   *
+   * @param path the percent-encoded path, with its query if any, such as {@code /v1/cluster}
+   * @param body empty for none. It is not copied, and must not be changed afterwards
+   */
   public static HttpCall of(String method, String path, byte[] body) {
     return new HttpCall(method, path, body);
   }
 
-  /** A request that reads. */
+  /** A GET request. */
   public static HttpCall get(String path) {
     return of("GET", path, new byte[0]);
   }
@@ -68,20 +76,21 @@ public final class HttpCall {
     return of("POST", path, json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A request that writes a value. */
+  /** A PUT request. The value is not copied, and must not be changed afterwards. */
   public static HttpCall put(String path, byte[] value) {
     return of("PUT", path, value);
   }
 
-  /** A request that deletes. */
+  /** A DELETE request. */
   public static HttpCall delete(String path) {
     return of("DELETE", path, new byte[0]);
   }
 
   /**
-   * The same with a header. With an {@link #IDEMPOTENCY_KEY} a write may be repeated.
+   * Returns a copy with a header. Setting {@link #IDEMPOTENCY_KEY} changes the rule {@code NEVER}
+   * to {@code WHILE_KNOWN}.
    *
-   * @throws IllegalArgumentException if the value has characters that would not arrive
+   * @throws IllegalArgumentException if the value is not printable ASCII
    */
   public HttpCall with(String header, String value) {
     if (!isPrintable(value)) {
@@ -98,8 +107,9 @@ public final class HttpCall {
   }
 
   /**
-   * The same for a request that a healthy node may take this long to answer, such as a long poll.
-   * The default is 2 s. It does not extend the timeout.
+   * Returns a copy for a request that a healthy node may take this long to answer, such as a long
+   * poll. The default is 2 s. One second after this time, the request may be sent again on another
+   * connection. This does not extend the timeout.
    */
   public HttpCall taking(Duration longest) {
     HttpCall call = repeated(repeat);
@@ -108,8 +118,9 @@ public final class HttpCall {
   }
 
   /**
-   * The same for a request that succeeds only with a JSON object that has these fields. A missing
-   * one would otherwise count as 0, or as an empty list.
+   * Returns a copy whose answer must be a JSON object with these fields. Any other answer becomes
+   * the problem {@code not-understood}. Without this check, the caller would read a missing field
+   * as 0 or as an empty list.
    */
   public HttpCall expecting(String... required) {
     HttpCall call = repeated(repeat);
@@ -117,7 +128,7 @@ public final class HttpCall {
     return call;
   }
 
-  /** The same with another rule for repetitions. */
+  /** Returns a copy with another rule for retries. */
   public HttpCall repeated(Repeat rule) {
     HttpCall call = of(method, path, body);
     call.headers.putAll(headers);
@@ -127,7 +138,7 @@ public final class HttpCall {
     return call;
   }
 
-  /** Such as GET. */
+  /** The HTTP method, such as {@code GET}. */
   public String method() {
     return method;
   }

@@ -11,7 +11,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** JSON as the nodes write it. A request that has none does not pay for the start of a mapper. */
+/**
+ * Reads and writes the JSON of the HTTP API. The mapper lives in this class so that it is created
+ * only when needed: creating it is slow, and simple reads and writes use no JSON.
+ */
 public final class Json {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -39,14 +42,21 @@ public final class Json {
     return document.has("value") || document.has("base64");
   }
 
-  /** The bytes in the field {@code value} or {@code base64}; none without these fields. */
+  /**
+   * The bytes in the field {@code value} or {@code base64}; an empty array if the document has
+   * neither.
+   */
   public static byte[] value(JsonNode document) {
     return document.has("base64")
         ? Base64.getDecoder().decode(document.get("base64").asText())
         : document.path("value").asText().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Adds a value: as text if that is short. JSON writes a control character with six. */
+  /**
+   * Adds a value to a document, and returns the document. UTF-8 text goes into the field {@code
+   * value}. Other bytes go into {@code base64}, and so does text with control characters other than
+   * tabs and line breaks, each of which would take six characters in JSON.
+   */
   public static ObjectNode putValue(ObjectNode document, byte[] value) {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();

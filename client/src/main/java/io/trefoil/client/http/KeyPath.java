@@ -23,18 +23,21 @@ public final class KeyPath {
     return fitsPath(key) ? resource + "/" + encode(key, "/") : resource + "?key=" + parameter(key);
   }
 
-  /** The same with one more query parameter. */
+  /**
+   * Like {@link #of(String,String)}, with one more query parameter. Its value is encoded, and its
+   * name is not.
+   */
   public static String of(String resource, String key, String name, String value) {
     return of(resource, key) + (fitsPath(key) ? "?" : "&") + name + "=" + parameter(value);
   }
 
-  /** A text as the value of a query parameter. */
+  /** Percent-encodes a text as the value of a query parameter. */
   public static String parameter(String text) {
     return encode(text, "");
   }
 
   /**
-   * The bytes of a text.
+   * Encodes a text as UTF-8.
    *
    * @throws IllegalArgumentException if it has half of a surrogate pair, which Java would turn into
    *     a question mark

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** How one operation of a batch ended. */
 public sealed interface KeyResult {
 
-  /** How often the operation was sent again. */
+  /** How many requests the batch had sent after its first one when this operation ended. */
   int repetitions();
 
   /**
-   * It was done.
+   * The operation was done.
    *
    * @param answer the answer to the whole request
-   * @param outcome what the node answered
+   * @param outcome the operation's element in the answer's list {@code outcomes}
    */
   record Done(Answer.Done answer, JsonNode outcome, int repetitions) implements KeyResult {
 
@@ -22,6 +22,6 @@ public sealed interface KeyResult {
     }
   }
 
-  /** It was not done, or its outcome is unknown. */
+  /** The operation was refused or not done, or its outcome is unknown. */
   record Failed(RequestProblem problem, int repetitions) implements KeyResult {}
 }

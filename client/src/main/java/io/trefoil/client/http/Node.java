@@ -9,26 +9,31 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * What the client knows about one endpoint.
+ * What the client knows about the health of one endpoint. Thread-safe.
  *
- * <p>A late answer does not tell a frozen node from one that works hard. So when a node has been
- * quiet for {@link #QUIET}, it is asked something that costs it nothing. It is silent if that takes
- * as long again, or if it says that it is not ready. All requests and watches share one such probe.
+ * <p>A late answer may come from a frozen node or from a busy one, and only the frozen one should
+ * be left. So when a node has been quiet for {@link #QUIET}, the client sends it a <i>probe</i>:
+ * {@code OPTIONS /}, which even a busy node answers at once. The node is <i>silent</i> if the probe
+ * takes another {@link #QUIET}, or shows that the node is not ready. All requests and watches of a
+ * client share one probe per node.
  */
 final class Node {
 
-  /** In nanoseconds. Half of the time in which a frozen node is left. */
+  /**
+   * How long a node may be quiet before it is probed, and how long the probe may take, in
+   * nanoseconds. The client leaves a frozen node after twice this time.
+   */
   static final long QUIET = TimeUnit.MILLISECONDS.toNanos(400);
 
-  /** How often those who wait look at their node, in nanoseconds. */
+  /** How often a waiting request or watch checks its node, in nanoseconds. */
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** What a probe has found. */
   enum Sign {
     READY,
-    /** It says that it is not ready, or takes no connection. */
+    /** The node says that it is not ready, or the connection has failed. */
     DOWN,
-    /** It has taken the probe, and not answered. */
+    /** The node has accepted the connection, but has not answered the probe. */
     NONE
   }
 
@@ -44,13 +49,13 @@ final class Node {
     this.prober = prober;
   }
 
-  /** It has just served something. */
+  /** Records that the node has just answered a request or a probe. */
   void heard() {
     heardAt = System.nanoTime();
     isSuspect = false;
   }
 
-  /** It is asked last until it is heard again. */
+  /** Marks the node as suspect: it comes last in each round until it is {@link #heard} again. */
   void suspect() {
     isSuspect = true;
   }
@@ -60,8 +65,8 @@ final class Node {
   }
 
   /**
-   * Whether one who has waited since this {@link System#nanoTime} should turn to another node. It
-   * does not block.
+   * Whether a request that has waited since this {@link System#nanoTime} should turn to another
+   * node. This starts a probe if one is due, but does not wait for it.
    */
   synchronized boolean isSilent(long since) {
     long now = System.nanoTime();
@@ -74,12 +79,15 @@ final class Node {
     return isSuspect;
   }
 
-  /** Whether it has served something a moment ago. */
+  /** Whether the node has answered within the last {@link #QUIET}, and is not suspect. */
   boolean isLively() {
     return !isSuspect && System.nanoTime() - heardAt < QUIET;
   }
 
-  /** What a probe finds; empty if that is still open after {@link #QUIET}, or at the deadline. */
+  /**
+   * Waits for the result of a probe. If there is none after {@link #QUIET} or at the deadline, the
+   * node becomes suspect, and the result is empty.
+   */
   Optional<Sign> awaitProbe(long deadline) throws InterruptedException {
     try {
       return Optional.of(

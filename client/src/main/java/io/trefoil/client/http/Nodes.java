@@ -33,14 +33,18 @@ final class Nodes {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   /**
-   * It includes the handshake. A busy machine that gave that up early would only begin it again.
+   * The connect timeout with TLS. It includes the handshake, which is slow on a busy machine.
+   * Giving up early would only start another handshake.
    */
   private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(6);
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final long CLOSING_MILLIS = 500;
 
-  /** It counts if a proxy answers the probes itself. */
+  /**
+   * The nodes' default idempotency time. It is assumed if a proxy answers the probes itself, so
+   * that the real one never arrives.
+   */
   private static final Duration USUAL_IDEMPOTENCY_TIME = Duration.ofMinutes(1);
 
   final List<Node> all;
@@ -80,7 +84,10 @@ final class Nodes {
     this.http = builder.build();
   }
 
-  /** Java's own context reads all trusted certificates, which takes longer than a request. */
+  /**
+   * An empty TLS context for a client that uses only http. Java's default context loads all trusted
+   * certificates, which takes longer than a request.
+   */
   private static SSLContext unusedTls() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -91,7 +98,11 @@ final class Nodes {
     }
   }
 
-  /** One round: from the node that served last, or from the next in turn; suspects come last. */
+  /**
+   * The order of the nodes for one round. It begins with the node that served last, or with
+   * round-robin at the next node in the list. Suspect nodes come last. Round-robin also probes
+   * them, so that a node that has recovered gets requests again.
+   */
   List<Node> order(boolean isRoundRobin) {
     int first = isRoundRobin ? nextNode.getAndIncrement() : all.indexOf(current);
     List<Node> order = new ArrayList<>();
@@ -178,7 +189,10 @@ final class Nodes {
     return true;
   }
 
-  /** After {@link #close} nothing runs. Those who wait for a task look at {@link #isClosed}. */
+  /**
+   * Runs a task on a thread of this client. After {@link #close} the task never runs, so whoever
+   * waits for its result must also check {@link #isClosed}.
+   */
   private Future<?> submit(Runnable task) {
     try {
       return threads.submit(task);
@@ -191,7 +205,10 @@ final class Nodes {
     return threads.isShutdown();
   }
 
-  /** Before Java 21 an HttpClient cannot be closed: it ends when it is collected. */
+  /**
+   * Stops the threads, and waits briefly for the connections to close. Before Java 21 an HttpClient
+   * cannot be closed; it ends when it is garbage collected.
+   */
   void close() {
     threads.shutdownNow();
     Object client = http;

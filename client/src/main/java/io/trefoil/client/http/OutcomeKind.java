@@ -7,9 +7,9 @@ package io.trefoil.client.http;
 public enum OutcomeKind {
   /** A condition did not hold, or the key has no value. */
   REFUSED("refused"),
-  /** It was not done and will not be. It is safe to repeat. */
+  /** The operation was not done, and never will be. It is safe to retry. */
   NONE("none"),
-  /** It may or may not have been done. */
+  /** The operation may or may not have been done. */
   UNKNOWN("unknown");
 
   private final String word;

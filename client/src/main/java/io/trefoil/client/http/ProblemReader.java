@@ -15,8 +15,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Finds out from an error, or from a missing answer, whether the operation was done. In doubt the
- * outcome is unknown, because repeating a write that was done could overwrite a newer value.
+ * Decides from an error response, or from the lack of a response, whether an operation was done.
+ * Whenever a write may have reached a node, its outcome is unknown unless a node says otherwise. A
+ * false "not done" would invite a retry that could overwrite a newer value.
  */
 final class ProblemReader {
   private static final String PREFIX = "urn:trefoil:problem:";
@@ -72,7 +73,8 @@ final class ProblemReader {
     if (thrown instanceof ConnectException) {
       return unreachable(endpoint, "the connection was refused");
     }
-    // Java says this only of the first bytes from a server, so no request was sent.
+    // Java reports this only for the first bytes from a server, during the handshake. So the
+    // request was not sent.
     boolean isPlain =
         first instanceof SSLException
             && String.valueOf(first.getMessage()).contains("plaintext connection");

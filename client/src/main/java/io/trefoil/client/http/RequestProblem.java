@@ -14,15 +14,17 @@ import java.util.stream.Collectors;
 /**
  * Why a request failed, as a node reported it or as the client noticed.
  *
- * @param name the last part of the problem's {@code urn:trefoil:problem:NAME}; or, from the client,
- *     {@code unreachable}, {@code no-answer}, {@code not-understood}, {@code timeout}, {@code
- *     contended}, {@code interrupted} or {@code closed}
+ * @param name the last part of the type {@code urn:trefoil:problem:NAME} (see "Errors" in
+ *     docs/reference/http.md). The client itself uses {@code unreachable}, {@code no-answer},
+ *     {@code not-understood}, {@code not-ready}, {@code timeout}, {@code contended}, {@code
+ *     interrupted} and {@code closed}
  * @param status the HTTP status; 0 if there was no answer
  * @param outcome whether the operation was done
- * @param detail what is wrong
+ * @param detail a message for people
  * @param retryAfter how long to wait before the request is repeated; zero if the node did not say
  * @param endpoint the node that was asked
- * @param document the problem document as received; a missing node if there was none
+ * @param document the problem document (RFC 9457) as received; Jackson's {@code MissingNode} if
+ *     there was none
  */
 public record RequestProblem(
     String name,
@@ -47,7 +49,11 @@ public record RequestProblem(
     return outcome == OutcomeKind.NONE && isPassing();
   }
 
-  /** Whether the cause may go away by itself. */
+  /**
+   * Whether the cause may be temporary: the status is 408, 429 or 5xx, or there was no answer for a
+   * reason other than an interrupt or a closed client. This does not say that a retry is safe; see
+   * {@link #isWorthRepeating}.
+   */
   public boolean isPassing() {
     return status == 0
         ? !name.equals("interrupted") && !name.equals("closed")
@@ -69,7 +75,10 @@ public record RequestProblem(
     return new RequestProblem(name, status, newOutcome, newDetail, retryAfter, endpoint, document);
   }
 
-  /** This problem after an attempt that may have done the write: "not done" is not true then. */
+  /**
+   * This problem, given that another attempt may have executed the write. "Not done" would then be
+   * false, so it becomes the other attempt's unknown outcome, with both messages.
+   */
   RequestProblem after(RequestProblem doubt) {
     return outcome != OutcomeKind.NONE
         ? this
@@ -77,8 +86,9 @@ public record RequestProblem(
   }
 
   /**
-   * The problem that explains most: what a node says about the cluster, then what it says about
-   * itself, then what another server says. If nobody answered, each node is named.
+   * Picks the problem to show to the caller. Best is a node's answer about the cluster, such as a
+   * missing quorum; then a node's answer that it is not ready; then the answer of another server.
+   * If nobody answered, the message lists the failures of all nodes.
    */
   static RequestProblem mostTelling(Collection<RequestProblem> problems) {
     RequestProblem best =

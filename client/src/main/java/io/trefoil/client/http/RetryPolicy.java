@@ -4,17 +4,22 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long a request is tried. In one round each node is asked once. After a round there is a pause
- * of {@code 50 ms * 2^round}, at most 1 s, less up to half of it at random.
+ * How long a request is retried. In one round, each node is asked once. The pause after the first
+ * round is 50 ms, and it doubles with each round up to 1 s. Each pause is shortened at random by up
+ * to half, and extended if a node's {@code Retry-After} asks for more.
  *
  * @param timeout the time for everything: connections, repetitions, and the last byte of the answer
- * @param retryTimeout for how long further rounds begin; zero for a single round
- * @param isBulk whether the requests are many parts of one job. They then begin at all nodes in
- *     turn, and after one has reached no node at all, the next ones get a single round
+ * @param retryTimeout for how long after the start new rounds may begin; zero for a single round
+ * @param isBulk whether the requests are parts of one large job. They are then spread round-robin
+ *     over the nodes. After a request has reached no node at all, later ones get a single round,
+ *     until a node answers again
  */
 public record RetryPolicy(Duration timeout, Duration retryTimeout, boolean isBulk) {
 
-  /** Longer times count as this one, whose nanoseconds fit into a long. */
+  /**
+   * A hundred years, which stands for no limit. Longer times are cut to it, so that their
+   * nanoseconds fit into a long.
+   */
   public static final Duration FOREVER = Duration.ofDays(36_500);
 
   /** Cuts the times to {@link #FOREVER}. */

@@ -4,22 +4,23 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /**
- * Measures a time on which a promise rests, such as that of a lock. {@link System#nanoTime} alone
- * would not do: it stands still while the machine is suspended, and the cluster's time goes on. So
- * the wall clock counts whenever it has gone further. Safe for many threads.
+ * Measures a time on which safety depends, such as how long a lock is still held. {@link
+ * System#nanoTime} alone is not enough: it stands still while the machine is suspended, but the
+ * lock expires anyway. So the stopwatch shows the larger of the monotonic time and the wall-clock
+ * time since its start. Thread-safe.
  */
 public final class Stopwatch {
   private final InstantSource wallClock;
   private final long startMillis;
   private final long startNanos = System.nanoTime();
 
-  /** Starts it. */
+  /** Starts the stopwatch. */
   public Stopwatch(InstantSource wallClock) {
     this.wallClock = wallClock;
     this.startMillis = wallClock.millis();
   }
 
-  /** The time since the start, with {@link #missed}. */
+  /** The time since the start, including the {@link #missed} time. */
   public Duration elapsed() {
     return missed().plus(awake());
   }

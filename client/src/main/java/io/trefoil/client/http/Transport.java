@@ -10,26 +10,34 @@ import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends any request to the nodes of a cluster, and fails over between them. Safe for many threads.
- * An interrupt ends a request with the problem {@code interrupted}, and stays set.
+ * Sends any HTTP request to the nodes of a cluster, and fails over between them (decision 0066).
+ * Thread-safe.
+ *
+ * <p>The methods block. They return a failure as a value with a {@link RequestProblem}, and do not
+ * throw it. An interrupt ends a request with the problem {@code interrupted}, and the thread's
+ * interrupt flag stays set.
  */
 public final class Transport implements AutoCloseable {
 
-  /** How many operations a batch should have at most. */
+  /** The recommended maximum number of operations in one {@link #batch}. */
   public static final int MAX_OPERATIONS = 100;
 
-  /** About how many bytes of values it should have at most. A node takes 8 MiB. */
+  /**
+   * The recommended maximum size of the values in one {@link #batch}, in bytes. By default a node
+   * accepts 8 MiB.
+   */
   public static final int MAX_BYTES = 1 << 19;
 
   private final Nodes nodes;
   private final RetryPolicy policy;
 
   /**
-   * Connections are opened when they are needed, and reused.
+   * Creates a transport. Connections are opened when they are needed, and reused.
    *
    * @param endpoints at least one, as {@link Endpoint#parse} gives them
    * @param tls for https; empty for the default of the JVM
-   * @param wallClock for each {@link Stopwatch}
+   * @param wallClock reveals that the machine was suspended ({@link Stopwatch}); normally {@link
+   *     InstantSource#system}
    */
   public Transport(
       List<URI> endpoints,
@@ -52,7 +60,10 @@ public final class Transport implements AutoCloseable {
     return thread;
   }
 
-  /** The same connections with another timeout. If it is not positive, nothing is sent. */
+  /**
+   * Returns a transport with another timeout that shares this one's connections. With a timeout
+   * that is not positive, requests fail without being sent.
+   */
   public Transport withTimeout(Duration timeout) {
     return new Transport(nodes, new RetryPolicy(timeout, policy.retryTimeout(), policy.isBulk()));
   }
@@ -62,7 +73,7 @@ public final class Transport implements AutoCloseable {
     return policy.timeout();
   }
 
-  /** One that starts now. */
+  /** Returns a stopwatch that starts now. */
   public Stopwatch stopwatch() {
     return new Stopwatch(nodes.wallClock);
   }
@@ -80,7 +91,7 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Asks one node once.
+   * Sends a request to one particular node, without failover.
    *
    * @throws IllegalArgumentException if it is none of the {@link #endpoints}
    */
@@ -96,12 +107,13 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Sends operations as one request, and again those that were not done. Those that may have been
-   * done are repeated if every write has an {@code idempotencyKey} and no key comes twice.
+   * Sends operations as one request, and retries those that failed for a temporary reason.
+   * Operations with an unknown outcome are retried only if every write has an {@code
+   * idempotencyKey} and no key occurs twice.
    *
-   * @param operations as the HTTP API takes them
-   * @param repeatsUnknown whether to repeat them in any case; safe only if nobody else writes these
-   *     keys
+   * @param operations JSON objects as {@code POST /v1/kv:batch} takes them (docs/reference/http.md)
+   * @param repeatsUnknown whether to retry unknown outcomes in any case. That is safe only if
+   *     nobody else writes these keys
    * @return one result for each operation, in the same order
    */
   public List<KeyResult> batch(List<ObjectNode> operations, boolean repeatsUnknown) {
@@ -109,7 +121,8 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Gives an operation of a batch a random {@code idempotencyKey}, if it is a write without one.
+   * Adds a random {@code idempotencyKey} to an operation of a batch, if it is a write without one.
+   * Changes and returns its argument.
    */
   public static ObjectNode named(ObjectNode operation) {
     return Batch.isRead(operation) || operation.hasNonNull("idempotencyKey")
@@ -118,10 +131,13 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Passes server-sent events to a listener on this thread, through any outage.
+   * Follows a stream of server-sent events, and passes them to a listener on this thread. It
+   * reconnects through any outage, and blocks until the stream ends for good.
    *
-   * @return why a node refused the request; empty if the listener had enough or the client was
-   *     closed
+   * @param path the percent-encoded path with its query, such as {@code /v1/watch?prefix=a}
+   * @return the problem if a node refused the request; empty if the listener ended the stream or
+   *     the client was closed
+   * @throws InterruptedException if the thread is interrupted
    */
   public Optional<RequestProblem> follow(String path, EventListener listener)
       throws InterruptedException {
@@ -132,7 +148,7 @@ public final class Transport implements AutoCloseable {
     return new Failover(nodes, nodes.order(policy.isBulk()), policy);
   }
 
-  /** Whether it was closed. */
+  /** Whether this transport, or one that shares its connections, was closed. */
   public boolean isClosed() {
     return nodes.isClosed();
   }
