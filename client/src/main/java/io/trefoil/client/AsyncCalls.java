@@ -50,7 +50,7 @@ final class AsyncCalls {
     timer.setRemoveOnCancelPolicy(true);
   }
 
-  /** The call gets a client with what its wait has left of the timeout. */
+  /** Queues a call. When it starts, it gets a client whose timeout is what the wait has left. */
   <T> CompletableFuture<T> start(Trefoil store, Function<Trefoil, T> call) {
     Deadline deadline = Deadline.of(store.transport());
     CompletableFuture<T> result = new CompletableFuture<>();

@@ -8,11 +8,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The calls of {@link Trefoil} without blocking. A future fails with what the blocking call throws.
+ * The calls of {@link Trefoil} without blocking; see {@link Trefoil#async}. A future fails with the
+ * exception that the blocking call would throw. Thread-safe.
  *
- * <p>Up to 64 calls run at once, in any order. Others wait, which counts towards their timeout.
- * What is attached to a future may block. Cancelling a future ends its call; a write may have been
- * done by then.
+ * <p>Up to 64 calls of a client run at once, in no particular order. Further calls wait, and that
+ * time counts against their timeout. Callbacks that are attached to a future may block without
+ * holding up other calls. Cancelling a future ends its call, but a write may already have been
+ * done.
  */
 public final class AsyncTrefoil {
   private final Trefoil store;
@@ -182,8 +184,11 @@ public final class AsyncTrefoil {
   }
 
   /**
-   * Gives the lazy stream of {@link Trefoil#list(String, ListOptions)} to a reader in the
-   * background, such as {@code Stream::toList}.
+   * Lists keys in the background, and passes the lazy stream of {@link
+   * Trefoil#list(String,ListOptions)} to a reader.
+   *
+   * @param reader consumes the stream before it returns, such as {@code Stream::toList}
+   * @return the reader's result
    */
   public <T> CompletableFuture<T> list(
       String prefix, ListOptions options, Function<Stream<ListedKey>, T> reader) {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Cuts any number of operations into requests that a node takes. No request has a key twice: only
- * then does repeating it keep the order of each key.
+ * Splits any number of operations into requests that a node accepts. No request contains a key
+ * twice, because a retry of such a request could change the order of that key's operations.
  */
 final class Batches {
   private Batches() {}
@@ -29,8 +29,8 @@ final class Batches {
   }
 
   /**
-   * The indexes in each request. An operation joins the first one with room behind that of its
-   * key's last operation.
+   * The indexes of the operations in each request. An operation goes into the first request that
+   * has room and comes after the request with the previous operation on its key.
    */
   private static List<List<Integer>> requests(List<? extends Operation<?>> operations) {
     List<List<Integer>> requests = new ArrayList<>();

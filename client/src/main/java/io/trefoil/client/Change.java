@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
 /**
- * The new state of a watched key. Several quick changes may be one, and one may come twice.
+ * The new state of a watched key. Several changes in quick succession may arrive as one, and the
+ * same change may arrive twice.
  *
- * @param json as the node sent it
+ * @param kind what happened to the key
+ * @param json the event as the node sent it ("Watching keys" in docs/reference/http.md)
  */
 public record Change(Kind kind, JsonNode json) {
 
@@ -25,7 +27,7 @@ public record Change(Kind kind, JsonNode json) {
     return json.path("key").asText();
   }
 
-  /** The version of the change. */
+  /** The version of the change. It is opaque: compare it only for equality. */
   public String version() {
     return json.path("version").asText();
   }

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A key with its value.
+ * A key with its value, as it was read.
  *
- * @param version names the write that made the value, for {@link WriteOptions#ifVersion}. Do not
- *     rely on its form
- * @param expires when the value ends, by the cluster's time; empty for never
+ * @param version identifies the write that produced the value, for {@link WriteOptions#ifVersion}.
+ *     It is opaque, and never reused
+ * @param expires when the value expires, by the cluster's time; empty if it never does
  */
 public record Entry(String key, Value value, String version, Optional<Instant> expires) {
 

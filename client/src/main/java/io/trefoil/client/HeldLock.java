@@ -7,8 +7,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A {@link Lock} that was acquired. It is renewed four times per time to live, until it is closed
- * or lost. Safe for many threads.
+ * An acquired {@link Lock}. A background thread renews it about four times per time to live, until
+ * it is closed or lost. Thread-safe.
+ *
+ * <p>A holder can lose its lock, for example during a long outage. Long-running work should react
+ * to {@link #lost}, and pass the {@link #fencingToken} to the resources that it changes.
  */
 public final class HeldLock implements AutoCloseable {
 
@@ -35,16 +38,18 @@ public final class HeldLock implements AutoCloseable {
   }
 
   /**
-   * A number above those of all earlier holders. A resource that refuses lower numbers than it has
-   * seen is safe from a holder that was frozen beyond its time.
+   * A number greater than the fencing tokens of all earlier holders. It stays the same while the
+   * lock is held. A holder that was frozen may act after its lock has expired; a resource is safe
+   * from that if it rejects tokens lower than the highest it has seen (docs/guides/locks.md).
    */
   public long fencingToken() {
     return fencingToken;
   }
 
   /**
-   * Whether nobody else can have acquired the lock. It asks no node. Once false, it stays so. A
-   * time in which this machine was suspended counts as soon as its wall clock shows it.
+   * Whether the lock is certainly still held. This is decided by the local clocks, without asking a
+   * node. Once it is false, it stays false. Time in which this machine was suspended counts as soon
+   * as the wall clock shows it.
    */
   public boolean isHeld() {
     return !remaining().isZero();
@@ -60,17 +65,19 @@ public final class HeldLock implements AutoCloseable {
   }
 
   /**
-   * Completes with a message when the lock is lost: its key was changed, the client was closed, or
-   * renewals have failed until a quarter of the time to live before others can take it. It does not
-   * complete for {@link #close}.
+   * Returns a future that completes with an explanation when the lock is lost. That happens if its
+   * key was changed or deleted, if the client was closed, or if no renewal has succeeded for three
+   * quarters of the time to live. The last quarter is a safety margin before others can take the
+   * lock. {@link #close} does not complete the future.
    */
   public CompletableFuture<String> lost() {
     return lost.copy();
   }
 
   /**
-   * Frees the lock, also on an interrupted thread. It never frees that of a later holder, and
-   * throws nothing: if the store does not answer, the lock is free after its time to live.
+   * Releases the lock. This works on an interrupted thread too, and never releases the lock of a
+   * later holder. It throws nothing: if the cluster does not answer, the lock expires after its
+   * time to live.
    */
   @Override
   public synchronized void close() {
@@ -103,7 +110,11 @@ public final class HeldLock implements AutoCloseable {
     }
   }
 
-  /** A request ends with the lock's time, unless the machine is suspended while it is under way. */
+  /**
+   * Renews the lock on another thread, and waits for that. The request times out when the lock
+   * would be lost, but its timeout does not count a suspension of the machine. So this thread keeps
+   * checking, and stops waiting if a suspension has cost the lock.
+   */
   private void awaitRenewal() throws InterruptedException {
     Thread renewal = Transport.newThread(this::renew);
     renewal.start();
@@ -112,7 +123,10 @@ public final class HeldLock implements AutoCloseable {
     }
   }
 
-  /** Even a token that is not accepted may be replaced in time. */
+  /**
+   * Tries one renewal. A failed request does not lose the lock, not even one with a rejected token:
+   * the token may be replaced before the lock's time is over.
+   */
   private void renew() {
     try {
       if (!claim.renew(lock.store.within(claim.left()))) {

@@ -6,16 +6,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** What a listing has. Immutable: {@code ListOptions.defaults().delimiter("/").values()}. */
+/**
+ * The options of a listing or a count. Immutable: each method returns a copy, as in {@code
+ * ListOptions.defaults().delimiter("/").values()}.
+ */
 public final class ListOptions {
   final Map<String, String> parameters;
   final Consumer<Unavailable> onUnavailable;
 
   /**
-   * What a page lacks.
+   * What one page of a {@link #partial} listing has left out.
    *
    * @param partitions how many partitions were left out
-   * @param of how many there are
+   * @param of the total number of partitions
    * @param missing the names of the nodes that cannot be reached
    */
   public record Unavailable(int partitions, int of, List<String> missing) {}
@@ -30,32 +33,37 @@ public final class ListOptions {
     return new ListOptions(Map.of(), never -> {});
   }
 
-  /** With the values. */
+  /** Also returns each key's value, as {@link ListedKey#value}. */
   public ListOptions values() {
     return with("values", "true");
   }
 
-  /** Begins behind this key. */
+  /** Begins the listing after this key or folder, which is not included. */
   public ListOptions after(String key) {
     return with("after", key);
   }
 
   /**
-   * One level only: keys that have this text behind the prefix are listed as {@linkplain
-   * ListedKey#isFolder folders}.
+   * Lists one level of a hierarchy. Keys that contain the delimiter after the prefix are combined
+   * into folders ({@link ListedKey#isFolder}). With the prefix {@code a/} and the delimiter {@code
+   * /}, the keys {@code a/b/1} and {@code a/b/2} appear as the one folder {@code a/b/}.
    */
   public ListOptions delimiter(String text) {
     return with("delimiter", text);
   }
 
-  /** How many keys one request asks for, 1 to 10,000. The default is 1,000, with values 100. */
+  /**
+   * Sets how many keys one request asks for. This does not limit the length of the listing. The
+   * default is 1,000, or 100 with values. By default, nodes accept 1 to 10,000.
+   */
   public ListOptions pageSize(int keys) {
     return with("limit", Integer.toString(keys));
   }
 
   /**
-   * Leaves out the keys that have no quorum, instead of failing. The listener is told of each page
-   * that lacks some.
+   * Leaves out the keys of partitions that have no quorum, instead of failing the whole listing.
+   *
+   * @param listener is called for each page that is incomplete, on the thread that reads the page
    */
   public ListOptions partial(Consumer<Unavailable> listener) {
     return new ListOptions(with("partial", "true").parameters, Objects.requireNonNull(listener));

@@ -11,7 +11,10 @@ import java.util.Optional;
  */
 public record ListedKey(JsonNode json) {
 
-  /** Whether it stands for all keys that begin with {@link #key}. It has nothing else then. */
+  /**
+   * Whether this is a folder, which stands for all keys that begin with {@link #key}. A folder has
+   * an empty version and media type, the size 0, and no value or expiry.
+   */
   public boolean isFolder() {
     return json.has("prefix");
   }
@@ -21,7 +24,7 @@ public record ListedKey(JsonNode json) {
     return json.path(isFolder() ? "prefix" : "key").asText();
   }
 
-  /** The version of the value. */
+  /** The version of the value, as in {@link Entry#version}. */
   public String version() {
     return json.path("version").asText();
   }
@@ -36,12 +39,15 @@ public record ListedKey(JsonNode json) {
     return json.path("contentType").asText();
   }
 
-  /** When the value ends; empty for never. */
+  /** When the value expires, by the cluster's time; empty if it never does. */
   public Optional<Instant> expires() {
     return Operation.instant(json.path("expires").asText(""));
   }
 
-  /** Whether it belongs to a held {@link Lock} or to a waiter: it has their prefix and expires. */
+  /**
+   * Whether this looks like the key of a held {@link Lock} or of a waiter: it begins with {@link
+   * Lock#PREFIX}, and has an expiry.
+   */
   public boolean isLock() {
     return key().startsWith(Lock.PREFIX) && expires().isPresent();
   }

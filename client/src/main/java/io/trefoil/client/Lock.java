@@ -11,8 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A lock across processes: the key {@code locks/NAME}, which its holder renews. This object is
- * immutable and holds nothing itself. A lock belongs to no thread and is not reentrant.
+ * A lock shared by all clients of a cluster (docs/guides/locks.md, decision 0067). It is the key
+ * {@code locks/NAME}, which expires unless its holder renews it. This object only describes the
+ * lock, and is immutable. The lock belongs to no thread, and is not reentrant.
  *
  * <pre>{@code
  * try (HeldLock held = store.lock("nightly").acquire()) {
@@ -20,9 +21,9 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Waiters get it in the order in which they came, and outlast outages. They get a {@link
- * TrefoilException} if the store does not accept their requests, if they are interrupted, or if the
- * client is closed.
+ * <p>Waiters get the lock in the order of their arrival, and keep waiting through outages. They
+ * fail with a {@link TrefoilException} if the cluster rejects their requests, for example because
+ * of a wrong token, if their thread is interrupted, or if the client is closed.
  */
 public final class Lock {
 
@@ -31,7 +32,7 @@ public final class Lock {
 
   static final String QUEUE = "/.queue/";
 
-  /** A waiter's key has 30 bytes more. */
+  /** In bytes. A waiter's key is 30 bytes longer than the name, and must fit the limit on keys. */
   private static final int MAX_NAME_LENGTH = 480;
 
   final Trefoil store;
@@ -62,10 +63,11 @@ public final class Lock {
   }
 
   /**
-   * The same lock, free this long after its holder's last sign of life; by default 10 s. A holder
-   * outlasts a pause or an outage of half this time.
+   * Returns a copy with another time to live: the lock becomes free this long after its last
+   * renewal. The default is 10 s. A holder keeps the lock through a pause or an outage of half this
+   * time.
    *
-   * @throws IllegalArgumentException if it is less than a second
+   * @throws IllegalArgumentException if the time is less than a second
    */
   public Lock ttl(Duration time) {
     if (time.toSeconds() < 1) {
@@ -74,26 +76,40 @@ public final class Lock {
     return new Lock(store, key, time, holder, onOutage);
   }
 
-  /** The same lock, whose key has this text while it is held. It need not be unique. */
+  /**
+   * Returns a copy that stores this text as the key's value while the lock is held, to show who
+   * holds it. The text need not be unique. The default is {@code process PID}.
+   */
   public Lock holder(String text) {
     return new Lock(store, key, ttl, text, onOutage);
   }
 
-  /** The same lock, whose waiters call this once for each outage, on their own thread. */
+  /**
+   * Returns a copy whose waiters call this listener once per outage, on the waiting thread. They
+   * keep waiting afterwards.
+   */
   public Lock onOutage(Consumer<TrefoilException> listener) {
     return new Lock(store, key, ttl, holder, listener);
   }
 
-  /** Waits for the lock without a limit. */
+  /**
+   * Waits for the lock without a time limit.
+   *
+   * @return the held lock, which must be closed
+   * @throws TrefoilException if the cluster rejects the requests, the thread is interrupted, or the
+   *     client is closed
+   */
   public HeldLock acquire() {
     return tryAcquire(RetryPolicy.FOREVER).orElseThrow();
   }
 
   /**
-   * Waits for the lock. Even with a wait of zero, the store has the client's timeout to answer.
+   * Waits for the lock for a limited time. With a wait of zero it tries once. The call may take
+   * longer than {@code wait}, because the cluster still gets the client's timeout to answer.
    *
-   * @return empty if others still hold it or stand ahead
-   * @throws TrefoilException also if the wait ends during an outage
+   * @return the held lock, which must be closed; empty if others still hold it or are ahead in the
+   *     queue
+   * @throws TrefoilException as for {@link #acquire}, and also if the wait ends during an outage
    */
   public Optional<HeldLock> tryAcquire(Duration wait) {
     return new LockWaiter(this, Deadline.after(wait)).await();
@@ -109,7 +125,10 @@ public final class Lock {
     return inBackground(wait, held -> held);
   }
 
-  /** Not among the client's other calls: waiters would take the threads that the holder needs. */
+  /**
+   * Waits on a new thread. In the pool of {@link AsyncCalls}, waiters could take all threads, and
+   * block the calls that the holder needs to finish its work.
+   */
   private <T> CompletableFuture<T> inBackground(
       Duration wait, Function<Optional<HeldLock>, T> result) {
     var future = new CompletableFuture<T>();

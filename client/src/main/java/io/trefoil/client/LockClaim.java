@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The writes of one holder to a lock's key. Each has a condition, so only this class decides who
- * holds a lock.
+ * The writes of one would-be holder to a lock's key. Every write is conditional, and these
+ * conditions alone ensure mutual exclusion.
  *
- * <p>After a lost answer the key may have a version that its holder does not know. So the value's
- * media type carries a random mark, by which the holder knows it again.
+ * <p>If the answer to a write is lost, the key may have a version that the holder does not know. So
+ * the value's media type carries a random mark, by which the holder recognizes its own value.
  */
 final class LockClaim {
 
@@ -19,7 +19,7 @@ final class LockClaim {
   private volatile String version;
   private volatile boolean mayBeWritten;
 
-  /** Runs since before the last write that was done; null until there is one. */
+  /** Started just before the last successful write was sent; null until there is one. */
   private volatile Stopwatch renewed;
 
   LockClaim(Lock lock) {
@@ -27,20 +27,26 @@ final class LockClaim {
   }
 
   /**
-   * How long nobody else can have the lock that was taken; negative after that. The time counts
-   * from before the request, and only three quarters of it: the clocks of the nodes may be a tenth
-   * too fast, and that of this machine a tenth too slow.
+   * How much longer the lock is certainly held; negative after that. The time counts from before
+   * the last successful write was sent. Only three quarters of the time to live count, because the
+   * nodes' clocks may run a tenth too fast, and this machine's a tenth too slow.
    */
   Duration left() {
     return lock.ttl.dividedBy(4).multipliedBy(3).minus(renewed.elapsed());
   }
 
-  /** Whether this machine has missed much of the lock's time since the last write. */
+  /**
+   * Whether this machine was suspended for more than a quarter of the time to live since the last
+   * write.
+   */
   boolean wasSuspended() {
     return renewed.missed().compareTo(lock.ttl.dividedBy(4)) > 0;
   }
 
-  /** Takes the lock if it is free. It reads first: a refused write costs as much as a renewal. */
+  /**
+   * Takes the lock if it is free or already has this claim's mark. It reads the key first, because
+   * a refused write would cost the cluster as much as a successful one.
+   */
   Optional<Written> take(Trefoil store) {
     Optional<Entry> found = store.get(lock.key);
     return found.isEmpty()

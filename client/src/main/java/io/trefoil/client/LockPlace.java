@@ -7,14 +7,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A waiter's place in the queue of a lock: a key that expires, named by a rising ticket.
+ * A waiter's place in the queue of a lock: a key that expires, and whose name ends in a rising
+ * ticket number.
  *
- * <p>A thread of its own renews it. If a slow listing let a place expire, the next waiter would
- * list the queue too, and so on.
+ * <p>The place has its own thread for renewals. If the waiter's thread renewed it, a slow listing
+ * could let the place expire. That would make the next waiter list the queue as well, and so on
+ * down the queue.
  */
 final class LockPlace {
 
-  /** How long a dead waiter keeps its place. A late one gets the same place again. */
+  /**
+   * How long a dead waiter keeps its place. A live waiter whose renewal is late creates the same
+   * key again, and so keeps its position.
+   */
   private static final Duration LIFE = Duration.ofSeconds(10);
 
   private static final WriteOptions TTL = WriteOptions.defaults().ttl(LIFE);
@@ -51,7 +56,10 @@ final class LockPlace {
     }
   }
 
-  /** Failures are not told: the waiter's own requests meet them, too. */
+  /**
+   * Renews the place until the waiter leaves, and then deletes it. Failures are ignored, because
+   * the waiter's own requests run into them too, and report them.
+   */
   private void keep() {
     try {
       Duration pause = Duration.ZERO;

@@ -6,18 +6,22 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One wait for a lock (decision 0067). The waiter keeps a {@link LockPlace}. It watches the place
- * before its own, and the first one watches the lock. So a change wakes one waiter, however many
- * there are.
+ * One wait for a lock (decision 0067). The waiter keeps a {@link LockPlace} in the lock's queue,
+ * and watches the place ahead of its own. Only the first waiter watches the lock. So a release
+ * wakes one waiter, however many there are, as in ZooKeeper's lock recipe.
  *
- * <p>The queue only says who tries next. If it is wrong, {@link LockClaim} still excludes.
+ * <p>The queue only decides who tries next. Even if two waiters both believe that they are first,
+ * the conditional write of {@link LockClaim} lets only one of them in.
  */
 final class LockWaiter {
 
-  /** How often a waiter looks ahead. Events of expiry come later than that. */
+  /**
+   * How often a waiter reads the place ahead of it. A watch alone would be too slow when that
+   * waiter dies, because events of expiry arrive later than this.
+   */
   private static final Duration BEAT = Duration.ofSeconds(3);
 
-  /** How often the first one looks at the lock. */
+  /** How often the first waiter reads the lock's key. */
   private static final Duration FIRST_BEAT = Duration.ofMillis(500);
 
   private final Lock lock;
@@ -30,10 +34,13 @@ final class LockWaiter {
   private boolean isInOutage;
   private Duration rest = Duration.ZERO;
 
-  /** Null until it has a ticket. */
+  /** Null until the waiter has joined the queue. */
   private LockPlace place;
 
-  /** The key that must go first: a place, or the lock. Null if it is not known. */
+  /**
+   * The key that must disappear before this waiter moves up: the place ahead, or the lock itself.
+   * Null if it is not known.
+   */
   private String ahead;
 
   private String watched;
@@ -69,7 +76,10 @@ final class LockWaiter {
     wakeUps.release();
   }
 
-  /** Removes what would also expire, even if the thread is interrupted. */
+  /**
+   * Runs a cleanup, even on an interrupted thread. A failure is ignored, because the keys expire
+   * anyway.
+   */
   static void tidy(Runnable removal) {
     boolean isInterrupted = Thread.interrupted();
     try {
@@ -84,8 +94,9 @@ final class LockWaiter {
   }
 
   /**
-   * The added pause after a request that began at this {@link System#nanoTime}: ten times as long
-   * as it took, up to 10 s. So waiters leave a slow store to the holder.
+   * The extra pause after a request that began at this {@link System#nanoTime}: ten times the
+   * request's duration, and at most 10 s. So when the cluster is slow, waiters back off, and leave
+   * its capacity to the holder's renewals.
    */
   static Duration restAfter(long begun) {
     return Duration.ofNanos(10 * Math.min(System.nanoTime() - begun, TimeUnit.SECONDS.toNanos(1)));
@@ -119,7 +130,11 @@ final class LockWaiter {
     }
   }
 
-  /** A listing costs much more than a read, and a newcomer needs none for a lock that is held. */
+  /**
+   * Whether no other waiter is ahead. Listing the queue costs much more than a read, so it is done
+   * only if the place ahead is unknown or gone. A new waiter that finds the lock held needs no
+   * listing before it joins the queue.
+   */
   private boolean isFirst() {
     if (place == null && ahead == null && store().get(lock.key).isPresent()) {
       return false;
@@ -149,7 +164,10 @@ final class LockWaiter {
     }
   }
 
-  /** A slow answer may have used up much of the lock's time. It is then taken once more. */
+  /**
+   * Tries to take the lock. If the answer was so slow that little of the lock's time is left, the
+   * lock is written again, so that the caller does not get a lock that is about to be lost.
+   */
   private Optional<HeldLock> take() {
     Optional<Written> taken = claim.take(store());
     while (taken.isPresent() && claim.left().compareTo(lock.ttl.dividedBy(4)) < 0) {
@@ -172,7 +190,7 @@ final class LockWaiter {
         wakeUps.release();
       }
     } catch (TrefoilException e) {
-      // The lock may have a quorum while these keys have none.
+      // Go on without a place. The lock's key may have a quorum while the queue's keys have none.
       if (!e.problem().isPassing()) {
         throw e;
       }
@@ -207,7 +225,10 @@ final class LockWaiter {
     return lock.store.within(timeLeft());
   }
 
-  /** Requests end soon after the wait, but a short wait does not cut the client's timeout. */
+  /**
+   * The timeout for the next requests: until shortly after the wait ends, but at least the client's
+   * timeout from the start of the wait.
+   */
   private Duration timeLeft() {
     Duration left = end.left().plus(BEAT);
     return left.compareTo(firstTimeout.left()) > 0 ? left : firstTimeout.left();

@@ -2,7 +2,10 @@ package io.trefoil.client;
 
 import io.trefoil.client.http.RequestProblem;
 
-/** Nothing was done, and nothing will be. It is safe to call again. */
+/**
+ * The operation was not done, and never will be, so it is safe to call again. Typical causes are a
+ * missing quorum, unreachable nodes, an invalid request, or a token without the needed role.
+ */
 public final class NotDoneException extends TrefoilException {
   private static final long serialVersionUID = 1;
 
@@ -11,8 +14,8 @@ public final class NotDoneException extends TrefoilException {
   }
 
   /**
-   * Whether a later call may succeed. Not so after a wrong request or token, an interrupt, or
-   * closing.
+   * Whether the same call may succeed later. This is false for an invalid request or token, after
+   * an interrupt, and when the client is closed.
    */
   public boolean isWorthRepeating() {
     return problem().isWorthRepeating();

@@ -16,11 +16,14 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * One operation on one key, for {@link Trefoil#batch} or {@link Trefoil#run}. Immutable; each use
- * is an operation of its own. A key that is not 1 to 512 bytes of UTF-8 is an {@link
- * IllegalArgumentException}.
+ * Describes one operation on one key, for {@link Trefoil#batch} or {@link Trefoil#run}. It is
+ * immutable and can be reused: each use is a new operation, unless its options have an
+ * Idempotency-Key.
  *
- * @param <T> its result
+ * <p>The factory methods throw {@link IllegalArgumentException} if the key is not 1 to 512 bytes of
+ * UTF-8.
+ *
+ * @param <T> the result of the operation if it is done
  */
 public final class Operation<T> {
   private static final int MAX_KEY_BYTES = 512;
@@ -81,22 +84,25 @@ public final class Operation<T> {
     return of("GET", key, Optional.empty(), Reply::entry);
   }
 
-  /** Reads the nearest replica, which may be old. In a batch it is the same as {@link #get}. */
+  /**
+   * Reads the nearest replica, whose value may be stale. Refused if the key has no value. In a
+   * batch this is the same as {@link #get}.
+   */
   public static Operation<Entry> getNearest(String key) {
     return of("GET", key, parameter("consistency", "one"), Reply::entry);
   }
 
-  /** Writes a value. */
+  /** Writes a value, replacing the key's old value and its expiry. */
   public static Operation<Written> put(String key, Value value) {
     return write("PUT", key, value);
   }
 
-  /** Writes a text. */
+  /** Writes a text as {@code text/plain} in UTF-8, replacing the key's old value and its expiry. */
   public static Operation<Written> put(String key, String text) {
     return put(key, Value.of(text));
   }
 
-  /** Writes a value. Refused if the key has one. */
+  /** Writes a value only if the key has none. Refused otherwise. */
   public static Operation<Written> create(String key, Value value) {
     return write("POST", key, value);
   }
@@ -106,7 +112,7 @@ public final class Operation<T> {
     return of("DELETE", key, Optional.empty(), Reply::written);
   }
 
-  /** Adds to a number, and gives the sum. */
+  /** Adds to the key's number, with the sum as its result; see {@link Trefoil#add(String,long)}. */
   public static Operation<Long> add(String key, long amount) {
     return of(
         "POST",
@@ -115,17 +121,21 @@ public final class Operation<T> {
         reply -> Long.valueOf(reply.entry().text()));
   }
 
-  /** Lets a value end after this time from now. */
+  /**
+   * Makes the key's value expire after this time from now. Refused if the key has no value.
+   *
+   * @throws IllegalArgumentException if {@code ttl} is not positive
+   */
   public static Operation<Written> expire(String key, Duration ttl) {
     return of("POST", key, parameter("expire", WriteOptions.text(ttl)), Reply::written);
   }
 
-  /** Removes the expiry of a value. */
+  /** Removes the expiry of the key's value. Refused if the key has no value. */
   public static Operation<Written> persist(String key) {
     return of("POST", key, parameter("expire", "never"), Reply::written);
   }
 
-  /** The same with these options, in place of earlier ones. */
+  /** Returns a copy with these options, which replace any earlier ones. */
   public Operation<T> with(WriteOptions newOptions) {
     return new Operation<>(request, result, Objects.requireNonNull(newOptions));
   }
@@ -135,7 +145,10 @@ public final class Operation<T> {
     return request.key();
   }
 
-  /** The operation as {@link Transport#batch} takes it. No Idempotency-Key is added. */
+  /**
+   * The operation as a JSON object for {@link io.trefoil.client.http.Transport#batch}. No
+   * Idempotency-Key is added.
+   */
   public ObjectNode json() {
     ObjectNode json =
         JsonNodeFactory.instance.objectNode().put("method", request.method()).put("key", key());
@@ -156,7 +169,7 @@ public final class Operation<T> {
     return json;
   }
 
-  /** The same with an Idempotency-Key, if it needs one. */
+  /** Returns a copy with a random Idempotency-Key, if this is a write without one. */
   Operation<T> named() {
     return isRead() || options.fields.containsKey("idempotencyKey")
         ? this

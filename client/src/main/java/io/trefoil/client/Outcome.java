@@ -4,23 +4,25 @@ import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.RequestProblem;
 
 /**
- * How an {@link Operation} ended, as a value.
+ * How an {@link Operation} ended: {@link Done}, {@link Refused}, {@link NotDone} or {@link
+ * Unknown}. The last three correspond to the subclasses of {@link TrefoilException}.
  *
- * @param <T> its result if it was done
+ * @param <T> the result of the operation if it was done
  */
 public sealed interface Outcome<T> {
 
   /**
-   * The result.
+   * Returns the result of the operation.
    *
-   * @throws TrefoilException unless it was done
+   * @throws TrefoilException if the outcome is not {@link Done}
    */
   T orThrow();
 
   /**
-   * It was done.
+   * The operation was done.
    *
-   * @param answer the HTTP answer that said so
+   * @param value the operation's result
+   * @param answer the HTTP answer; in a batch, the answer to the whole request
    */
   record Done<T>(T value, Answer.Done answer) implements Outcome<T> {
     @Override
@@ -29,9 +31,9 @@ public sealed interface Outcome<T> {
     }
   }
 
-  /** Any other outcome. */
+  /** The operation was refused or not done, or its outcome is unknown. */
   sealed interface Failed<T> extends Outcome<T> {
-    /** The cause. */
+    /** The cause: its name such as {@code not-found}, the HTTP status, and the node. */
     RequestProblem problem();
 
     @Override
@@ -39,7 +41,7 @@ public sealed interface Outcome<T> {
       throw TrefoilException.of(problem());
     }
 
-    /** The outcome of a problem. */
+    /** Creates the outcome that matches the problem's {@link RequestProblem#outcome}. */
     static <T> Failed<T> of(RequestProblem problem) {
       return switch (problem.outcome()) {
         case REFUSED -> new Refused<>(problem);
@@ -52,9 +54,9 @@ public sealed interface Outcome<T> {
   /** A condition did not hold, or the key has no value ({@code not-found}). */
   record Refused<T>(RequestProblem problem) implements Failed<T> {}
 
-  /** Nothing was done, and nothing will be. */
+  /** The operation was not done, and never will be. It is safe to run it again. */
   record NotDone<T>(RequestProblem problem) implements Failed<T> {}
 
-  /** It may or may not have been done. */
+  /** The write may or may not have been done; see {@link UnknownOutcomeException}. */
   record Unknown<T>(RequestProblem problem) implements Failed<T> {}
 }

@@ -4,8 +4,9 @@ import io.trefoil.client.http.RequestProblem;
 import java.util.Optional;
 
 /**
- * A condition did not hold. Nothing was changed, and the answer stays the same until the data
- * changes.
+ * The key's current state does not allow the operation: a condition did not hold, or the key has no
+ * suitable value. Nothing was changed, and a retry gets the same answer until the key changes.
+ * Reusing an Idempotency-Key for a different write is refused, too.
  */
 public final class RefusedException extends TrefoilException {
   private static final long serialVersionUID = 1;

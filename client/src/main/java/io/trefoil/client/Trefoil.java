@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A client for one cluster. It is safe for many threads: make one, and close it at the end.
+ * A client for one Trefoil cluster. It is thread-safe: create one, share it, and close it at the
+ * end. docs/guides/java.md is the guide.
  *
  * <pre>{@code
  * try (Trefoil store = Trefoil.connect("a:8080", "b:8080", "c:8080")) {
@@ -22,17 +23,35 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>A call that returns was done, once. Otherwise it throws {@link RefusedException}, {@link
- * NotDoneException} or {@link UnknownOutcomeException}. An interrupt ends a call with one of the
- * last two, and stays set. A key is 1 to 512 bytes of UTF-8; another one is an {@link
- * IllegalArgumentException}.
+ * <p>Calls block until they have an outcome. They fail over between the nodes and retry, as far as
+ * that is safe, until the timeout, which is 30 s by default. {@link #async} offers the same calls
+ * without blocking.
+ *
+ * <h2>Errors</h2>
+ *
+ * <p>A write that returns normally was done exactly once. Otherwise, any call that contacts the
+ * cluster throws one of three unchecked exceptions:
+ *
+ * <ul>
+ *   <li>{@link RefusedException}: a condition did not hold, and nothing was changed.
+ *   <li>{@link NotDoneException}: nothing was done, for example because there was no quorum, the
+ *       token lacks a role, or the value is too large. It is safe to call again.
+ *   <li>{@link UnknownOutcomeException}: a write may or may not have been done. Reads never throw
+ *       it.
+ * </ul>
+ *
+ * <p>An interrupt ends a call with one of the last two, and the thread's interrupt flag stays set.
+ * A key must be 1 to 512 bytes of UTF-8; any other key causes an {@link IllegalArgumentException}.
  */
 public final class Trefoil implements AutoCloseable {
   private final Transport transport;
   private final Updates updates;
   private final AsyncCalls calls;
 
-  /** Few waiters for locks list their queues at once: a crowd would use up what a node allows. */
+  /**
+   * Limits how many lock waiters of this client list their queues at once. Many waiters would
+   * otherwise exceed the node's limit on listings.
+   */
   final Semaphore queueListings;
 
   Trefoil(Transport transport) {
@@ -50,152 +69,252 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * A client for these {@linkplain TrefoilBuilder#endpoints(String...) nodes}. It connects when it
-   * is first used.
+   * Creates a client with the default settings. It connects when it is first used, so this succeeds
+   * even if no node is reachable.
+   *
+   * @param endpoints the nodes, as {@code host:port} or URLs; see {@link
+   *     TrefoilBuilder#endpoints(String...)}
+   * @throws IllegalArgumentException if there is no endpoint, or one is malformed
    */
   public static Trefoil connect(String... endpoints) {
     return builder().endpoints(endpoints).build();
   }
 
-  /** Begins a client with a token, TLS or another timeout. */
+  /** Returns a builder, for a client with a token, TLS or other settings. */
   public static TrefoilBuilder builder() {
     return new TrefoilBuilder();
   }
 
-  /** This client with another timeout. The two share their connections; closing one closes both. */
+  /**
+   * Returns a view of this client with another timeout for each call. The two share their
+   * connections, and closing one closes both.
+   *
+   * @throws IllegalArgumentException if the timeout is not positive
+   */
   public Trefoil withTimeout(Duration timeout) {
     return new Trefoil(this, WriteOptions.positive("timeout", timeout));
   }
 
-  /** The same calls without blocking. */
+  /** Returns a view of this client whose calls return futures instead of blocking. */
   public AsyncTrefoil async() {
     return new AsyncTrefoil(this, calls);
   }
 
-  /** Reads a key; empty if it has no value. It sees every write that was done before. */
+  /**
+   * Reads a key. The read is linearizable: it sees every write that completed before it began.
+   *
+   * @return the key's value and version; empty if the key has no value
+   */
   public Optional<Entry> get(String key) {
     return unlessAbsent(run(Operation.get(key)));
   }
 
-  /** Writes a text, which replaces the old value and its expiry. */
+  /** Writes a text, as {@code text/plain} in UTF-8. See {@link #put(String,Value,WriteOptions)}. */
   public Written put(String key, String text) {
     return put(key, text, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Writes a text, as {@code text/plain} in UTF-8, with options. See {@link
+   * #put(String,Value,WriteOptions)}.
+   */
   public Written put(String key, String text, WriteOptions options) {
     return put(key, Value.of(text), options);
   }
 
-  /** Writes an array of bytes, which replaces the old value and its expiry. */
+  /**
+   * Writes bytes, as {@code application/octet-stream}. See {@link #put(String,Value,WriteOptions)}.
+   */
   public Written put(String key, byte[] bytes) {
     return put(key, bytes, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Writes bytes, as {@code application/octet-stream}, with options. See {@link
+   * #put(String,Value,WriteOptions)}.
+   */
   public Written put(String key, byte[] bytes, WriteOptions options) {
     return put(key, Value.of(bytes), options);
   }
 
-  /** Writes a value, which replaces the old value and its expiry. */
+  /** Writes a value, without options. See {@link #put(String,Value,WriteOptions)}. */
   public Written put(String key, Value value) {
     return put(key, value, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Writes a value, replacing the key's old value if it has one. The old expiry is removed: the new
+   * value expires only if the options have a {@link WriteOptions#ttl}.
+   *
+   * @return the new version and its fencing token
+   * @throws RefusedException if a condition in the options does not hold
+   */
   public Written put(String key, Value value, WriteOptions options) {
     return run(Operation.put(key, value).with(options)).orThrow();
   }
 
-  /** Writes a text. Refused if the key has a value. */
+  /**
+   * Creates a key with a text, as {@code text/plain} in UTF-8. See {@link
+   * #create(String,Value,WriteOptions)}.
+   */
   public Written create(String key, String text) {
     return create(key, text, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Creates a key with a text, as {@code text/plain} in UTF-8, with options. See {@link
+   * #create(String,Value,WriteOptions)}.
+   */
   public Written create(String key, String text, WriteOptions options) {
     return create(key, Value.of(text), options);
   }
 
-  /** Writes an array of bytes. Refused if the key has a value. */
+  /**
+   * Creates a key with bytes, as {@code application/octet-stream}. See {@link
+   * #create(String,Value,WriteOptions)}.
+   */
   public Written create(String key, byte[] bytes) {
     return create(key, bytes, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Creates a key with bytes, as {@code application/octet-stream}, with options. See {@link
+   * #create(String,Value,WriteOptions)}.
+   */
   public Written create(String key, byte[] bytes, WriteOptions options) {
     return create(key, Value.of(bytes), options);
   }
 
-  /** Writes a value. Refused if the key has a value. */
+  /**
+   * Creates a key with a value, without options. See {@link #create(String,Value,WriteOptions)}.
+   */
   public Written create(String key, Value value) {
     return create(key, value, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Writes a value only if the key has none.
+   *
+   * @param options must not have a condition; the node would reject the request
+   * @return the new version and its fencing token
+   * @throws RefusedException if the key already has a value
+   */
   public Written create(String key, Value value, WriteOptions options) {
     return run(Operation.create(key, value).with(options)).orThrow();
   }
 
-  /** Removes a value, and says whether there was one. */
+  /**
+   * Deletes a key's value.
+   *
+   * @return whether the key had a value
+   */
   public boolean delete(String key) {
     return delete(key, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Deletes a key's value, with options.
+   *
+   * @return whether the key had a value
+   * @throws RefusedException if a condition in the options does not hold. With {@code ifVersion} or
+   *     {@code ifPresent}, that includes a key without a value
+   */
   public boolean delete(String key, WriteOptions options) {
     return unlessAbsent(run(Operation.delete(key).with(options))).isPresent();
   }
 
   /**
-   * Adds to a number exactly once, and gives the sum. No value counts as 0. Refused if the value is
-   * no whole number, or the sum needs more than 64 bits.
+   * Atomically adds to the number in a key, which is stored as decimal text. A key without a value
+   * counts as 0. The key keeps its expiry.
+   *
+   * @param amount negative to subtract
+   * @return the sum
+   * @throws RefusedException if the value is not a whole number, or the sum does not fit a long
    */
   public long add(String key, long amount) {
     return add(key, amount, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Like {@link #add(String,long)}, with options. A {@link WriteOptions#ttl} applies only if the
+   * addition creates the key.
+   *
+   * @throws RefusedException also if a condition in the options does not hold
+   */
   public long add(String key, long amount, WriteOptions options) {
     return run(Operation.add(key, amount).with(options)).orThrow();
   }
 
-  /** Lets a value end after this time from now. Refused if the key has none. */
+  /**
+   * Sets when a key's value expires, without sending the value again. The key gets a new version.
+   *
+   * @param ttl the time from now; by default, nodes accept 100 ms to 365 days
+   * @throws RefusedException if the key has no value
+   * @throws IllegalArgumentException if {@code ttl} is not positive
+   */
   public Written expire(String key, Duration ttl) {
     return expire(key, ttl, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Like {@link #expire(String,Duration)}, with options such as {@link WriteOptions#ifVersion}.
+   *
+   * @throws RefusedException also if a condition in the options does not hold
+   */
   public Written expire(String key, Duration ttl, WriteOptions options) {
     return run(Operation.expire(key, ttl).with(options)).orThrow();
   }
 
-  /** Removes the expiry of a value. Refused if the key has no value. */
+  /**
+   * Removes the expiry of a key's value, so that the value stays.
+   *
+   * @throws RefusedException if the key has no value
+   */
   public Written persist(String key) {
     return persist(key, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Like {@link #persist(String)}, with options such as {@link WriteOptions#ifVersion}.
+   *
+   * @throws RefusedException also if a condition in the options does not hold
+   */
   public Written persist(String key, WriteOptions options) {
     return run(Operation.persist(key).with(options)).orThrow();
   }
 
   /**
-   * Replaces a value atomically by what a function makes of it, and gives what was written. The
-   * function runs again if another client was faster; if it throws, nothing is written. Like {@code
-   * put} it removes the key's expiry, unless the options have a {@code ttl}; only {@code get} tells
-   * the new one. The other option that it takes is {@code timeout}.
+   * Atomically replaces a key's value by the result of a function. The client reads the key, calls
+   * the function, and writes only if the key has not changed. Otherwise it starts again, so the
+   * function may run several times. If the function throws, nothing is written, and its exception
+   * reaches the caller.
+   *
+   * <p>Like {@code put}, an update removes the key's expiry.
+   *
+   * @param function gets the current entry, or empty if the key has no value. It must not return
+   *     null
+   * @return the value that was written, with its version
+   * @throws NotDoneException with the problem {@code contended}, if other clients kept changing the
+   *     key until the timeout
    */
   public Entry update(String key, Function<Optional<Entry>, Value> function) {
     return update(key, function, WriteOptions.defaults());
   }
 
-  /** The same with options. */
+  /**
+   * Like {@link #update(String,Function)}, with a time to live or a timeout. The returned entry
+   * does not show the new expiry; {@link #get} does.
+   *
+   * @throws IllegalArgumentException if the options have a condition or an Idempotency-Key
+   */
   public Entry update(String key, Function<Optional<Entry>, Value> function, WriteOptions options) {
     return updates.run(timed(options), key, function, options);
   }
 
-  /** Carries out one operation, and gives its outcome as a value instead of throwing. */
+  /**
+   * Executes one operation, and returns its outcome as a value instead of throwing a {@link
+   * TrefoilException}.
+   */
   public <T> Outcome<T> run(Operation<T> operation) {
     Answer answer = timed(operation.options).transport.send(operation.named().call());
     return answer instanceof Answer.Done done
@@ -204,42 +323,57 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Carries out any number of operations in few requests, within one timeout, and gives their
-   * outcomes in the same order. It is no transaction. Operations on one key take effect in their
-   * order, each in another request.
+   * Executes any number of operations in few requests, all within one timeout. A batch is not a
+   * transaction: each operation succeeds or fails on its own. Operations on the same key take
+   * effect in their order, and each of them needs another request.
+   *
+   * @return one outcome for each operation, in the same order. Failures are outcomes, and are not
+   *     thrown
    */
   public <T> List<Outcome<T>> batch(List<? extends Operation<? extends T>> operations) {
     return Batches.<T>run(transport, List.copyOf(operations));
   }
 
   /**
-   * The keys that begin with a text, in the order of their bytes. Pages are read as the stream
-   * needs them, each with its own timeout. The stream need not be closed.
+   * Lists the keys that begin with a prefix, in the order of their UTF-8 bytes, without their
+   * values.
+   *
+   * <p>The stream is lazy, and need not be closed. It reads one page at a time, each with its own
+   * timeout, so a {@link NotDoneException} is thrown by the stream's terminal operation. A listing
+   * is not a snapshot: keys that are created or deleted meanwhile may or may not appear.
+   *
+   * @param prefix empty for all keys
    */
   public Stream<ListedKey> list(String prefix) {
     return list(prefix, ListOptions.defaults());
   }
 
-  /** The same with options. */
+  /** Like {@link #list(String)}, with options such as values or folders. */
   public Stream<ListedKey> list(String prefix, ListOptions options) {
     return Pages.keys(this, prefix, options).flatMap(List::stream);
   }
 
-  /** How many keys begin with a text. Each page has its own timeout. */
+  /**
+   * Counts the keys that begin with a prefix. This may take several requests, each with its own
+   * timeout, and the result is not a snapshot.
+   *
+   * @param prefix empty for all keys
+   */
   public long count(String prefix) {
     return count(prefix, ListOptions.defaults());
   }
 
-  /** The same with options. */
+  /** Like {@link #count(String)}, with options. With a delimiter, each folder counts as one key. */
   public long count(String prefix, ListOptions options) {
     return Pages.count(this, prefix, options);
   }
 
   /**
-   * Deletes the keys that begin with a text, page by page, and says how many. Keys that are written
-   * meanwhile may stay, and {@linkplain ListedKey#isLock held locks} do. After an exception some
-   * are deleted; call it again.
+   * Deletes the keys that begin with a prefix, page by page. This is not atomic. Keys that are
+   * written meanwhile may stay, and the keys of held locks ({@link ListedKey#isLock}) always stay.
+   * After an exception some keys may already be deleted; call the method again to delete the rest.
    *
+   * @return the number of deleted keys
    * @throws IllegalArgumentException if the prefix is empty
    */
   public long deletePrefix(String prefix) {
@@ -258,19 +392,30 @@ public final class Trefoil implements AutoCloseable {
         .count();
   }
 
-  /** Watches one key. It returns when the watch has begun, so every later change is reported. */
+  /**
+   * Watches one key. Unless {@link Watch.Option#NO_WAIT} is given, this returns when the watch has
+   * begun, so that no later change is missed.
+   *
+   * @return the watch, which must be closed
+   * @throws NotDoneException if a node refuses the watch, or none begins it within the timeout
+   */
   public Watch watch(String key, WatchListener listener, Watch.Option... options) {
     return Watch.start(
         this, "key=" + KeyPath.parameter(Operation.checked(key)), listener, List.of(options));
   }
 
-  /** The same for all keys that begin with a text. */
+  /**
+   * Like {@link #watch}, for all keys that begin with a prefix.
+   *
+   * @param prefix empty for all keys
+   */
   public Watch watchPrefix(String prefix, WatchListener listener, Watch.Option... options) {
     return Watch.start(this, "prefix=" + KeyPath.parameter(prefix), listener, List.of(options));
   }
 
   /**
-   * The lock of this name, the same as that of {@code trefoil lock}. Nothing is acquired yet.
+   * Returns the lock of this name, without acquiring it. The command {@code trefoil lock} uses the
+   * same locks.
    *
    * @throws IllegalArgumentException if the name is empty, has more than 480 bytes, or has a part
    *     {@code /.queue}
@@ -279,12 +424,22 @@ public final class Trefoil implements AutoCloseable {
     return Lock.named(this, name);
   }
 
-  /** The election that the {@linkplain #lock lock} of this name decides. */
+  /**
+   * Returns the leader election of this name, which is decided by the {@link #lock} of the same
+   * name.
+   *
+   * @throws IllegalArgumentException if the name is not valid for a lock
+   */
   public Election election(String name) {
     return new Election(lock(name));
   }
 
-  /** Sends any request of the HTTP API, such as one about the cluster, with the same failover. */
+  /**
+   * Sends any request of the HTTP API (docs/reference/http.md), such as one about the cluster, with
+   * the same failover as other calls.
+   *
+   * @throws TrefoilException unless a node answers with a status of 200 to 299
+   */
   public Answer.Done send(HttpCall call) {
     Answer answer = transport.send(call);
     if (answer instanceof Answer.Failed failed) {
@@ -293,12 +448,15 @@ public final class Trefoil implements AutoCloseable {
     return (Answer.Done) answer;
   }
 
-  /** The layer below this one. */
+  /** The HTTP layer below this client, which returns failures as values. */
   public Transport transport() {
     return transport;
   }
 
-  /** Ends all calls and watches. Later calls are not done. */
+  /**
+   * Ends all running calls and watches, and closes the connections. Later calls fail with a {@link
+   * NotDoneException}. Held locks are not released: they are reported as lost, and expire.
+   */
   @Override
   public void close() {
     transport.close();
@@ -321,7 +479,7 @@ public final class Trefoil implements AutoCloseable {
     return new NotDoneException(RequestProblem.notDone(name, detail, transport.endpoints().get(0)));
   }
 
-  /** Sets the interrupt again. */
+  /** Restores the thread's interrupt flag, and returns the exception for an interrupted call. */
   NotDoneException interrupted() {
     Thread.currentThread().interrupt();
     return notDone("interrupted", "interrupted before anything was done");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** The settings of a client. Only the endpoints are needed. */
+/** Builds a {@link Trefoil} client. Only the endpoints are required. Not thread-safe. */
 public final class TrefoilBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private final List<String> headers = new ArrayList<>();
@@ -28,17 +28,19 @@ public final class TrefoilBuilder {
   TrefoilBuilder() {}
 
   /**
-   * Adds nodes of one cluster: {@code host:port} or URLs, also several with commas between them.
-   * The first is asked first. {@code host:port} means https if there is an {@link #sslContext}, or
-   * if a token would go to another machine. To send it in plain text, write {@code http://}.
+   * Adds nodes of the cluster. Each is {@code host:port} or a URL, and one string may hold several,
+   * separated by commas. The first node is asked first. The client does not discover other nodes.
    *
-   * @throws IllegalArgumentException if one is malformed
+   * <p>{@code host:port} means https if there is an {@link #sslContext}, or if a token would go to
+   * another machine. Otherwise it means http. To send a token unencrypted, write {@code http://}.
+   *
+   * @throws IllegalArgumentException if an address is malformed
    */
   public TrefoilBuilder endpoints(String... addresses) {
     return endpoints(List.of(addresses));
   }
 
-  /** The same for a collection of texts or URIs. */
+  /** Like {@link #endpoints(String...)}, for a collection of strings or URIs. */
   public TrefoilBuilder endpoints(Collection<?> addresses) {
     for (Object address : addresses) {
       Endpoint.parseAll(address.toString());
@@ -47,7 +49,10 @@ public final class TrefoilBuilder {
     return this;
   }
 
-  /** The token for the nodes. */
+  /**
+   * Sets the bearer token for all requests (docs/guides/security.md), in place of a {@link
+   * #tokenFile}. White space around it is ignored.
+   */
   public TrefoilBuilder token(String text) {
     token = Optional.of(text.strip());
     tokenFile = Optional.empty();
@@ -55,10 +60,10 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * A file with the token, in place of {@link #token}. A new token in it is used within a second,
-   * and at once if a node refuses the old one.
+   * Reads the token from a file, in place of {@link #token}. If the file changes, the client uses
+   * the new token within a second, or at once when a node rejects the old one.
    *
-   * @throws IllegalArgumentException if it cannot be read now, or has no token
+   * @throws IllegalArgumentException if the file cannot be read now, or contains no token
    */
   public TrefoilBuilder tokenFile(Path file) {
     token = Optional.of(Credentials.readToken(file));
@@ -66,27 +71,40 @@ public final class TrefoilBuilder {
     return this;
   }
 
-  /** What to trust for https, and the client's certificate. The default is that of the JVM. */
+  /**
+   * Sets the trusted certificates for https, and the client's own certificate if it needs one. The
+   * default is the JVM's context.
+   */
   public TrefoilBuilder sslContext(SSLContext context) {
     tls = Optional.of(context);
     return this;
   }
 
-  /** Adds a header to every request, such as credentials for a proxy. */
+  /**
+   * Adds a header to every request, such as credentials for a proxy. The value must be printable
+   * ASCII, which {@link #build} checks.
+   */
   public TrefoilBuilder header(String name, String value) {
     headers.addAll(List.of(name, value));
     return this;
   }
 
-  /** The time for one call: connections, repetitions, and the whole answer. The default is 30 s. */
+  /**
+   * Sets the timeout of one call, which includes connecting, all retries, and reading the whole
+   * answer. The default is 30 s.
+   *
+   * @throws IllegalArgumentException if the time is not positive
+   */
   public TrefoilBuilder timeout(Duration time) {
     timeout = WriteOptions.positive("timeout", time);
     return this;
   }
 
   /**
-   * For how long nodes that have failed a request are asked again. With zero each is asked once.
-   * The default is until the timeout.
+   * Sets for how long, from the start of a call, the client retries at nodes that have already
+   * failed it. With zero, it asks each node once. By default it retries until the {@link #timeout}.
+   *
+   * @throws IllegalArgumentException if the time is negative
    */
   public TrefoilBuilder retryTimeout(Duration time) {
     retryTimeout = time.isZero() ? time : WriteOptions.positive("retryTimeout", time);
@@ -94,8 +112,9 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * For imports and the like: requests go to all nodes in turn. After one has reached no node in
-   * all its time, the next ones fail fast until a node is back.
+   * Tunes the client for large jobs such as imports. Requests are spread round-robin over all
+   * nodes. After a request has reached no node at all, later requests try each node only once,
+   * until a node answers again.
    */
   public TrefoilBuilder bulk() {
     isBulk = true;
@@ -109,11 +128,11 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * The client. It connects when it is first used.
+   * Creates the client. It connects when it is first used.
    *
-   * @throws IllegalArgumentException without an endpoint, if a header or the token is wrong, or if
-   *     an endpoint on another machine says http although there are a token and an {@link
-   *     #sslContext}
+   * @throws IllegalArgumentException if there is no endpoint, if a header or the token is
+   *     malformed, or if an {@code http://} endpoint on another machine would get the token
+   *     although an {@link #sslContext} is set
    */
   public Trefoil build() {
     if (endpoints.isEmpty()) {

@@ -3,8 +3,9 @@ package io.trefoil.client;
 import io.trefoil.client.http.RequestProblem;
 
 /**
- * An operation has one of the three outcomes other than "done". The client has already repeated it
- * as far as that is safe.
+ * An operation did not succeed. The subclass says what is known: it was refused ({@link
+ * RefusedException}), it was not done ({@link NotDoneException}), or its outcome is unknown ({@link
+ * UnknownOutcomeException}). The client has already retried it as far as that is safe.
  */
 public abstract sealed class TrefoilException extends RuntimeException
     permits RefusedException, NotDoneException, UnknownOutcomeException {
@@ -17,7 +18,7 @@ public abstract sealed class TrefoilException extends RuntimeException
     this.problem = problem;
   }
 
-  /** The exception for the outcome of a problem. */
+  /** Creates the subclass that matches the problem's {@link RequestProblem#outcome}. */
   public static TrefoilException of(RequestProblem problem) {
     return switch (problem.outcome()) {
       case REFUSED -> new RefusedException(problem);

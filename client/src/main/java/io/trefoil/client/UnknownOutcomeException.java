@@ -3,8 +3,9 @@ package io.trefoil.client;
 import io.trefoil.client.http.RequestProblem;
 
 /**
- * A write may or may not have been done. Calling again could do it twice, unless both calls have
- * the same {@link WriteOptions#idempotencyKey}.
+ * A write may or may not have been done, for example because the timeout ended before its answer
+ * arrived. Read the key to learn its state. Calling again could do the write twice, unless both
+ * calls have the same {@link WriteOptions#idempotencyKey}.
  */
 public final class UnknownOutcomeException extends TrefoilException {
   private static final long serialVersionUID = 1;

@@ -4,18 +4,28 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When one client may begin its next update of one key. The winner rests, and losers do not: so the
- * key goes round, and the more clients want it, the less often each one asks. All times are those
- * of {@link System#nanoTime}.
+ * Decides when this client may begin its next update of one key, so that several clients share a
+ * busy key fairly.
+ *
+ * <p>A client that has just written the key would usually win the next race too, and could starve
+ * the others. So after a successful update of a contended key, the client pauses for two to four
+ * times as long as the update took. A client that loses retries at once. With more clients, updates
+ * take longer, so the pauses grow. All times are in nanoseconds, on {@link System#nanoTime}.
  */
 final class UpdatePace {
 
-  /** A client that always wins sees no rival. So it leaves this gap after each {@link #STREAK}. */
+  /**
+   * A client that always wins never sees that others are trying. So it pauses this long after each
+   * {@link #STREAK} of continuous updates.
+   */
   static final long GAP = TimeUnit.MILLISECONDS.toNanos(100);
 
   static final long STREAK = TimeUnit.SECONDS.toNanos(1);
 
-  /** After so many updates without a sign of others, the client has the key to itself. */
+  /**
+   * After this many updates without a write by another client, the key no longer counts as
+   * contended.
+   */
   static final int CALM = 16;
 
   private String version;
@@ -34,7 +44,10 @@ final class UpdatePace {
     return endedAt + rest - now;
   }
 
-  /** An attempt has read this version; empty text for no value. */
+  /**
+   * Records the version that an attempt has read; empty text if the key has no value. A version
+   * that this client has not seen or written last shows that another client writes the key.
+   */
   void found(String current) {
     if (version != null && !version.equals(current)) {
       restsLeft = CALM;
@@ -42,7 +55,10 @@ final class UpdatePace {
     version = current;
   }
 
-  /** An update, with all its attempts, has written this version. */
+  /**
+   * Records a successful update, which began at {@code begun} with its first attempt, and chooses
+   * the pause after it.
+   */
   void won(String written, long begun, long now) {
     if (begun - endedAt >= GAP) {
       busySince = begun;

@@ -12,18 +12,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Read, compute, compare and set, until it holds.
+ * Implements {@link Trefoil#update(String,Function)}: read, compute, and compare-and-set, until the
+ * write succeeds.
  *
- * <p>The threads of one client take turns at a key, in the order of their arrival, so they never
- * spoil each other's attempts. Between clients, an {@link UpdatePace} shares the key.
+ * <p>The threads of one client update a key one at a time, in the order of their arrival, so they
+ * never make each other retry. {@link UpdatePace} shares the key between clients.
  */
 final class Updates {
   private static final int MAX_PACES = 1024;
 
-  /** The rests of all waiting threads take about this part of the timeout at most. */
+  /**
+   * The pauses of all threads that wait for a key add up to at most about the timeout divided by
+   * this number.
+   */
   private static final int RESTS_PER_TIMEOUT = 10;
 
-  /** Of the keys that were updated last. Only the thread that holds the key's slot uses a pace. */
+  /**
+   * The paces of the most recently updated keys. A pace is used only by the thread that holds its
+   * key's slot.
+   */
   private final Map<String, UpdatePace> paces = new LinkedHashMap<>(16, 0.75f, true);
 
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();
@@ -91,7 +98,8 @@ final class Updates {
         pace.won(written.version(), begun, System.nanoTime());
         return new Entry(key, value, written.version(), Optional.empty());
       } catch (RefusedException e) {
-        // A write that the timeout cuts off would end as unknown.
+        // Give up if too little time is left for another attempt. A write that the timeout cuts off
+        // would have an unknown outcome.
         long usual = (System.nanoTime() - begun) / attempts;
         if (store.get().transport().timeout().toNanos() < 2 * usual) {
           throw store

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Bytes and their media type. Immutable.
+ * A value: bytes and their media type. Immutable, and compared by content.
  *
- * @param bytes by default a node takes up to 1 MiB
+ * @param bytes may be empty. By default, nodes accept up to 1 MiB
  * @param contentType printable ASCII, such as {@code application/json}
  */
 public record Value(byte[] bytes, String contentType) {
@@ -23,12 +23,22 @@ public record Value(byte[] bytes, String contentType) {
     Objects.requireNonNull(contentType, "contentType");
   }
 
-  /** Text, as {@code text/plain} in UTF-8. */
+  /**
+   * Text, as {@code text/plain} in UTF-8.
+   *
+   * @throws IllegalArgumentException if the text has an unpaired surrogate, which UTF-8 cannot
+   *     encode
+   */
   public static Value of(String text) {
     return of(text, "text/plain; charset=utf-8");
   }
 
-  /** Text in UTF-8, with a media type. */
+  /**
+   * Text in UTF-8, with a media type.
+   *
+   * @throws IllegalArgumentException if the text has an unpaired surrogate, which UTF-8 cannot
+   *     encode
+   */
   public static Value of(String text, String contentType) {
     return new Value(KeyPath.utf8(text), contentType);
   }
@@ -60,7 +70,7 @@ public record Value(byte[] bytes, String contentType) {
     return bytes.length;
   }
 
-  /** The bytes, read as UTF-8. */
+  /** The bytes decoded as UTF-8, whatever the media type. Invalid sequences become U+FFFD. */
   public String text() {
     return new String(bytes, StandardCharsets.UTF_8);
   }

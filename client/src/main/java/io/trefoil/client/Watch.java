@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Reports changes until it or its client is closed. If its node dies or freezes, it resumes at
- * another one. It outlasts any outage.
+ * A running watch, which reports changes to its {@link WatchListener} until the watch or its client
+ * is closed. If its node dies or freezes, it resumes at another node, and it keeps trying through
+ * any outage. It ends with an error only if a node refuses it or the listener throws.
  */
 public final class Watch implements AutoCloseable {
 
-  /** How a watch differs from the usual one. */
+  /** Options for {@link Trefoil#watch} and {@link Trefoil#watchPrefix}. */
   public enum Option {
     /** Changes come without values. */
     KEYS_ONLY,
@@ -69,7 +70,13 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** Waits until the watch or its client is closed. If it ends otherwise, this throws the cause. */
+  /**
+   * Waits until the watch or its client is closed. If the watch ends because the listener threw,
+   * this throws that exception.
+   *
+   * @throws TrefoilException if a node refused the watch
+   * @throws InterruptedException if this thread is interrupted. The watch goes on
+   */
   public void await() throws InterruptedException {
     try {
       ended.get();
@@ -146,7 +153,11 @@ public final class Watch implements AutoCloseable {
       tell(listener::onRecovery);
     }
 
-    /** The listener may close the watch, or swallow the interrupt of one who did. */
+    /**
+     * Calls the listener unless the watch is closed. The listener may close the watch itself, or
+     * swallow the interrupt with which another thread closed it. So the interrupt is set again
+     * afterwards.
+     */
     private void tell(Runnable call) {
       if (!isClosed) {
         call.run();

@@ -1,30 +1,34 @@
 package io.trefoil.client;
 
 /**
- * Takes what a {@link Watch} sees, in order, on the watch's own thread. It may block and use the
- * client. An exception ends the watch.
+ * Receives the events of a {@link Watch}, one at a time and in order, on the watch's own thread.
+ * Its methods may block and use the client. An exception from them ends the watch.
  */
 @FunctionalInterface
 public interface WatchListener {
 
-  /** A key has changed. Its last state always arrives, unless {@link #onBegin} comes instead. */
+  /**
+   * Called when a key has changed. Intermediate states may be skipped, but the latest state of each
+   * key always arrives, unless {@link #onBegin} is called instead.
+   */
   void onChange(Change change);
 
   /**
-   * Every change from now on is reported, but earlier ones may be missing: read the keys now. It is
-   * called first, and again whenever the watch could not resume.
+   * Called at the start, and again whenever the watch could not resume where it was. Changes from
+   * now on will be reported, but earlier ones may have been missed. If you keep a copy of the keys,
+   * read them again here.
    */
   default void onBegin() {}
 
-  /** No node can serve the watch. It goes on trying. */
+  /** Called once when no node can serve the watch. The watch keeps trying. */
   default void onOutage(TrefoilException cause) {}
 
-  /** The outage is over. */
+  /** Called when a node serves the watch again after {@link #onOutage}. */
   default void onRecovery() {}
 
   /**
-   * The watch has ended, because a node refused it or this listener threw. By default that is
-   * logged.
+   * Called when the watch has ended because a node refused it or this listener threw. The default
+   * logs the cause.
    */
   default void onError(Throwable cause) {
     System.getLogger(Watch.class.getName())

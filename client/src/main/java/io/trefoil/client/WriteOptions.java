@@ -7,15 +7,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a write is done. Immutable: {@code
+ * The options of a write: a condition, a time to live, an Idempotency-Key and a timeout. Immutable:
+ * each method returns a copy, as in {@code
  * WriteOptions.defaults().ifAbsent().ttl(Duration.ofMinutes(5))}.
+ *
+ * <p>A write whose condition does not hold is refused ({@link RefusedException}). Nodes reject
+ * {@link #ifAbsent} in combination with another condition.
  */
 public final class WriteOptions {
 
-  /** A node reads ten digits, so longer times are written in seconds. */
+  /** Nodes accept at most ten digits, so longer times are sent in seconds. */
   private static final long MAX_MILLIS = 9_999_999_999L;
 
-  /** By their names in a batch. */
+  /** The options that go to the node, by their field names in a batch. */
   final Map<String, String> fields;
 
   final Optional<Duration> timeout;
@@ -31,38 +35,51 @@ public final class WriteOptions {
   }
 
   /**
-   * The value lives this long: 100 ms to 365 days. For an addition it counts only if the key is
-   * new.
+   * Makes the value expire after this time. An addition applies it only if it creates the key.
+   *
+   * @param ttl the time to live; by default, nodes accept 100 ms to 365 days
+   * @throws IllegalArgumentException if {@code ttl} is not positive
    */
   public WriteOptions ttl(Duration ttl) {
     return with("ttl", text(ttl));
   }
 
-  /** Only if the key has this version. */
+  /**
+   * Writes only if the key still has this version (compare-and-set). Replaces {@link #ifPresent}.
+   *
+   * @param version from {@link Entry#version} or {@link Written#version}
+   */
   public WriteOptions ifVersion(String version) {
     return with("ifMatch", version);
   }
 
-  /** Only if the key has a value. */
+  /** Writes only if the key has a value. Replaces {@link #ifVersion}. */
   public WriteOptions ifPresent() {
     return with("ifMatch", "*");
   }
 
-  /** Only if the key has no value. */
+  /** Writes only if the key has no value. */
   public WriteOptions ifAbsent() {
     return with("ifNoneMatch", "*");
   }
 
   /**
-   * Names the write with 1 to 64 printable ASCII characters. Calls with one name are one write
-   * within the nodes' idempotency time (a minute). By default each call has a random name.
+   * Sets the write's Idempotency-Key. Calls that send the same write with the same Idempotency-Key
+   * are executed only once, within the nodes' idempotency time of one minute by default. Use this
+   * to retry safely after an {@link UnknownOutcomeException}. Without it, each call gets a random
+   * Idempotency-Key, which covers only the client's own retries.
+   *
+   * @param name 1 to 64 printable ASCII characters. Use a new one for each distinct write
    */
   public WriteOptions idempotencyKey(String name) {
     return with("idempotencyKey", name);
   }
 
   /**
-   * The time for the write with all its repetitions. In a batch, only the batch's timeout counts.
+   * Sets the timeout for this write, including all retries, in place of the client's. It is ignored
+   * in a batch.
+   *
+   * @throws IllegalArgumentException if the time is not positive
    */
   public WriteOptions timeout(Duration time) {
     return new WriteOptions(fields, Optional.of(positive("timeout", time)));

@@ -1,9 +1,11 @@
 package io.trefoil.client;
 
 /**
- * A write that was done.
+ * The result of a successful write.
  *
- * @param version the key's new version
- * @param fencingToken rises with each write of the key; 0 after a delete and in a batch
+ * @param version the key's new version, for {@link WriteOptions#ifVersion}. It is opaque, and never
+ *     reused
+ * @param fencingToken a number that rises with each write of the key (docs/guides/locks.md); 0 for
+ *     a delete, and for any write in a batch
  */
 public record Written(String version, long fencingToken) {}

@@ -49,7 +49,7 @@ import java.util.concurrent.TimeUnit;
  * probes a doubtful node before it sends a write that cannot be retried, and does not begin a retry
  * that the deadline would cut off.
  *
- * <p>All times in this class are values of {@link System#nanoTime}.
+ * <p>All points in time in this class are values of {@link System#nanoTime}.
  */
 final class Failover {
 
