@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The three ports of a node, which must stay free while it is down. So they lie below those that
- * systems hand out by themselves, and a socket on the port before them keeps other kits away.
+ * The three ports of a node. They must stay free while the node is down, so that it can restart. So
+ * they lie below the range of ephemeral ports, and the socket {@code claim} stays open on the port
+ * before them, which tells other test kits that the block is taken.
  */
 record NodePorts(ServerSocket claim) {
   static final String HOST = "127.0.0.1";
@@ -19,7 +20,10 @@ record NodePorts(ServerSocket claim) {
   private static final int BLOCK = 4;
   private static final int BLOCKS = 250;
 
-  /** Begins at random, so that a forgotten client seldom finds the next test's cluster. */
+  /**
+   * Reserves a free block. The search begins at a random block, so that a client that an earlier
+   * test forgot to close is unlikely to reach the new cluster.
+   */
   static NodePorts reserve() throws IOException {
     int first = Integer.getInteger(PROPERTY, FIRST);
     int offset = ThreadLocalRandom.current().nextInt(BLOCKS);

@@ -24,7 +24,8 @@ final class ServerJava {
   }
 
   /**
-   * That of the given home, unless this is empty. Otherwise that of the oldest one that will do.
+   * The {@code java} program of the given home, or, if that is empty, of the oldest of {@code
+   * homes} that is new enough.
    */
   static Path choose(String given, Stream<Path> homes) {
     String problem =

@@ -38,7 +38,10 @@ final class ServerProgram {
             .formatted(PROPERTY, given, JAR));
   }
 
-  /** A test ends before the optimizing compiler would pay. A missing cache is no error. */
+  /**
+   * The command that runs the jar. It uses only the quick compiler, because a test ends before the
+   * optimizing one pays off. The AOT cache may be missing.
+   */
   private static List<String> jar(Path java, Path app) {
     return List.of(
         java.toString(),

@@ -59,7 +59,8 @@ public final class TrefoilCluster
   }
 
   /**
-   * A cluster that is not started yet. With three nodes or more, it serves while one is down.
+   * Creates a cluster, without starting it. With three or more nodes, it keeps serving while one is
+   * down.
    *
    * @throws IllegalArgumentException unless there are 1 to 20 nodes
    */
@@ -72,11 +73,13 @@ public final class TrefoilCluster
   }
 
   /**
-   * Gives every node a setting, by its full name. Paths must be absolute.
+   * Gives every node a setting, and returns this cluster.
    *
-   * @throws IllegalArgumentException for a name without a dot, and for the names, addresses and
-   *     folders that the kit chooses
-   * @throws IllegalStateException if the cluster runs
+   * @param name the full name, such as {@code trefoil.limits.value-bytes}
+   * @param value paths must be absolute, because the nodes run in a temporary folder
+   * @throws IllegalArgumentException if the name has no dot, or if the test kit sets it itself, as
+   *     it does for node names, addresses and data folders
+   * @throws IllegalStateException if the cluster is running
    */
   public synchronized TrefoilCluster withSetting(String name, String value) {
     if (!name.contains(".")) {
@@ -91,11 +94,11 @@ public final class TrefoilCluster
   }
 
   /**
-   * Sets how long a node may take to start or stop, and {@link #client} for a call. The default is
-   * five minutes, for busy build servers.
+   * Sets how long a node may take to start or stop, and the timeout of {@link #client}. The default
+   * is five minutes, to allow for busy build servers. Returns this cluster.
    *
-   * @throws IllegalArgumentException unless it is positive
-   * @throws IllegalStateException if the cluster runs
+   * @throws IllegalArgumentException if the timeout is not positive
+   * @throws IllegalStateException if the cluster is running
    */
   public synchronized TrefoilCluster withTimeout(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
@@ -107,10 +110,11 @@ public final class TrefoilCluster
   }
 
   /**
-   * Starts the nodes without any keys, and waits until all are ready.
+   * Starts the nodes with empty data folders, waits until all are ready, and returns this cluster.
    *
-   * @throws IllegalStateException if it runs already, if there is no Java 25 for the nodes, or if
-   *     one does not get ready. A failed start leaves nothing but logs.
+   * @throws IllegalStateException if the cluster is already running, if there is no Java 25 for the
+   *     nodes, or if a node does not become ready in time. A failed start leaves only the logs
+   *     behind
    */
   public synchronized TrefoilCluster start() {
     requireNotStarted();
@@ -136,9 +140,9 @@ public final class TrefoilCluster
   }
 
   /**
-   * All nodes, also those that are down.
+   * All nodes in the order of their numbers, including those that are down.
    *
-   * @throws IllegalStateException if the cluster does not run; so do the methods below
+   * @throws IllegalStateException if the cluster is not running
    */
   public List<TrefoilNode> nodes() {
     if (nodes.isEmpty()) {
@@ -150,9 +154,10 @@ public final class TrefoilCluster
   }
 
   /**
-   * A node by the number in its name, from 1.
+   * The node with this number, which counts from 1: {@code node(1)} is {@code node-1}.
    *
    * @throws IllegalArgumentException if there is no such node
+   * @throws IllegalStateException if the cluster is not running
    */
   public TrefoilNode node(int number) {
     if (number < 1 || number > size) {
@@ -161,12 +166,21 @@ public final class TrefoilCluster
     return nodes().get(number - 1);
   }
 
-  /** The {@linkplain TrefoilNode#endpoint addresses} of all nodes, in order. */
+  /**
+   * The {@linkplain TrefoilNode#endpoint addresses} of all nodes, in order.
+   *
+   * @throws IllegalStateException if the cluster is not running
+   */
   public List<String> endpoints() {
     return nodes().stream().map(TrefoilNode::endpoint).toList();
   }
 
-  /** A client of all nodes, without a token. It is shared, and closed with the cluster. */
+  /**
+   * A client for all nodes, without a token. Every call returns the same client. Do not close it;
+   * the cluster does.
+   *
+   * @throws IllegalStateException if the cluster is not running
+   */
   public synchronized Trefoil client() {
     if (client == null) {
       client = Trefoil.builder().endpoints(endpoints()).timeout(timeout).build();
@@ -174,13 +188,23 @@ public final class TrefoilCluster
     return client;
   }
 
-  /** Resumes paused nodes, starts those that are down, and waits until all are ready. */
+  /**
+   * Resumes paused nodes, starts those that are down, and waits until all are ready.
+   *
+   * @throws IllegalStateException if the cluster is not running, or if a node exits or does not
+   *     become ready in time
+   */
   public void heal() {
     nodes().forEach(TrefoilNode::revive);
     awaitReady(nodes());
   }
 
-  /** Waits until all nodes are ready that are neither down nor paused. They need a quorum. */
+  /**
+   * Waits until all nodes that are neither down nor paused are ready. They need a quorum for that.
+   *
+   * @throws IllegalStateException if the cluster is not running, or if a node exits or does not
+   *     become ready in time
+   */
   public void awaitReady() {
     awaitReady(nodes().stream().filter(TrefoilNode::isWorking).toList());
   }
@@ -189,7 +213,10 @@ public final class TrefoilCluster
     needed.forEach(node -> node.awaitProbe("ready", needed));
   }
 
-  /** Kills the nodes and removes their data. Does nothing if the cluster does not run. */
+  /**
+   * Kills the nodes and deletes their data. The logs are kept after a failure. Does nothing if the
+   * cluster is not running.
+   */
   @Override
   public synchronized void close() {
     try {
@@ -236,7 +263,10 @@ public final class TrefoilCluster
     keepsLogs = true;
   }
 
-  /** Shows the logs, unless the test only gave up on an assumption. */
+  /**
+   * Prints the ends of the logs and keeps the files, unless the test was only aborted by an
+   * assumption.
+   */
   void testThrew(Throwable thrown) {
     if (!(thrown instanceof TestAbortedException)) {
       keepLogs();

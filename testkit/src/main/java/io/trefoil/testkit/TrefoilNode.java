@@ -15,9 +15,9 @@ import java.util.function.BooleanSupplier;
 /**
  * One node of a {@link TrefoilCluster}. It keeps its address and its data through restarts.
  *
- * <p>Methods throw {@link IllegalStateException} if the node is in the wrong state for them, ends
- * by itself, or needs more than the cluster's timeout. In the last two cases the message has the
- * end of its log.
+ * <p>The methods that change its state throw {@link IllegalStateException} if the node is in the
+ * wrong state, if it exits unexpectedly, or if it takes longer than the cluster's timeout. In the
+ * last two cases, the message includes the end of the node's log.
  */
 public final class TrefoilNode {
   private static final int POLL_MILLIS = 100;
@@ -53,12 +53,12 @@ public final class TrefoilNode {
     return "redis://" + NodePorts.HOST + ":" + ports.resp();
   }
 
-  /** The file with the output of all its runs. */
+  /** The log file, with the standard output and error of all runs of this node. */
   public Path log() {
     return command.redirectOutput().file().toPath();
   }
 
-  /** Whether it has a process, paused or not. */
+  /** Whether the node's process exists, even if it is paused. */
   public boolean isAlive() {
     return running != null && running.process().isAlive();
   }
@@ -68,13 +68,22 @@ public final class TrefoilNode {
     return isPaused && isAlive();
   }
 
-  /** Ends it as a crash does (SIGKILL), and returns when it is gone. */
+  /**
+   * Kills the node with SIGKILL, like a crash, and waits until the process has exited.
+   *
+   * @throws IllegalStateException if the node is not running
+   */
   public void kill() {
     require(isAlive(), "is not running");
     discard();
   }
 
-  /** Ends it as an operator does (SIGTERM), and returns when it is gone. */
+  /**
+   * Stops the node gracefully with SIGTERM, and waits until the process has exited. A paused node
+   * is resumed first.
+   *
+   * @throws IllegalStateException if the node is not running, or does not stop in time
+   */
   public void stop() {
     require(isAlive(), "is not running");
     if (isPaused) {
@@ -84,7 +93,11 @@ public final class TrefoilNode {
     waitUntil(() -> !isAlive(), "stopped");
   }
 
-  /** Freezes it (SIGSTOP). Its connections stay open, and it answers nothing. */
+  /**
+   * Freezes the node with SIGSTOP. Its connections stay open, but it answers nothing.
+   *
+   * @throws IllegalStateException if the node is not running, or is already paused
+   */
   public void pause() {
     require(isAlive(), "is not running");
     require(!isPaused, "is paused already");
@@ -92,7 +105,11 @@ public final class TrefoilNode {
     isPaused = true;
   }
 
-  /** Lets it continue after {@link #pause}, and waits as {@link #restart} does. */
+  /**
+   * Resumes the node after {@link #pause}, and waits as {@link #restart} does.
+   *
+   * @throws IllegalStateException if the node is not paused, or does not come back in time
+   */
   public void resume() {
     require(isPaused(), "is not paused");
     thaw();
@@ -100,8 +117,12 @@ public final class TrefoilNode {
   }
 
   /**
-   * Starts it again, after a {@link #stop} if it is alive. Returns when all nodes are ready. While
-   * others are down or paused that may never be; then it returns when this one answers HTTP.
+   * Starts the node again, after a {@link #stop} if it is still running, and waits until all nodes
+   * are ready. If other nodes are down or paused, there may be no quorum, so it waits only until
+   * this node has started and answers HTTP.
+   *
+   * @throws IllegalStateException if the cluster is closed, or if the node exits or does not come
+   *     back in time
    */
   public void restart() {
     if (isAlive()) {
@@ -120,7 +141,7 @@ public final class TrefoilNode {
     return isAlive() && !isPaused;
   }
 
-  /** Makes it work, whatever its state, and does not wait. */
+  /** Resumes or starts the node as needed, without waiting for it. */
   void revive() {
     require(cluster.nodes().contains(this), "belongs to a cluster that was closed");
     if (isPaused()) {

@@ -11,14 +11,22 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A cluster for a {@code QuarkusTest} with {@code @WithTestResource(TrefoilTestResource.class)}. It
- * starts before the application, which finds the addresses in the property {@code
- * trefoil.endpoints}, separated by commas, and the Redis address of the first node in {@code
- * trefoil.redis-url}. A field of the test with the type {@link TrefoilCluster} gets the cluster. It
- * is healed before each test, and shows its logs after a failed one.
+ * Starts a cluster for a {@code QuarkusTest} that is annotated with {@code
+ * WithTestResource(TrefoilTestResource.class)} (docs/guides/testing.md).
  *
- * <p>Its {@code initArgs} are {@code nodes} (default 3), {@code property} (another name for the
- * first property), and settings of the nodes by their full names.
+ * <p>The cluster starts before the application. The property {@code trefoil.endpoints} holds the
+ * nodes' URLs, separated by commas, and {@code trefoil.redis-url} the Redis URL of the first node.
+ * A test's field of the type {@link TrefoilCluster} gets the cluster injected. Before each test the
+ * cluster is healed ({@link TrefoilCluster#heal}), and after a failed test the ends of its logs are
+ * printed.
+ *
+ * <p>The annotation's {@code initArgs} may contain:
+ *
+ * <ul>
+ *   <li>{@code nodes}: the number of nodes, 1 to 20. The default is 3.
+ *   <li>{@code property}: the name to use in place of {@code trefoil.endpoints}.
+ *   <li>Settings for all nodes by their full names, as for {@link TrefoilCluster#withSetting}.
+ * </ul>
  */
 public final class TrefoilTestResource implements QuarkusTestResourceLifecycleManager {
   private static final List<TrefoilCluster> RUNNING = new CopyOnWriteArrayList<>();
@@ -60,7 +68,10 @@ public final class TrefoilTestResource implements QuarkusTestResourceLifecycleMa
     }
   }
 
-  /** What happens around each test. Quarkus finds it as a service. */
+  /**
+   * Heals the clusters before each test, and prints their logs after a failed one. It is public
+   * only because Quarkus loads it as a service.
+   */
   public static final class Callbacks
       implements QuarkusTestBeforeEachCallback, QuarkusTestAfterEachCallback {
     @Override
