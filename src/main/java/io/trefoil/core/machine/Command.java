@@ -7,35 +7,47 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A command of an operator, given to this node. Each is answered by one event with the same
-/// number: [Event.Surveyed] for a survey, and [Event.CommandAnswered] for all others, and if there
-/// was no answer. A watch is answered by many events, and its end by none.
+/// A request to this node that is not an operation on keys: an admin command, a survey, or the
+/// start or end of a watch.
+///
+/// The answer is an [Event] with the command's number:
+/// - An admin command gets one [Event.CommandAnswered].
+/// - A [Survey] gets one [Event.Surveyed], or an [Event.CommandAnswered] with a refusal if the
+///   steward does not answer in time.
+/// - A [Watch] gets any number of [Event.OfWatch]. [Unwatch] gets no answer.
 public sealed interface Command {
 
   /// The number of the command, unique on this node.
   long number();
 
-  /// A command that the steward carries out.
+  /// A command that this node forwards to the steward, and repeats until it is answered.
   sealed interface OfSteward extends Command {}
 
-  /// Moves a member's partitions to others, so that it can be stopped for good.
+  /// Moves a member's partitions to other members, so that it can be stopped for good. It is
+  /// answered when the cluster map marks the member as leaving; the data moves afterwards.
+  ///
+  /// @param name the member's name
   record Decommission(long number, String name) implements OfSteward {}
 
   /// Cancels a decommission.
   record Recommission(long number, String name) implements OfSteward {}
 
-  /// Declares that a dead member will not return with its disk. Partitions that wait for it go on
-  /// with what is left.
+  /// Declares that a dead member will not return with its disk. Partitions that wait for it
+  /// continue with their remaining replicas, which can lose writes that only the missing replicas
+  /// had.
   record GiveUp(long number, String name) implements OfSteward {}
 
-  /// Changes the number of replicas of each key. It is answered when the map has the number. The
+  /// Changes the replication factor. It is answered when the cluster map has the new factor; the
   /// partitions move afterwards.
+  ///
+  /// @param replicas 3 or 5
   record SetReplication(long number, int replicas) implements OfSteward {}
 
-  /// Asks whether a member may be stopped for a while. A yes is valid for some time. Two members
-  /// that are needed together do not both get one.
+  /// Asks whether a member may be stopped for a while without making keys unavailable. After a yes,
+  /// the steward counts the member as stopped for some time. So two operators cannot both get
+  /// permission for members of which only one can be spared.
   ///
-  /// @param isDryRun whether a yes only informs, and reserves nothing
+  /// @param isDryRun whether only to ask, without reserving the permission
   record PrepareStop(long number, String name, boolean isDryRun) implements OfSteward {
 
     /// Asks for the permission.
@@ -50,11 +62,11 @@ public sealed interface Command {
   /// @param withConditions also asks for the condition of each partition
   record Survey(long number, int partition, boolean withConditions) implements OfSteward {}
 
-  /// Asks to be told when keys change, until [Unwatch] or [WatchEvent.Failed].
+  /// Starts a watch. It lasts until [Unwatch] or [WatchEvent.Failed].
   ///
-  /// @param position where the watcher is, as another node said; empty to begin now
+  /// @param position the position that the watcher was last given, by any node; empty to begin now
   /// @param values whether each put comes with its value
-  /// @param timeoutMillis how long it waits for the beginning
+  /// @param timeoutMillis how long the watch may take to begin
   record Watch(
       long number, WatchedKeys keys, Optional<String> position, boolean values, long timeoutMillis)
       implements Command {}

@@ -14,7 +14,8 @@ import io.trefoil.core.operation.WatchEvent;
 import java.util.List;
 import java.util.Optional;
 
-/// What a machine announces. Metrics, logs and the event feed come from these.
+/// Something that a machine announces to its host. Metrics, logs, traces and the cluster's event
+/// feed are made from events. Events also carry the answers to [Command]s.
 public sealed interface Event {
 
   /// A member was discovered, or its state changed.
@@ -27,9 +28,9 @@ public sealed interface Event {
   /// Other members said that this node is dead or has left. It refuted that.
   record DeathRefuted(MemberState state) implements Event {}
 
-  /// Members know a later run of this node: its data directory was copied, or replaced by an older
-  /// copy. The node stops voting, and the host ends the process. The next one has a higher run, and
-  /// the council judges its disk.
+  /// Other members know a later run of this node, so its data directory was cloned or restored from
+  /// an older copy. The node stops voting, and the host ends the process. The next process has a
+  /// higher run, and the council then decides whether its disk is outdated.
   record Replaced() implements Event {}
 
   /// A node has the name of this cluster, but belongs to one that was founded separately.
@@ -37,7 +38,8 @@ public sealed interface Event {
   /// @param name the node's name
   record OtherClusterMet(String name, Address address) implements Event {}
 
-  /// This node became isolated, or is no longer isolated.
+  /// This node has concluded that it is cut off from the other members, or that it no longer is.
+  /// While isolated, it declares no member dead.
   record Isolated(boolean isolated) implements Event {}
 
   /// A cluster map came into force on this node.
@@ -132,11 +134,15 @@ public sealed interface Event {
   /// @param bytes size of the copied registers
   record CopyFinished(int partition, long epoch, long bytes) implements Event {}
 
-  /// A value of this node lost against a later one that was written without knowing it, and is kept
-  /// as an [io.trefoil.core.model.OtherVersion].
+  /// This node has returned to a partition that was forced to go on without it, and both sides had
+  /// written the same key. The other side's later value stays. This node's value is kept under
+  /// another key, as an [io.trefoil.core.model.OtherVersion].
+  ///
+  /// @param version the version of the value that was kept
   record OtherVersionKept(Key key, Version version) implements Event {}
 
-  /// A message for the host has arrived.
+  /// A message about statistics or the timeline has arrived. No machine handles these; the host
+  /// does.
   record ReportHeard(NodeId from, ReportMessage message) implements Event {}
 
   /// A packet was rejected.
@@ -148,11 +154,12 @@ public sealed interface Event {
   record DiskOutdated(NodeId node) implements Event {}
 
   /// This node's disk is an earlier copy, or another process has its identity. The host ends the
-  /// process. The next one finds an empty store, and has a new identity.
+  /// process. The next process starts with an empty store and a new identity.
   record IdentityVoid() implements Event {}
 
-  /// The error of this node's wall clock changed by a quarter of a second or more.
+  /// The error of this node's wall clock has changed by a quarter of a second or more.
   ///
-  /// @param skewMillis the local clock minus the median of all; 0 when it is right again
+  /// @param skewMillis the local wall clock minus the cluster's time; 0 when the clock is right
+  ///   again
   record ClockSkewed(long skewMillis) implements Event {}
 }

@@ -6,7 +6,9 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.operation.ClientRequest;
 import java.util.List;
 
-/// What a machine has to handle.
+/// Everything that can happen to a machine. A machine has no clock, socket or disk of its own: the
+/// host turns what happens there into inputs, and carries out the [Effect]s that the machine
+/// returns for them.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms
@@ -19,10 +21,13 @@ public sealed interface Input<M, A> {
 
   /// An alarm set by [Effect.Wake] is due. It is never early, but may be late.
   ///
-  /// @param lateNanos the delay in ns
+  /// @param lateNanos how late the alarm is, in nanoseconds
   record Fired<M, A>(A alarm, long lateNanos) implements Input<M, A> {}
 
   /// The write of an [Effect.Persist] is on disk.
+  ///
+  /// @param requestId the id that the machine gave to the effect. The other results of storage
+  ///   effects carry it too
   record Persisted<M, A>(long requestId) implements Input<M, A> {}
 
   /// The result of an [Effect.Fetch].
@@ -30,10 +35,10 @@ public sealed interface Input<M, A> {
   /// @param register the register on disk; [Register#EMPTY] if there is none
   record Fetched<M, A>(long requestId, Register register) implements Input<M, A> {}
 
-  /// The result of an [Effect.Scan].
+  /// The result of an [Effect.Scan]: one page of registers.
   ///
   /// @param registers in the order of the selection
-  /// @param last whether the selection ends with them
+  /// @param last whether this is the last page of the selection
   record Scanned<M, A>(long requestId, List<StoredRegister> registers, boolean last)
       implements Input<M, A> {}
 

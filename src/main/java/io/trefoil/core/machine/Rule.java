@@ -3,34 +3,54 @@ package io.trefoil.core.machine;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The rules of the protocols that the simulator can switch off, to show what breaks without them.
-/// Production runs with [#ALL]. Only [#REFUSE_OLD_DISKS] can be switched off by an operator.
+/// The safety rules of the protocols that tests can switch off, to prove that each is needed.
+///
+/// Code that enforces a rule checks whether it is in the node's set of rules, so a search for the
+/// constant finds that code. For each rule, a test fails without it. The pages in
+/// docs/internals/protocols name that test, and say what goes wrong.
+///
+/// Production runs with [#ALL]. An operator can switch off only [#REFUSE_OLD_DISKS], after
+/// restoring the disks of all nodes.
 public enum Rule {
-  /// A replica answers only requests of its own partition epoch.
+  /// A replica answers only requests that name its current partition epoch. Otherwise former voters
+  /// could serve an old value.
   REFUSE_OTHER_EPOCH,
-  /// A register keeps a receipt for the last batch of each coordinator.
+  /// A register keeps a receipt for the last batch of each coordinator. Otherwise a batch that is
+  /// sent again after a lost answer would be applied twice.
   KEEP_RECEIPTS,
-  /// A batch is not applied if its receipt may have been dropped.
+  /// A batch is not applied if it is so old that its receipt may have been dropped. It could be a
+  /// late duplicate of a batch that was already applied.
   RESPECT_HORIZON,
-  /// A proposer's own replica accepts each further step of a term before it is sent.
+  /// A *term* is a series of writes, called steps, after a single prepare. The proposer's own
+  /// replica accepts each further step before it is sent to others. Otherwise the next step could
+  /// build on an older state, and undo an acknowledged write.
   ACCEPT_OWN_STEP_FIRST,
-  /// A node continues no term of an earlier run.
+  /// A restarted proposer does not continue a term of an earlier run. The term's last step may be
+  /// missing from its disk, and the next step would undo it.
   END_TERMS_AT_RESTART,
-  /// A value that has expired is ended only after a prepare, which shows the proposer's clock.
+  /// A proposer removes an expired value only after a new prepare, which shows its clock to the
+  /// voters. Otherwise one wrong clock could make a value expire early.
   PREPARE_BEFORE_EXPIRING,
-  /// An outcome leaves its dedup state only when a quorum has it in the idempotency table.
+  /// An outcome is dropped from a key's dedup state only when a quorum has stored it in the
+  /// idempotency table. Otherwise a retry could find it nowhere, and be executed again.
   STORE_OUTCOMES_BEFORE_DROPPING,
-  /// An Idempotency-Key is looked up in the idempotency table of a quorum, too.
+  /// An Idempotency-Key is also looked up in the idempotency tables of a quorum, because the
+  /// outcomes of a busy key soon leave its dedup state.
   ASK_IDEMPOTENCY_TABLE,
-  /// After its time has jumped forward, a node forgets no outcome for a whole period.
+  /// After its time has jumped forward, a node drops no outcomes for a whole retention period. They
+  /// would look expired while their clients may still retry.
   DISTRUST_CLOCK_JUMPS,
-  /// The same after it has learned of an outcome that looks old at first sight.
+  /// If an outcome arrives with much less than the retention period left, the node keeps that key's
+  /// outcomes for a whole period. The proposer's clock may have been behind.
   DISTRUST_OLD_STAMPS,
-  /// A refusal of an operation with an Idempotency-Key is remembered like a success.
+  /// A refusal of an operation with an Idempotency-Key is remembered like a success. Otherwise an
+  /// operation could be refused first, and be done on a retry.
   REMEMBER_REFUSALS,
-  /// A tombstone stays until the outcomes stored with it have expired.
+  /// A tombstone stays until the outcomes stored with it have expired. Otherwise a retry of an old
+  /// write would bring the deleted key back.
   OUTLAST_OUTCOMES,
-  /// A coordinator sends nothing for a client whose time is over.
+  /// A coordinator sends no message for an operation whose deadline has passed. Otherwise a node
+  /// that was frozen could begin a write after its client has given up.
   STOP_AT_DEADLINE,
   /// A replica answers only after its state is on disk.
   PERSIST_BEFORE_ANSWER,
@@ -38,71 +58,90 @@ public enum Rule {
   REMEMBER_PROMISES,
   /// A replica that cannot read a register does not vote for its partition.
   ABSTAIN_WHEN_DAMAGED,
-  /// A replica from before its node joined the replica set is deleted.
+  /// A node that joins a partition's replica set first erases any older replica of that partition.
+  /// The old replica could bring deleted keys back.
   ERASE_ON_ENTRY,
   /// A move ends only when a majority of the target has copied what a majority of the old voters
   /// had.
   CATCH_UP_FIRST,
-  /// The sums that a clean stop has saved are used only by the very next run.
+  /// The checksums that a clean stop has saved are used only by the very next run. After a crash in
+  /// between, they would no longer describe the disk.
   USE_SAVED_SUMS_ONCE,
-  /// A tombstone is removed only if every voter has it.
+  /// A tombstone is removed only if every voter has it. Otherwise a voter that missed the deletion
+  /// would bring the key back.
   COLLECT_WHAT_ALL_HOLD,
-  /// When a tombstone is removed, the floor rises to its ballot.
+  /// When a tombstone is removed, the replica's floor rises to its ballot. The floor stands in for
+  /// the promises of removed keys, so that a late packet cannot bring a deleted key back.
   RAISE_FLOOR,
-  /// The time of a version is later than that of the key's last version, and than its horizon.
+  /// The timestamp of a new version is later than that of the key's last version, and than the
+  /// key's horizon. The timestamp is the fencing token, which must rise even if clocks go back.
   RAISE_FENCING_TOKENS,
   /// A council member sends its vote on a map only when the vote is on disk.
   PERSIST_COUNCIL_VOTES,
   /// A council member accepts no map under a ballot below its promise.
   KEEP_COUNCIL_PROMISES,
-  /// A proposer takes the accepted map with the highest ballot, if there is one.
+  /// If council members have already accepted a map, a proposer proposes the one with the highest
+  /// ballot instead of its own. That map may already be decided.
   PROPOSE_WHAT_WAS_ACCEPTED,
   /// A proposer first writes its own promise of the ballot to disk, so that it never uses the
   /// ballot again.
   PROMISE_TO_ONESELF,
   /// A move ends only when a majority of the target has reported complete replicas.
   ARRIVE_COMPLETE,
-  /// A partition goes on with a survivor only when all leases of the other voters have ended.
+  /// A partition is forced to go on with a survivor only after all leases of the other voters have
+  /// ended. Otherwise these could still serve it on the other side of a network split.
   OUTLAST_LEASES,
-  /// A voter that a partition went on without brings its replica back when it returns.
+  /// When a voter returns to a partition that was forced to go on without it, its replica is merged
+  /// in. It may hold acknowledged writes that the survivor lacks.
   REUNITE,
-  /// What a voter wrote before a partition went on without it, and the others did not know, is kept
-  /// under another key when the voter returns and the key was written since.
+  /// If both a returning voter and the forced partition have written a key without knowing of each
+  /// other, the voter's losing value is kept under another key.
   KEEP_OTHER_VERSIONS,
 
   /// A node whose disk is an earlier copy does not vote, and gets a new identity.
   REFUSE_OLD_DISKS,
 
-  /// A node drops the packets that another one sent before its restart.
+  /// A node drops packets from earlier runs of a peer. A recorded report could otherwise make a
+  /// healthy node look as if it had an old disk.
   REFUSE_REPLAYS,
 
-  /// A node tells others the time of its own wall clock, not the time that it computed from theirs.
+  /// A node sends its own wall clock to its peers, not its estimate of the cluster's time.
+  /// Otherwise nodes would confirm each other's errors for ever.
   TELL_OWN_CLOCK,
-  /// Where the clocks at hand cannot tell the time, a node goes on from the last agreed time.
+  /// When the two middle clocks disagree, a node continues from the last agreed time (holdover).
+  /// Otherwise one slow clock could make values expire early.
   HOLD_AGREED_TIME,
-  /// No expiry is computed from a time that is not agreed.
+  /// A node without an agreed time refuses writes that set an expiry. Its time may be far behind,
+  /// and the value would expire early.
   EXPIRE_BY_AGREED_TIME,
-  /// A new member, a new run, and an announced absence are believed only after the member itself
-  /// has answered.
+  /// A claim of a new member, a new run or an announced absence is believed only after the member
+  /// itself has answered a ping. Otherwise one forged packet could evict a healthy member.
   ASK_THE_SUBJECT,
-  /// A node adopts a map only as the answer to its own question to a member.
+  /// A node adopts a map only as the answer to its own request. Otherwise one forged message could
+  /// replace the map.
   ASK_FOR_MAPS,
-  /// A council member accepts a map only from a proposer that has received its promise.
+  /// A council member accepts a map only if the proposal contains the nonce from its promise. A
+  /// forger has not received that nonce.
   CHECK_NONCES,
-  /// A council member believes reports and admin commands only of nodes that have received its
-  /// answers.
+  /// A council member believes only reports and admin commands that contain its nonce, which proves
+  /// that the sender receives its answers.
   CHECK_SENDERS,
-  /// A node gets into the map when it has reported, and so has this map.
+  /// A node is added to the map only after it has reported to the council, which shows that it uses
+  /// this cluster's map. Otherwise it could join two clusters of the same name.
   ADMIT_AFTER_REPORT,
   /// A page of a listing is complete when a quorum of every partition has answered.
   LIST_BY_QUORUM,
-  /// A voter names a deleted key in a listing until it knows that the deletion was chosen.
+  /// A voter includes a deleted key in its answer to a listing until it knows that the deletion was
+  /// chosen. Otherwise a key could be missing although its deletion never takes effect.
   NAME_OPEN_DELETIONS,
-  /// A key is listed as it is read if its voters hold different records.
+  /// If the voters hold different records for a key, a listing reads that key. Otherwise it could
+  /// show a change that was never chosen.
   READ_WHERE_VOTERS_DIFFER,
-  /// Watchers are told a change when a quorum of the key's voters has accepted it.
+  /// Watchers learn of a change only when a quorum of the key's voters has accepted it. Before
+  /// that, it may never take effect.
   TELL_WHAT_IS_CHOSEN,
-  /// A key is written again if only some voters report its last change.
+  /// If only a minority of voters reports a key's last change, the key is written again. Otherwise
+  /// watchers would never learn of a chosen change if one of its voters died before reporting it.
   FINISH_CHANGES,
   /// Watchers resync when too few logs of some partition were followed without a gap.
   RESYNC_AFTER_GAPS;
