@@ -121,7 +121,8 @@ public final class DataDirectory implements AutoCloseable {
     return lock.orElseThrow(() -> inUse(path));
   }
 
-  /// A copy of a folder may lack the file `lock`. Nobody else uses it then.
+  /// Takes a shared lock without creating a file. A copied folder may lack the file `lock`; no node
+  /// can be using it then, and `format` is locked in its place.
   private static FileChannel lockForReading(Path path) throws UnusableDirectoryException {
     Path file = path.resolve("lock");
     Optional<FileChannel> lock;

@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.SplittableRandom;
 
-/// A file that only takes space on the store's disk. When other programs fill the disk, the store
-/// gives its space up, and can go on with deletes and votes. An empty file says that this was done.
+/// A file whose only purpose is to reserve disk space. When other programs fill the disk, the store
+/// truncates it, and can then still write deletes and votes. An empty file shows that the space has
+/// been given up.
 final class SpareFile {
 
   private static final int PIECE_BYTES = 1 << 20;

@@ -54,8 +54,9 @@ public interface Store extends AutoCloseable {
   /// @throws IOException as [#load]
   ScanPage scan(Selection selection, int maxBytes) throws IOException;
 
-  /// Leaves a damaged partition out of pages over several partitions from now on. Before the node
-  /// knows of the damage, it would take such a page for complete.
+  /// From now on, skips a damaged partition in scans over several partitions. Call this only once
+  /// the node knows of the damage. Otherwise it would take a page without that partition for
+  /// complete.
   void leaveOut(int partition);
 
   /// The space on the disk; may wait for it. While the disk is full, this also begins to give back

@@ -134,7 +134,8 @@ record SocketPair(DatagramSocket datagrams, NetServer server, int port, ContextI
         .compose(_ -> nextIteration(context.owner().getAcceptorEventLoopGroup().next()));
   }
 
-  /// Only a timer that the loop has set itself is sure to run in a later iteration.
+  /// Completes in a later iteration of this event loop. A plain task might still run in the current
+  /// iteration, so the loop sets itself a timer.
   private Future<Void> nextIteration(EventLoop loop) {
     Promise<Void> iteration = context.promise();
     loop.execute(() -> loop.schedule(() -> iteration.complete(), 1, TimeUnit.MILLISECONDS));

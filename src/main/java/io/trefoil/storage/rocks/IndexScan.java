@@ -61,8 +61,9 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
         .ifPresentOrElse(this::seekBehind, () -> rows.seek(first));
   }
 
-  /// Makes the scan skip what a scope skips. Then a group ends with a key in a folder, because its
-  /// register decides where the scan goes on.
+  /// Makes the scan skip the rest of a folder where the scope allows that. A group of reads then
+  /// ends at the first key in a folder, because that key's register decides whether the rest of the
+  /// folder can be skipped.
   IndexScan skipping(KeyScope.WithPrefix scope) {
     skipping = Optional.of(scope).filter(KeyScope.WithPrefix::skips);
     return this;

@@ -40,8 +40,8 @@ import org.rocksdb.WriteOptions;
 /// An open RocksDB database, with all native objects that must be closed together with it.
 public final class RocksDatabase implements AutoCloseable {
 
-  /// The cache has two parts. A table's filter and index grow with its keys. If one is larger than
-  /// a part, it is never kept, but read again for every key.
+  /// The block cache has only 2^1 shards. A table's filter and index blocks grow with its keys, and
+  /// a block that is larger than a shard is never cached, but read again for every key.
   private static final int BLOCK_CACHE_PART_BITS = 1;
 
   /// A compaction writes its output before it deletes its input. With these sizes it needs about
@@ -65,14 +65,16 @@ public final class RocksDatabase implements AutoCloseable {
 
   private static final double BLOOM_BITS_PER_KEY = 10;
 
-  /// So much of a write buffer is a filter of its keys. Most reads then need not search the buffer.
+  /// The share of a write buffer that holds a Bloom filter of its keys, so that most reads need not
+  /// search the buffer.
   private static final double WRITE_BUFFER_FILTER_SHARE = 0.01;
 
   /// A table is compacted soon if this share of its rows are deletions. Until then the values that
   /// they delete take space.
   private static final double DELETIONS = 0.25;
 
-  /// The same if a part of a table, of so many rows, has so many deletions.
+  /// A table is also compacted soon if any `PART_ROWS` consecutive rows contain `PART_DELETIONS`
+  /// deletions.
   private static final int PART_ROWS = 128;
 
   private static final int PART_DELETIONS = 64;
@@ -260,8 +262,8 @@ public final class RocksDatabase implements AutoCloseable {
     watermark.raise(written);
   }
 
-  /// Begins to give back the space of registers that were deleted lately. Their deletions would
-  /// else stay in memory until many others have come.
+  /// Starts to free the space of recently deleted registers. Their deletions would otherwise stay
+  /// in the write buffer until it is full, and free nothing on disk.
   void reclaim() throws RocksDBException {
     if (db.getLongProperty(registers, NEW_DELETIONS) > 0) {
       try (FlushOptions options = new FlushOptions()) {

@@ -192,7 +192,8 @@ public final class RocksStore implements Store {
   }
 
   /// Frees the space of deleted values. While the disk is full this is called all the time, so only
-  /// the first failure is logged. The calling thread does not know when the store is closed.
+  /// the first failure is logged. It is synchronized with closing, because the thread that measures
+  /// the disk may still call it then.
   private synchronized void reclaim() {
     if (isClosed) {
       return;

@@ -206,7 +206,8 @@ public final class StoreCheck {
       case YES -> requireRow(partition, key, IndexTable.keyRow(key));
       case UNTIL_CHOSEN -> indexed += hasRow(partition, IndexTable.keyRow(key)) ? 1 : 0;
       case NO -> {
-        // It should have no row. If it has, the number of rows tells.
+        // This key should have no row in the index. If it has one, the final count of rows reveals
+        // that.
       }
     }
     if (expected.expiresAtMillis() != 0) {

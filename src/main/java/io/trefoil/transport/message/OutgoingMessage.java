@@ -20,6 +20,7 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
     return new OutgoingMessage(envelope, EncodedMessage.of(envelope.message()));
   }
 
+  /// The size of the encoded message in bytes, without the packet's header.
   public int bytes() {
     return encoded.bytes();
   }
@@ -37,9 +38,9 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
     return bytes + bytes() <= ROOM;
   }
 
-  /// Whether it must not wait behind data. That holds for what keeps a node a member: a late
-  /// message of membership looks like a failure, and a late one of the map costs a lease. They are
-  /// few.
+  /// Whether the message may overtake queued data. That applies to the few messages that keep a
+  /// node in the cluster: a late membership message looks like a failure, and a late map message
+  /// can cost a lease.
   public boolean isUrgent() {
     return switch (envelope.message()) {
       case Message.OfMembership _, Message.OfMap _ -> true;

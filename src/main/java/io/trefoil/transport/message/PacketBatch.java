@@ -21,24 +21,30 @@ public final class PacketBatch {
     add(first);
   }
 
+  /// Appends a message. The caller must have checked that it is for the same node ([#isFor]), and
+  /// that the packet has room.
   public void add(OutgoingMessage message) {
     messages.add(message.encoded());
     bytes += message.bytes();
     last = message;
   }
 
+  /// The total size of the encoded messages in bytes, without the packet's header.
   public int bytes() {
     return bytes;
   }
 
+  /// Whether this batch goes to the same node as the message.
   public boolean isFor(OutgoingMessage message) {
     return last.to().equals(message.to());
   }
 
+  /// Encodes the batch as one packet for a datagram.
   public byte[] datagram(PacketEncryptor packetEncryptor) {
     return PacketCodec.encode(packetEncryptor, last.header(), messages);
   }
 
+  /// Encodes the batch as one packet for a stream, preceded by its length.
   public byte[] streamed(PacketEncryptor packetEncryptor) {
     return PacketCodec.encodeForStream(packetEncryptor, last.header(), messages);
   }

@@ -50,6 +50,7 @@ public final class TransportCounters {
     return Stream.generate(LongAdder::new).limit(count).toArray(LongAdder[]::new);
   }
 
+  /// Counts one packet of `size` bytes.
   public void packet(Direction direction, SocketKind socketKind, int size) {
     int line = direction.ordinal() * SOCKET_KINDS + socketKind.ordinal();
     packets[line].increment();
@@ -72,6 +73,9 @@ public final class TransportCounters {
     };
   }
 
+  /// Counts outgoing messages that were dropped.
+  ///
+  /// @param reason a label for the metric, such as `queue-full`
   public void dropped(String reason, int count) {
     dropped.computeIfAbsent(reason, _ -> new LongAdder()).add(count);
   }

@@ -87,8 +87,9 @@ public final class IncomingStreams {
     }
   }
 
-  /// Makes room if there is too much. Peers send their packets at once, so those that have been on
-  /// their way for the longest time are most likely not from peers.
+  /// Closes streams while incomplete packets take too much memory, beginning with the stream whose
+  /// packet began longest ago. Real peers send a packet in one go, so the slowest senders are the
+  /// least likely to be peers.
   private void closeSlowest() {
     if (partialBytes <= mostBytes) {
       return;
@@ -104,7 +105,7 @@ public final class IncomingStreams {
     }
   }
 
-  /// Closes the stream of a node that has been quiet for the longest time, if it has too many.
+  /// If a node has too many streams open, closes the one that has been quiet longest.
   private void closeQuietest(Optional<NodeId> sender) {
     List<NetSocket> quietest =
         streams.entrySet().stream()

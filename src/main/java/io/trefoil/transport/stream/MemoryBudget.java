@@ -1,6 +1,6 @@
 package io.trefoil.transport.stream;
 
-/// The memory that several queues of one event loop share.
+/// A limit in bytes that several send queues share. Not thread-safe: use it on one event loop.
 public final class MemoryBudget {
 
   private final long mostBytes;
@@ -10,9 +10,9 @@ public final class MemoryBudget {
     this.mostBytes = mostBytes;
   }
 
-  /// Takes some memory.
+  /// Reserves this many bytes.
   ///
-  /// @return false if there is not so much left; then nothing is taken
+  /// @return false if fewer are left; nothing is reserved then
   public boolean take(long bytes) {
     boolean isLeft = bytes <= mostBytes - usedBytes;
     usedBytes += isLeft ? bytes : 0;

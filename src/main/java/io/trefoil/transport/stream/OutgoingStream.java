@@ -181,7 +181,8 @@ public final class OutgoingStream {
     }
   }
 
-  /// Uses a timer, because Netty would run a task before it reads from any socket.
+  /// Continues sending after the event loop has read from its sockets. This needs a timer, because
+  /// Netty would run a plain task before it reads.
   private void awaitNextIteration() {
     isNextIterationAwaited = true;
     vertx.setTimer(

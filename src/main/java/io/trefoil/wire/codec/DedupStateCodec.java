@@ -18,8 +18,8 @@ import io.trefoil.wire.proto.ModelProto.ChangeResult.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/// Encodes and decodes dedup states and their parts. They come with a ballot, and the versions of
-/// its term are given by their distance from it.
+/// Encodes and decodes dedup states and their parts. A dedup state always travels with a ballot. To
+/// save space, versions from that ballot's term are encoded relative to it.
 final class DedupStateCodec {
 
   private DedupStateCodec() {}

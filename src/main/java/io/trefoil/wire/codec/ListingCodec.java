@@ -30,6 +30,9 @@ public final class ListingCodec {
     return wire.build();
   }
 
+  /// Decodes a message of the listing protocol.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static ListingMessage decode(ListingProto.ListingMessage wire)
       throws UndecodableException {
     return switch (wire.getBodyCase()) {

@@ -44,6 +44,9 @@ public final class MembershipCodec {
     return wire.build();
   }
 
+  /// Decodes a message of the membership protocol.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static MembershipMessage decode(MembershipProto.MembershipMessage wire)
       throws UndecodableException {
     return switch (wire.getBodyCase()) {

@@ -144,6 +144,9 @@ public final class ModelCodec {
     return ModelProto.Address.newBuilder().setHost(address.host()).setPort(address.port()).build();
   }
 
+  /// Decodes an address.
+  ///
+  /// @throws UndecodableException if the host is empty or too long, or the port is not 1 to 65535
   public static Address decode(ModelProto.Address wire) throws UndecodableException {
     unless(!wire.getHost().isEmpty() && isShort(wire.getHost()), "address");
     unless(wire.getPort() > 0 && wire.getPort() <= 0xffff, "address");

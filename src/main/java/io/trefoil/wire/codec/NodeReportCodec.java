@@ -36,6 +36,9 @@ public final class NodeReportCodec {
     return wire.build();
   }
 
+  /// Decodes a request for a node's report, or the report.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static ReportMessage decode(ReportProto.ReportMessage wire) throws UndecodableException {
     return switch (wire.getBodyCase()) {
       case WANTED -> decode(wire.getWanted());

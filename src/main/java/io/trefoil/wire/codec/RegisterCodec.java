@@ -58,6 +58,9 @@ public final class RegisterCodec {
     return wire.build();
   }
 
+  /// Decodes a message of the register protocol.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static RegisterMessage decode(RegisterProto.RegisterMessage wire)
       throws UndecodableException {
     return switch (wire.getBodyCase()) {

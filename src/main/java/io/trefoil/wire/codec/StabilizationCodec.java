@@ -42,6 +42,9 @@ public final class StabilizationCodec {
     return wire.build();
   }
 
+  /// Decodes a message of the stabilization protocol.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static StabilizationMessage decode(StabilizationProto.StabilizationMessage wire)
       throws UndecodableException {
     long number = wire.getNumber();

@@ -1,6 +1,6 @@
 package io.trefoil.wire.codec;
 
-/// Bytes on disk that this version or an earlier one did not write.
+/// Stored bytes cannot be decoded: they are damaged, or a newer version wrote them.
 public final class UnreadableStateException extends Exception {
 
   private static final long serialVersionUID = 1;

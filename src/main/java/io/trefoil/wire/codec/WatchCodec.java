@@ -26,6 +26,9 @@ public final class WatchCodec {
     return wire.build();
   }
 
+  /// Decodes a message of the watch protocol.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static WatchMessage decode(WatchProto.WatchMessage wire) throws UndecodableException {
     return switch (wire.getBodyCase()) {
       case FOLLOW -> decode(wire.getFollow());

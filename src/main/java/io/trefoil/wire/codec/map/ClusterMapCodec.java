@@ -57,6 +57,9 @@ public final class ClusterMapCodec {
     return found;
   }
 
+  /// Decodes a map.
+  ///
+  /// @throws UndecodableException if a field is out of range, or an index does not name a member
   public static ClusterMap decode(MapProto.ClusterMap wire) throws UndecodableException {
     unless(wire.getEpoch() > 0, "epoch");
 

@@ -75,6 +75,9 @@ public final class MapCodec {
     return wire.build();
   }
 
+  /// Decodes a message about the cluster map.
+  ///
+  /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static MapMessage decode(MapProto.MapMessage wire) throws UndecodableException {
     return switch (wire.getBodyCase()) {
       case GENESIS_PREPARE -> decode(wire.getGenesisPrepare());
