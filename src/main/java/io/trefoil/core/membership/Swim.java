@@ -120,8 +120,9 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     gossiper.arm(turn);
   }
 
-  /// Asks the subject of a claim. The process that is known here is probed like any member; only it
-  /// can be reached through others.
+  /// Checks an unconfirmed claim with its subject. If the claim is about a live process that this
+  /// node knows, that process gets a full probe, including relays. Any other process gets only a
+  /// direct ping.
   private void ask(Claim claim, MembershipTurn turn) {
     if (context.table.isLive(claim.subject())
         && claim.isOfSameProcess(context.table.get(claim.subject()))) {

@@ -81,9 +81,12 @@ public record ReplicaSet(
     return successor(next, old, target, forced, still);
   }
 
-  /// A voter with a damaged replica leaves the old voters, and joins again as a new one if the
-  /// target lists it. A majority of the others must then agree, and every earlier quorum contained
-  /// one of these.
+  /// The set in which a voter with a damaged replica has left the old voters. If the target `to`
+  /// lists it, it joins again as a new voter, and copies the partition. No write is lost by this: a
+  /// quorum now needs a majority of the other old voters, and every earlier quorum contained one of
+  /// them.
+  ///
+  /// @param next the epoch of the next map
   public ReplicaSet readmitting(long next, NodeId node, List<NodeId> to) {
     List<NodeId> left = without(node, old);
     List<Absent> missing = absent.stream().filter(each -> !each.node.equals(node)).toList();
@@ -122,8 +125,9 @@ public record ReplicaSet(
     return contains(node) || isAbsent(node);
   }
 
-  /// The epoch since which no acknowledged change was lost, and none came back: after a forced
-  /// partition and after a reunion, a key may have another value than before although nobody wrote.
+  /// The epoch of the last forced recovery or return of an absent voter; 0 if there was none.
+  /// Either event can change a key's value without any write. Since this epoch, values have changed
+  /// only by writes.
   public long steadySince() {
     return Math.max(forced, reunited);
   }
@@ -138,8 +142,8 @@ public record ReplicaSet(
     return union(old, target);
   }
 
-  /// A new list of the voters for which something holds, in the order of [#all]. Every operation
-  /// asks this several times, and a stream takes much longer than its three elements.
+  /// A new list of the voters that match, in the order of [#all]. It avoids streams, because every
+  /// operation calls it several times.
   public List<NodeId> where(Predicate<NodeId> holds) {
     List<NodeId> all = all();
     List<NodeId> found = new ArrayList<>(all.size());

@@ -137,7 +137,8 @@ public final class LeaseGrants {
     return excluded.contains(node) && nanos - excludedNanos < leaseNanos / 4;
   }
 
-  /// Whether these nodes certainly hold no lease from this member, from earlier starts neither.
+  /// Whether a partition may be forced to go on without these nodes: the policy allows that, and
+  /// they certainly hold no lease from this member, not even one from before its restart.
   public boolean areSilent(Collection<NodeId> nodes, long nanos) {
     boolean outlasts = rules.contains(Rule.OUTLAST_LEASES);
     return forces && (!outlasts || haveLapsed(nodes, nanos));

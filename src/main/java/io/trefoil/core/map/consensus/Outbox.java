@@ -21,6 +21,8 @@ public final class Outbox {
     this.view = view;
   }
 
+  /// Sends a message to a member's last known address, or queues it for [#take] if the member is
+  /// this node.
   public void send(NodeId to, MapMessage message, MapTurn turn) {
     if (to.equals(self)) {
       own.add(message);

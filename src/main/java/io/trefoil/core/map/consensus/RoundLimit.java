@@ -2,11 +2,12 @@ package io.trefoil.core.map.consensus;
 
 import io.trefoil.core.map.protocol.MapBallot;
 
-/// Which ballots of others are believed. Anybody can send one. If the highest round were believed,
-/// no higher ballot would be left, and no map could be decided any more.
+/// Limits how fast the round in ballots from other nodes can grow. If a node accepted a false
+/// ballot with the highest possible round, no higher ballot would be left, and no map could ever be
+/// decided again.
 ///
-/// So each message raises the limit by [#STEP] at most. A member whose own round has become high
-/// repeats its messages, until the limits of the others have reached that round.
+/// So a ballot above the limit is ignored, and only raises the limit by [#STEP]. A real member with
+/// a high round repeats its messages, so the limit soon catches up with it.
 final class RoundLimit {
 
   private static final long STEP = 1 << 20;

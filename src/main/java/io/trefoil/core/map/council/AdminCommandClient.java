@@ -43,6 +43,7 @@ public final class AdminCommandClient {
     return !open.isEmpty();
   }
 
+  /// Sends a command to the steward. If no steward is known yet, [#round] sends it later.
   public void give(Command.OfSteward command, Optional<NodeId> steward, MapTurn turn) {
     open.put(command.number(), new Given(command, turn.nanos()));
     steward.ifPresent(node -> outbox.send(node, message(command, node), turn));
@@ -78,12 +79,14 @@ public final class AdminCommandClient {
     }
   }
 
+  /// Announces the steward's answer as an [Event.CommandAnswered]. A duplicate answer is ignored.
   public void answered(Answered answer, MapTurn turn) {
     if (open.remove(answer.number()) != null) {
       turn.announce(new Event.CommandAnswered(answer.number(), answer.refusal()));
     }
   }
 
+  /// Announces the steward's answer as an [Event.Surveyed]. A duplicate answer is ignored.
   public void surveyed(Surveyed answer, MapTurn turn) {
     if (open.remove(answer.number()) != null) {
       turn.announce(

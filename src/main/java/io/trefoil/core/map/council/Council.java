@@ -199,10 +199,10 @@ public final class Council {
     return map.filter(known -> known.contains(node)).isPresent();
   }
 
-  /// A node reports its replicas and how far its store has come.
+  /// Handles a node's report of its replicas and of the progress of its store.
   ///
-  /// @param mayGrant whether the council has confirmed this node. Else its disk may be an earlier
-  ///   copy, which does not know what forbids a lease
+  /// @param mayGrant whether the council has confirmed this member itself. Until then its own disk
+  ///   may be an earlier copy, which lacks the votes that would forbid a lease
   public void reported(Peer from, Report report, boolean mayGrant, MapTurn turn) {
     if (map.isEmpty()) {
       return;
@@ -243,8 +243,9 @@ public final class Council {
     outbox.answer(from, new Outdated(report.store().start(), isDispensable), turn);
   }
 
-  /// Stores a report, and grants a lease. Anybody can send a report under a node's name. So the
-  /// first one of a process only gets this member's nonce, which the next one shows.
+  /// Stores a report, and grants a lease if that is allowed. Only reports with this member's nonce
+  /// get here, because anybody can send a report under a node's name. The first report of a process
+  /// is answered only with the nonce.
   private void believe(Peer from, Report report, boolean mayGrant, MapTurn turn) {
     if (!reports.hasRoomFor(from.id(), map.get())) {
       return;
@@ -271,6 +272,8 @@ public final class Council {
         turn);
   }
 
+  /// Handles an admin command that changes a member's status. Only the steward answers, once the
+  /// command is refused or a map has fulfilled it. The sender repeats the command until then.
   public void adminCommand(Peer from, ChangeStatus command, MapTurn turn) {
     answer(
         from,
@@ -280,6 +283,7 @@ public final class Council {
         turn);
   }
 
+  /// Handles an admin command that changes the replication factor, in the same way.
   public void adminCommand(Peer from, Replicate command, MapTurn turn) {
     answer(
         from,
@@ -338,6 +342,7 @@ public final class Council {
     return nonce.isIn(nonces, turn.nanos()) || !rules.contains(Rule.CHECK_SENDERS);
   }
 
+  /// Answers a survey from the reports that this member has. A node outside the council ignores it.
   public void surveyed(Peer from, Survey question, MapTurn turn) {
     map.map(known -> survey(known, question)).ifPresent(told -> outbox.answer(from, told, turn));
   }
@@ -360,8 +365,9 @@ public final class Council {
     return map.map(this::steward);
   }
 
-  /// The first council member that can do it. One that is cut off from this node counts as alive if
-  /// others reach it. But if its reports do not arrive, its proposals do not either.
+  /// The first council member that is alive, reports to this node, and has no outdated disk. Being
+  /// alive is not enough: membership counts a member as alive if others can reach it. If its
+  /// reports do not arrive here, its proposals would not arrive either.
   private NodeId steward(ClusterMap inForce) {
     return inForce.council().stream()
         .filter(node -> !unheard.contains(node))

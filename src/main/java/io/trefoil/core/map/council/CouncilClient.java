@@ -28,6 +28,12 @@ import java.util.TreeSet;
 
 /// Reports this node's replicas to the council members. Their answers carry the lease, the state of
 /// all replicas, and the replicas that this node may delete.
+///
+/// This class also decides when the process is *confirmed*, and so may begin to vote. A node cannot
+/// tell by itself whether its disk was restored from an earlier copy, and has thereby forgotten
+/// promises. The council members remember how far its store had come ([RollbackDetector]). So after
+/// each start, the node waits until a majority of them has answered and none has objected
+/// (`Rule.REFUSE_OLD_DISKS`).
 public final class CouncilClient {
 
   /// How long a starting node waits for nodes that it has not found yet. By then, nodes with a
@@ -62,7 +68,8 @@ public final class CouncilClient {
   /// its identity.
   private final Set<NodeId> objecting = new TreeSet<>();
 
-  /// Whether a majority of the present council has given nonces. Every operation asks.
+  /// Whether a majority of the present council has given nonces. It is cached, because every
+  /// operation needs it.
   private boolean isVouched;
 
   /// Whether a majority has confirmed this node at a time when no member objected.
@@ -173,8 +180,8 @@ public final class CouncilClient {
     return age(turn).compareTo(time) > 0;
   }
 
-  /// A node has a map of this epoch. It counts if it is a member, or is known to be alive: since
-  /// this node's map was made, all other members may have been replaced.
+  /// Records that another node has a map of this epoch. Besides members, any node that is alive
+  /// counts, because all other members may have been replaced since this node's map was made.
   public void heardOfEpoch(NodeId other, long epoch, MapTurn turn) {
     if (!wasConfirmed && map.isPresent() && (map.get().contains(other) || isAlive(other, turn))) {
       shown(epoch, turn);
@@ -295,7 +302,8 @@ public final class CouncilClient {
     }
   }
 
-  /// A node shows no nonces until it is confirmed. If it showed those of a majority, a member that
+  /// The nonces to put into a report; none until this node is confirmed. Council members take the
+  /// nonces of a majority as proof of confirmation. If the node sent them earlier, a member that
   /// remembers a later state of its store would stop objecting.
   private List<Long> noncesOf(List<NodeId> council) {
     return !wasConfirmed || isOutdated()

@@ -37,7 +37,8 @@ public final class MapPuller {
   private final Set<Rule> rules;
   private final RandomGenerator random;
 
-  /// Only the nodes that were asked know it. The answer contains it.
+  /// A random number that goes into each request, and must come back in the answer. Only the nodes
+  /// that were asked know it (`Rule.ASK_FOR_MAPS`).
   private final long number;
 
   private List<Address> seeds = List.of();

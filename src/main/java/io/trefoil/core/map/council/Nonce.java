@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A random number in a council member's answers. A node that shows it has got one of them.
+/// A random number that a council member puts into its answers. A node that sends it back proves
+/// that it receives this member's answers, which a forger of the node's address does not.
 ///
-/// It changes every [#LIFE], and the one before stays valid for as long. So a packet that somebody
-/// recorded is soon worth nothing.
+/// The nonce changes every [#LIFE], and the previous one stays valid for one more period. So a
+/// recorded packet cannot be replayed for long.
 final class Nonce {
 
   static final Duration LIFE = Duration.ofMinutes(1);
@@ -37,7 +38,7 @@ final class Nonce {
     return current;
   }
 
-  /// Whether one of these was given a short time ago.
+  /// Whether the list contains the current or the previous nonce.
   boolean isIn(List<Long> shown, long nanos) {
     return shown.contains(current(nanos)) || shown.contains(before);
   }

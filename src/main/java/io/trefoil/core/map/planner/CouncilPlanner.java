@@ -77,8 +77,9 @@ final class CouncilPlanner {
     return inOrder(council, seats.subList(0, GenesisSettings.odd(seats.size())));
   }
 
-  /// Whether a member can take a seat now. If it has not reported, its disk may be an earlier copy,
-  /// and perhaps only the member that is away knows it.
+  /// Whether a member can join the council now: it is alive and has reported. Without a report its
+  /// disk may be an earlier copy, and the only council member that could tell may be the one that
+  /// is away.
   private static boolean canBegin(NodeId node, PlannerInput input) {
     return input.snapshot().isAlive(node) && input.reports().of(node).isPresent();
   }

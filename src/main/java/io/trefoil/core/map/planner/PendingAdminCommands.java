@@ -135,8 +135,9 @@ public final class PendingAdminCommands {
     return "'" + name + "'";
   }
 
-  /// Members that are away are still on the ring. They could be the majority of a new target, and
-  /// so stop a partition that is served now.
+  /// Refuses to change the replication factor while two or more members are away. They are still on
+  /// the ring, so they could form the majority of a partition's new voters, which would make that
+  /// partition unavailable.
   private static Optional<String> tooManyAway(ClusterMap map, LivenessSnapshot snapshot) {
     var away =
         map.members().stream()

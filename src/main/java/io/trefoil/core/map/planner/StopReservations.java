@@ -51,7 +51,8 @@ public final class StopReservations {
       return Optional.empty();
     }
     if (snapshot.isAlive(leaver) && reports.lastOf(leaver).isEmpty()) {
-      // Its first report would look like that of a restarted process.
+      // Wait for a report. Otherwise the member's first report would look like a restart, and end
+      // the reservation too early.
       return Optional.of(name + " has not reported to the steward yet");
     }
     var staying = new TreeSet<NodeId>();

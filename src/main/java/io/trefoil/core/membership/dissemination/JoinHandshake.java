@@ -61,8 +61,9 @@ public final class JoinHandshake {
     if (!isBack || MemberTable.isDeadOrLeft(sender.state())) {
       rules.apply(sender, ClaimSource.SENDER, turn);
     } else if (isOfOtherCluster(sender) || held == null && !context.table.hasRoom()) {
-      // It will not be admitted, and may not admit this node either. If each of the two pinged the
-      // other for every ping, they would never stop.
+      // The sender will not be admitted, and may not admit this node either. If both answered every
+      // ping with a new handshake, they would ping each other for ever. So send only a single
+      // check.
       ask(sender, turn);
     } else {
       contact(SwimContext.peerOf(sender), OptionalLong.empty(), turn);

@@ -219,12 +219,14 @@ public final class ClaimRules {
     }
   }
 
-  /// Whether a stronger claim needs no answer of its subject.
-  ///
-  /// A member that is there can refute a suspicion, so that is believed at once. A suspect had its
-  /// time to refute, so gossip about its death is believed too. Any other death may be left over
-  /// from a split. A member cannot refute the claim that a later process has replaced it. And a
-  /// member that is believed to be away for long may never hear that claim.
+  /// Whether a stronger claim can be believed without asking its subject (`Rule.ASK_THE_SUBJECT`).
+  /// - A suspicion is believed at once, because a live member can refute it.
+  /// - Gossip that a suspect is dead is believed, because the suspect has had its time to refute.
+  /// - The death of a member that is not suspect here must be checked. It may be left over from a
+  ///   network split.
+  /// - A claim about a new process must be checked, because the old process could not refute it.
+  /// - A claim that a member has left or is restarting must be checked. Nobody would talk to the
+  ///   member any more, so it might never hear the claim.
   private boolean isConfirmed(Claim held, Claim heard, ClaimSource claimSource) {
     boolean isDeath = held != null && heard.state() == MemberState.DEAD;
     if (claimSource == ClaimSource.SUBJECT
@@ -305,7 +307,8 @@ public final class ClaimRules {
     announce(held, claim, turn);
   }
 
-  /// A member raises its incarnation only to refute an accusation, even if that accusation never
+  /// Queues a claim for gossip. A stronger alive claim of the same run gets the priority of a
+  /// refutation. The member has probably refuted an accusation, even if that accusation never
   /// arrived here.
   private void spread(Claim held, Claim claim) {
     boolean refutes =

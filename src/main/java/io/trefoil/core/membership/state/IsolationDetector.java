@@ -39,8 +39,9 @@ public final class IsolationDetector {
     push(1);
   }
 
-  /// Whether nobody has answered since a probe got no answer at all. Only the next probe tells if
-  /// this node is cut off, and with a bad health score that takes longer than a suspicion lasts.
+  /// Whether this node may be cut off: a probe got no answer at all, and nobody has answered since.
+  /// Only the next probe can tell, and with a bad health score a suspicion could expire before
+  /// that.
   boolean isInDoubt() {
     return silentProbes > 0;
   }

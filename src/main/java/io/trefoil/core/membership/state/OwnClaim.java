@@ -49,10 +49,11 @@ public final class OwnClaim {
     return isNew;
   }
 
-  /// Refutes a claim about this node that is stronger than its own, by a higher incarnation.
+  /// Refutes a claim about this node that is stronger than its own, by raising the incarnation.
   ///
-  /// A claim about another run is ignored, because no incarnation overrides it. One that is far
-  /// above may need several steps: a node that believes it repeats it.
+  /// A claim about another run is ignored, because no incarnation can override it. The incarnation
+  /// rises by a limited step ([Claim#incarnationAgainst]), so a claim far above it takes several
+  /// refutations. Nodes that still believe that claim repeat it, which causes the next step.
   ///
   /// @return whether there was something to refute
   boolean refute(Claim heard) {
