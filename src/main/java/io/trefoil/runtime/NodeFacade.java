@@ -378,7 +378,8 @@ public class NodeFacade {
         : Reason.NotReady.SILENT;
   }
 
-  /// Without a handler the operation did not start. Without an answer its outcome is unknown.
+  /// The outcome when the event bus fails. If no handler was registered, the operation never
+  /// started. After any other failure its outcome is unknown.
   private static Outcome outcomeOf(ReplyException failure) {
     return failure.failureType() == ReplyFailure.NO_HANDLERS ? NOT_RUNNING : FORGOTTEN;
   }

@@ -12,15 +12,16 @@ import java.util.stream.Collectors;
 /// @param mistakes a message for each role that seems meant for the store, but is malformed
 public record ClientRights(String name, List<Grant> grants, List<String> mistakes) {
 
-  /// Also with capitals, or with the slash that Keycloak puts before the name of a group.
+  /// Matches roles of an identity provider that were probably meant for Trefoil, even if they are
+  /// malformed: with capitals, or with the slash that Keycloak puts before a group's name.
   private static final Pattern MEANT_FOR_THE_STORE =
       Pattern.compile("(?is)[/ ]?(reader|writer|scripter|operator)([:/, ].*)?");
 
-  /// Everything: those of a client on the machine of a node without tokens.
+  /// All rights. On a node without tokens, clients on the same machine have them.
   public static final ClientRights ALL =
       new ClientRights("anyone", List.of(new Grant(Role.OPERATOR, "")));
 
-  /// Those of a client from another machine on a node without tokens: no admin commands, no
+  /// The rights of a client from another machine on a node without tokens: no admin commands and no
   /// scripts.
   public static final ClientRights WITHOUT_TOKEN =
       new ClientRights("", List.of(new Grant(Role.WRITER, "")));

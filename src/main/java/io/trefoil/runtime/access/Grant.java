@@ -11,9 +11,9 @@ import java.util.Arrays;
 /// @param prefix empty for all keys
 public record Grant(Role role, String prefix) {
 
-  /// Refuses a prefix for operators and scripters, whose rights are not about keys. Also refuses
-  /// one such as `t`, which would include each [OtherVersion] by accident, and so values of all
-  /// keys.
+  /// Rejects a prefix for operators and scripters, whose rights are not about keys. Also rejects a
+  /// prefix such as `t` that by accident covers [OtherVersion#PREFIX], under which values of any
+  /// key can be kept.
   ///
   /// @throws IllegalArgumentException with a message that says so
   public Grant {

@@ -93,7 +93,9 @@ final class CallHandler {
     waiting.forEach(viewer -> viewer.accept(view));
   }
 
-  /// Only the council knows the replicas. It need not be asked while it reports that all is well.
+  /// Describes the ring with the condition of each partition. Only the council knows these
+  /// conditions, so the steward is surveyed, unless its last summary says that all partitions are
+  /// fully replicated.
   private void describeRing(Consumer<Object> answer) {
     ringViewers.add(answer);
     var summary = node.maps().summary();
@@ -197,7 +199,8 @@ final class CallHandler {
             settings.cluster(), node.id(), node.clock().skewMillis(), node.registers().damaged());
   }
 
-  /// A member of which membership has never heard was away for this whole run.
+  /// How long a member has been away. One that membership has never heard of has been away since
+  /// this node started.
   private Duration awayFor(NodeId member) {
     Now now = host.now();
     boolean isKnown = node.membership().claimOf(member).isPresent();

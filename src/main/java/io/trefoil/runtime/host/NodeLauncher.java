@@ -147,7 +147,8 @@ public class NodeLauncher {
     }
   }
 
-  /// Runs a script here. The first one loads so much code that the node's loop would stand still.
+  /// Runs a trial script on the starting thread. The first script loads so much code that it would
+  /// stall the node's event loop.
   private static void loadLua() {
     List<Bytes> words =
         Stream.of("EVAL", "return redis.call('INCR', KEYS[1])", "1", "key").map(Bytes::of).toList();

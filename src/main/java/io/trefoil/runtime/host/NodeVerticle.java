@@ -260,7 +260,8 @@ public final class NodeVerticle extends AbstractVerticle {
         case Event.MemberChanged _, Event.Isolated _, Event.LeaseHeld _, Event.LeaseLost _ ->
             reportSoon();
         case Event.CopyFinished _ -> {
-          // The next tick sees it. A report looks at all unfinished replicas, and thousands finish.
+          // Leave the status to the next tick. Updating it looks at all unfinished replicas, and
+          // thousands of copies finish in a short time.
         }
         case Event.DiskOutdated(NodeId id) ->
             LOG.errorf(
@@ -298,7 +299,8 @@ public final class NodeVerticle extends AbstractVerticle {
     }
   }
 
-  /// Nodes of another cluster with the same name repeat it all the time.
+  /// Logs a refuted death, at a limited rate: nodes of another cluster with the same name would
+  /// cause one all the time.
   private void deathRefuted(MemberState state) {
     if (refutations.next().isPresent()) {
       LOG.warnf(

@@ -41,12 +41,13 @@ public class ClientConnections implements VertxOptionsCustomizer {
     open.addAndGet(change);
   }
 
-  /// Names the port that speaks neither HTTP nor TLS, so that its connections take little memory.
+  /// Registers the port that speaks neither HTTP nor TLS: the Redis port without TLS. Its
+  /// connections take little memory, so more of them are allowed.
   public static void setLightPort(int port) {
     lightPort = port;
   }
 
-  /// Whether this is that port.
+  /// Whether this is the port of [#setLightPort].
   public static boolean isLight(int port) {
     return port == lightPort;
   }

@@ -36,7 +36,8 @@ public final class NodeMetrics implements NodeListener {
 
   private static final String MALFORMED = "malformed";
 
-  /// Why a packet was dropped. Anything else is a field that cannot be right.
+  /// The reasons for dropping a packet that get their own label. Any other reason names an invalid
+  /// field, and is counted as `malformed`.
   static final Set<String> REASONS =
       Set.of(
           "unknown",

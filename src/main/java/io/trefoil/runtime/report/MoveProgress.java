@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Follows copying and decommissions. The whole of a job is the most that was ever left of it, and
-/// the time left follows from its average speed.
+/// Estimates the progress of copying and of decommissions. The size of a job is taken to be the
+/// most partitions that were ever left to do. The remaining time follows from the average speed so
+/// far.
 final class MoveProgress {
 
   private Optional<Job> copying = Optional.empty();
@@ -36,7 +37,8 @@ final class MoveProgress {
     }
   }
 
-  /// @param isAnyAway whether a member of the ring is away. Nobody copies what only it lacks
+  /// @param isAnyAway whether a member of the ring is away. Partitions then count as
+  ///   under-replicated although nothing is being copied, so that alone does not start a job
   void observe(PartitionCounts counts, boolean isAnyAway, long nanos) {
     long left = counts.total() - counts.fullyReplicated();
     boolean isCatchingUp = counts.underReplicated() > 0 || copying.isPresent() && left > 0;

@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
 /// Describes in timeline messages what only this node knows. These entries are reported to peers.
 final class NodeChronicle {
 
-  /// Events that come by the thousand are one entry, and a trouble that comes and goes is two. Both
-  /// have ended after this much quiet.
+  /// A burst of similar events becomes one timeline entry, and a recurring problem becomes two: its
+  /// start and its end. Each counts as over after this long without a recurrence.
   static final long QUIET_MILLIS = 10_000;
 
   private static final long WRONG_CLOCK_MILLIS = 250;

@@ -19,12 +19,14 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/// Asks the members for their reports while somebody looks, sums them up, and gives this node's.
+/// Exchanges statistics and timeline entries between nodes. While somebody is viewing them on this
+/// node, it asks the members for their reports and sums them up. It also answers the requests of
+/// other nodes.
 ///
-/// A report goes only to the address that membership has for the asker, twice a second at most, so
-/// a forged question directs no traffic at a third party. It is taken only once, and only with the
-/// random number of the open question. A question says what the asker has, so a lost packet loses
-/// nothing.
+/// A report goes only to the address that membership has for the requester, and at most twice a
+/// second, so a forged request cannot direct traffic at a third party. A report is accepted only
+/// once, and only with the random number of the open request. Each request says what the requester
+/// already has, so the next report makes up for a lost one.
 final class ReportExchange {
 
   private static final long SECOND = 1_000_000_000;

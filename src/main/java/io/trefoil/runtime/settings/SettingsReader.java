@@ -92,7 +92,8 @@ public final class SettingsReader {
         copyPolicy());
   }
 
-  /// Debian and others give the machine's own name the address 127.0.1.1.
+  /// Rejects an advertised address that resolves to loopback if seeds are on other machines. This
+  /// is a common mistake, because Debian and others map the machine's own name to 127.0.1.1.
   private void requireReachable(Address advertised) {
     boolean hasOtherMachines =
         seeds().stream()
@@ -163,7 +164,8 @@ public final class SettingsReader {
     }
   }
 
-  /// Refuses to give up encryption while the node runs, because others reach its port.
+  /// Parses the keys file. Unless `trefoil.security` is open, a file without a key is rejected, so
+  /// that editing it cannot turn off encryption on a port that others can reach.
   private ClusterKeys requireKey(List<String> lines) {
     ClusterKeys keys = ClusterKeys.parseFile(lines);
     if (keys.isNone() && settings.security().mode() == TrefoilSettings.Mode.CLOSED) {
