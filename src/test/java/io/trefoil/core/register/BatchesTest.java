@@ -157,12 +157,12 @@ class BatchesTest extends RegisterScript {
 
   @Test
   void aChangeThatChangesNothingIsNoEventForWatchers() {
-    assertEquals(0, news(DELETE));
-    assertEquals(1, news(once(put("a"))));
-    assertEquals(0, news(once(put("a"))));
-    assertEquals(0, news(put("b", new Condition.Absent())));
-    assertEquals(0, news(add(1)));
-    assertEquals(1, news(DELETE));
+    assertEquals(0, loggedChanges(DELETE));
+    assertEquals(1, loggedChanges(once(put("a"))));
+    assertEquals(0, loggedChanges(once(put("a"))));
+    assertEquals(0, loggedChanges(put("b", new Condition.Absent())));
+    assertEquals(0, loggedChanges(add(1)));
+    assertEquals(1, loggedChanges(DELETE));
   }
 
   @Test
@@ -179,7 +179,7 @@ class BatchesTest extends RegisterScript {
     assertEquals("1", word(done));
   }
 
-  private int news(Request request) {
+  private int loggedChanges(Request request) {
     ask(request, 3, 0, 1, 2);
     return network.machine(1).takeChanges().size();
   }
