@@ -155,6 +155,33 @@ class ProposersTest extends RegisterScript {
   }
 
   @Test
+  void aProposerThatDoesNotKnowTheTimeLeavesAnExpiringWriteToTheNext() {
+    network.site(0).clock.mapAdopted(ids(0, 1, 2));
+    long write = network.ask(3, put("a").expiringAfter(60_000));
+    deliverAtMost(50);
+
+    var done = assertInstanceOf(Outcome.Done.class, network.outcomes.get(write));
+    assertEquals(id(1), done.version().ballot().node());
+  }
+
+  @Test
+  void aProposerThatLosesTheTimeDuringARoundRefusesAnExpiringWrite() {
+    long write = network.ask(0, put("a").expiringAfter(60_000));
+    network.site(0).clock.mapAdopted(ids(0, 1, 2));
+    deliverAtMost(50);
+
+    assertEquals(
+        new Outcome.NotDone(new Outcome.Reason.TimeUnknown()), network.outcomes.get(write));
+  }
+
+  /// No time passes meanwhile, so nodes that retry without a pause would never finish.
+  private void deliverAtMost(int packets) {
+    for (int i = 0; i < packets && !network.packets.isEmpty(); i++) {
+      network.deliver(network.packets.removeFirst());
+    }
+  }
+
+  @Test
   void aForgedLastStepEndsItsTerm() {
     Ballot last = write(put("a"), 0, 1, 2).ballot().withStep(Long.MAX_VALUE);
     var proposal = new Proposal(last, Record.tombstone(new Version(last)), DedupState.EMPTY, false);

@@ -101,13 +101,14 @@ final class Evaluation {
 
   /// Applies the changes of a batch in their order, and stops at the first one that cannot be
   /// applied now. The receipt shows where we stopped, and the coordinator puts the remaining
-  /// changes into its next batch. The first change always has room, so that every batch advances.
+  /// changes into its next batch. The limit on the number of results never stops the first change.
+  /// If the first change has to wait, the batch is postponed and gets no receipt.
   private void apply(Submission submission) {
     Submit batch = submission.batch();
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
     List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
-      if (!space.takeResult() && !results.isEmpty() || context.trips().lacksTimeFor(request, now)) {
+      if (!space.takeResult() && !results.isEmpty()) {
         break;
       }
       Optional<ChangeResult> replayed = outcomes.replay(request);
@@ -138,6 +139,9 @@ final class Evaluation {
   /// @return the action that applies the change; empty if the change is a program that needs more
   ///   time, or more room for its reply, than this round has left
   private Optional<Supplier<ChangeResult>> plan(Request request) {
+    if (context.trips().lacksTimeFor(request, now)) {
+      return Optional.of(() -> new ChangeResult.Invalid(ChangeResult.Cause.TIME_UNKNOWN));
+    }
     var change = (Operation.Change) request.operation();
     Optional<Record> visible = visibleRecord();
     if (!change.condition().holdsFor(visible, wallMillis)) {

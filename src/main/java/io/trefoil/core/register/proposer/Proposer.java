@@ -75,7 +75,8 @@ public final class Proposer {
 
   /// Takes a batch from another node. It is answered with `Applied` when a round has been chosen.
   /// It is answered with `Declined` at once if its first client has given up already, if the memory
-  /// for batches is used up, or if this node has no map or no lease.
+  /// for batches is used up, or if this node lacks a map, a lease, or the time for an expiry. The
+  /// coordinator then tries the next proposer.
   ///
   /// The time that the batch spent on its way is subtracted from its timeouts. Otherwise a batch
   /// that lay in the socket of a frozen node would be applied long after its clients were told that
@@ -96,10 +97,11 @@ public final class Proposer {
         batch.changes().isEmpty()
             ? batch.timeoutMillis()
             : batch.changes().getFirst().timeoutMillis();
-    Optional<KeyQueue> queue =
-        elapsedMillis < firstTimeoutMillis && !shared.batchMemory().isUsedUp()
-            ? queueOf(batch.key())
-            : Optional.empty();
+    boolean canServe =
+        elapsedMillis < firstTimeoutMillis
+            && !shared.batchMemory().isUsedUp()
+            && !lacksTimeFor(batch, arrival);
+    Optional<KeyQueue> queue = canServe ? queueOf(batch.key()) : Optional.empty();
     if (queue.isEmpty()) {
       turn.send(from, new Declined(batch.number(), 0, 0));
       return;
@@ -107,6 +109,12 @@ public final class Proposer {
     var gate = new RemoteGate(batch, arrival, elapsedMillis, isFirstArrival(from.id(), batch));
     Deadline deadline = Deadline.after(batch.timeoutMillis() - elapsedMillis, arrival);
     queue.get().add(new Submission(from, batch, deadline, gate), turn);
+  }
+
+  /// Whether the batch sets an expiry while this node does not know the cluster's time.
+  private boolean lacksTimeFor(Submit batch, Now now) {
+    return context.trips().lacksTime(now)
+        && batch.changes().stream().anyMatch(change -> change.ttlMillis() != 0);
   }
 
   /// Whether it is certain that this process has not received the batch before.
