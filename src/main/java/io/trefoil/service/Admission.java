@@ -33,7 +33,8 @@ import java.util.function.LongFunction;
 /// slot for each operation, and more for large values ([Demand#weight]). It may begin while any
 /// slot is free, so the last request to begin can exceed the limit. When all slots are taken, each
 /// client gets its own queue, and the queues are served round-robin. A client with thousands of
-/// waiting requests therefore gets ahead of another client by only one request per round.
+/// waiting requests therefore gets ahead of another client by only one request per round. A request
+/// that gets no slot before its timeout is refused, and has done nothing.
 ///
 /// Three exceptions keep the slots from delaying clients that cause no load:
 /// - A client with no request under way skips the queue. Otherwise a client that sends one request
@@ -45,8 +46,8 @@ import java.util.function.LongFunction;
 ///   the queue as well, and keys of healthy partitions stay fast
 ///   (`AdmissionTest.besideManySlowOperationsAClientWithFewNeedNotWait`).
 ///
-/// No request skips the queue if its values are large, or once the load has reached [#EXCESS] times
-/// the limit.
+/// No request skips the queue if its values are large, or once the slots in use have reached
+/// [#EXCESS] times the limit.
 ///
 /// If a client disconnects, its waiting requests are dropped. Requests that have begun keep their
 /// slots, because the node still does their work.
@@ -316,15 +317,15 @@ final class Admission {
                     .with(client::complete, client::fail));
   }
 
-  /// Begins a request if a slot is free and nobody waits, or if the request may skip the queue. A
-  /// client may skip it with at most half as many requests under way as there are slow requests on
-  /// the node, and never with more than the limit.
+  /// Begins a request if a slot is free and nobody waits, or if its client may skip the queue. A
+  /// client may do so if it has few requests under way: at most half the number of slow requests on
+  /// the node, capped at the limit. Without slow requests, that means none.
   private synchronized Optional<Work> beginNow(Client client, Demand demand) {
     forgetSlow();
     boolean hasRoom = waiting.isEmpty() && underWay < limit;
     int few = Math.min(limit, (requestsUnderWay - begun.size()) / 2);
-    boolean isIdle = client.requestsUnderWay <= few && underWay < EXCESS * limit;
-    return hasRoom || isIdle && !demand.isLarge()
+    boolean hasFew = client.requestsUnderWay <= few && underWay < EXCESS * limit;
+    return hasRoom || hasFew && !demand.isLarge()
         ? Optional.of(begin(client, demand))
         : Optional.empty();
   }

@@ -39,9 +39,12 @@ import java.util.Set;
 /// ## Without an agreed time
 ///
 /// After a start, or when its machine may have been suspended, a node has no agreed time to keep.
-/// It uses the earliest time that could be right, so that values expire late rather than early.
-/// This lasts until the middle clocks agree, or a peer tells it the agreed time ([#find]).
-/// Meanwhile the node must not compute an expiry (`Rule.EXPIRE_BY_AGREED_TIME`).
+/// (A suspension shows as a forward jump of the wall clock, or as a packet that seems to arrive
+/// before it was sent.) It uses the earliest time that could be right, so that values expire late
+/// rather than early. This lasts until the middle clocks agree, or a peer tells it the agreed time
+/// ([#find]). Meanwhile the node must not compute an expiry (`Rule.EXPIRE_BY_AGREED_TIME`); other
+/// classes say that it does not *know the time*. A sole member, and a node without a map, always
+/// count as agreed.
 final class MedianClock {
 
   static final long MILLI = 1_000_000;

@@ -48,13 +48,13 @@ import java.util.function.ObjLongConsumer;
 ///
 /// ## Why a change of voters loses no write
 ///
-/// An acknowledged write is on a majority of the old voters. A replica counts as *complete* only
-/// after it has received everything from a majority of the old voters, and two majorities share a
-/// voter ([SyncState]). A source answers only once it is in the new epoch, so it cannot accept
-/// anything for an earlier epoch after its answer. Writes of the new epoch need a majority of the
-/// new voters as well, for as long as the partition moves. The council ends the move only when a
-/// majority of the new voters report complete replicas. So every later quorum contains a voter that
-/// has the write (`Rule.CATCH_UP_FIRST`, `Rule.ARRIVE_COMPLETE`).
+/// An acknowledged write is on a majority of the old voters. The replica of a new voter counts as
+/// *complete* only after it has received everything from a majority of the old voters, and two
+/// majorities share a voter ([SyncState]). A source answers only once it is in the new epoch, so it
+/// cannot accept anything for an earlier epoch after its answer. Writes of the new epoch need a
+/// majority of the new voters as well, for as long as the partition moves. The council ends the
+/// move only when a majority of the new voters report complete replicas. So every later quorum
+/// contains a voter that has the write (`Rule.CATCH_UP_FIRST`, `Rule.ARRIVE_COMPLETE`).
 ///
 /// This machine only copies and reports ([#progress]). The council decides what follows from the
 /// reports, and the register machine performs the writes ([LocalReplicas]).

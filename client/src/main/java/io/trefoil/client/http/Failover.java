@@ -31,7 +31,10 @@ import java.util.concurrent.TimeUnit;
  * would ({@link #isOverdue}). A stuck attempt is not cancelled, and the first answer that settles
  * the request wins. So mistaking a busy node for a frozen one costs only one extra request.
  *
- * <h2>Why a write is never done twice</h2>
+ * <p>Only temporary failures lead to another attempt: no answer, 408, 429 and 5xx. Any other answer
+ * ends the request.
+ *
+ * <h2>When a write is sent again</h2>
  *
  * <p>A write is <i>in doubt</i> while an attempt is open, and permanently once an attempt has ended
  * with an unknown outcome: a node may have executed it. Two rules follow.
@@ -39,10 +42,11 @@ import java.util.concurrent.TimeUnit;
  * <ul>
  *   <li>A write in doubt is sent again only if its {@link Repeat} rule allows that ({@link
  *       #mayRepeat}). Usually it has an Idempotency-Key, and is retried only while the nodes still
- *       remember that key.
+ *       remember that key, so it cannot be done twice. Without one it is never retried, unless the
+ *       caller has chosen to accept a duplicate.
  *   <li>It can no longer end as "not done". If node A drops the connection and node B then reports
  *       that it has no quorum, A may still have executed the write. The caller gets "unknown"
- *       ({@link #withDoubt}).
+ *       ({@link #withDoubt}), as it does if an attempt is still open at the deadline.
  * </ul>
  *
  * <p>An unknown outcome is the hardest one for an application, so the client avoids causing it. It
@@ -319,8 +323,9 @@ final class Failover {
   }
 
   /**
-   * Whether to probe a node before sending it the request. The only node, or one that has just
-   * answered, is never probed. Other nodes are probed in three cases:
+   * Whether a node must show that it is alive before it gets the request. That is not needed for
+   * the only node, for one that has just answered, or for one that was probed and is not suspect.
+   * For other nodes it is needed in three cases:
    *
    * <ul>
    *   <li>Another attempt is open. If the whole cluster is slow, a second request would only add

@@ -264,7 +264,8 @@ final class Evaluation {
     Submit batch = submission.batch();
     Optional<Receipt> receipt =
         receipts.lastOf(submission).filter(last -> last.batch() >= batch.number());
-    if (receipt.isEmpty() && batch.hasChanges()) { // The batch is not beyond the horizon.
+    if (receipt.isEmpty() && batch.hasChanges()) {
+      // We did not apply the batch, because it may have had a receipt that was dropped.
       long unappliedMillis = submission.gate().unappliedMillis(now);
       return Optional.of(new Declined(batch.number(), receipts.horizonMillis(), unappliedMillis));
     }

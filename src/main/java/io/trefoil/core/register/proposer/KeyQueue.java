@@ -40,7 +40,8 @@ import java.util.function.Supplier;
 /// 3. **The queue is backing off** for a few round trips at most, because a competing proposer has
 ///    outbid it, or because the rounds of other keys hold all the memory for values.
 /// 4. **A round has postponed the batch**, because its first change is a program that needs more
-///    time than the [SlowLane] allows now, or has a reply for which the dedup state has no room. If
+///    time than the [SlowLane] allows now, or has a reply for which the dedup state has no room. In
+///    both cases the key joins the line of the slow lane, which also serves as its retry timer. If
 ///    all batches are postponed, the queue is blocked: no round runs for them until the slow lane
 ///    grants this key a slot, another batch arrives, or a coordinator releases its replies.
 ///

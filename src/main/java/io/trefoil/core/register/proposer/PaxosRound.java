@@ -29,10 +29,12 @@ import java.util.function.BiFunction;
 /// 2. **Evaluate.** The [ChangeFunction] computes the next state from the current one.
 /// 3. **Accept.** When a quorum has accepted the next state, it is chosen.
 ///
-/// A prepare begins a [Term]. As in Multi-Paxos, the later rounds of a term skip the prepare. They
-/// take the current state from this node's own replica, and raise only the step of the ballot. No
-/// ballot of another term lies between two steps. So if a quorum accepts a step, no other proposer
-/// has completed a prepare since the previous step, and the state was indeed the current one.
+/// A prepare begins a [Term]. As in Multi-Paxos, the later rounds of a term normally skip the
+/// prepare (see [#maySkipPrepare] and [#propose] for the exceptions). They take the current state
+/// from this node's own replica, and raise only the step of the ballot. No ballot of another term
+/// lies between two steps, so the promises of the term cover all its steps. The prepare of a rival
+/// shares a voter with the quorum of a step. That voter either promised first and refuses the step,
+/// or accepted first and reports the step to the rival.
 ///
 /// A round makes one attempt, and reports one [Result]. Its [KeyQueue] decides when to try again.
 final class PaxosRound {

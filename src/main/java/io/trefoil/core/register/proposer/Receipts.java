@@ -37,10 +37,11 @@ final class Receipts {
 
   /// Whether it is certain that no earlier round has applied the batch.
   ///
-  /// The batch must be later than its coordinator's receipt ([Rule#KEEP_RECEIPTS]). It must also
-  /// lie beyond the horizon. Otherwise it may have had a receipt that was dropped, and a late
-  /// duplicate would be applied again ([Rule#RESPECT_HORIZON]). No clock is read here, so a wrong
-  /// clock can make an outcome unknown, but cannot make a change happen twice.
+  /// The batch must be later than its coordinator's receipt ([Rule#KEEP_RECEIPTS]). Its
+  /// `untilMillis` must also be later than the horizon. Otherwise it may have had a receipt that
+  /// was dropped, and a late duplicate would be applied again ([Rule#RESPECT_HORIZON]). No clock is
+  /// read here, so a wrong clock can make an outcome unknown, but cannot make a change happen
+  /// twice.
   boolean isNew(Submission submission) {
     Submit batch = submission.batch();
     return lastOf(submission).filter(last -> last.batch() >= batch.number()).isEmpty()

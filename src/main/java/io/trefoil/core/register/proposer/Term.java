@@ -17,7 +17,8 @@ final class Term {
   /// The keys whose term is known to be over, although the own replica does not show it. They are
   /// kept for the whole node, because a late refusal may arrive after the key's queue is gone.
   ///
-  /// This is only a hint. If a key is forgotten here, its next round is outbid and then prepares.
+  /// This is only a hint. If a key is forgotten here, its next round tries another step. That is
+  /// safe, because voters that have promised a rival's ballot refuse the step.
   static final class Ended {
     private static final int MAX_KEYS = 1_024;
 

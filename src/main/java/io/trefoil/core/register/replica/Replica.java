@@ -76,9 +76,13 @@ import java.util.function.BiConsumer;
 ///   older value can arrive from elsewhere; see [#isForgettable] and [#copying].
 /// - Its promise refuses delayed accepts of older values. So the partition's *floor* rises to the
 ///   tombstone's ballot, and no term may begin at or below the floor (`Rule.RAISE_FLOOR`).
-/// - Its dedup state recognizes repeated changes. So the tombstone stays until its idempotency
-///   records have expired (`Rule.OUTLAST_OUTCOMES`), and the floor's time rises beyond its
+/// - Its dedup state recognizes repeated changes. So the tombstone stays until the outcomes of its
+///   Idempotency-Keys have expired (`Rule.OUTLAST_OUTCOMES`), and the floor's time rises beyond its
 ///   receipts. That time is the horizon of every key without a record.
+///
+/// In addition, a tombstone is removed only after the collector's delay, in the epoch of its
+/// ballot, if nothing newer was promised, and once the time of its ballot has passed
+/// ([#collectionDue]).
 public final class Replica {
 
   /// How long a value is kept after its expiry, so that it has expired for every reader before it
@@ -326,9 +330,9 @@ public final class Replica {
   }
 
   /// How much longer a tombstone must stay because of its dedup state; zero or negative if it may
-  /// go.
+  /// go. The result is at most [#MAX_WAIT], after which the tombstone is checked again.
   ///
-  /// Its idempotency records must have expired, or a client's retry would be applied again
+  /// Its stored outcomes must have expired, or a client's retry would be applied again
   /// (`Rule.OUTLAST_OUTCOMES`). The times of its receipts and its version must be in the past on
   /// every node's clock, because they become the floor's time, and a floor in the future would
   /// refuse new ballots and batches.

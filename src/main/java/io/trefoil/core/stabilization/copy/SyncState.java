@@ -18,8 +18,10 @@ import java.util.function.Predicate;
 /// - The replica is *complete* when it has been synced with a majority of the old voters, counting
 ///   this node if it is one of them. Every record that was chosen before this epoch is on a
 ///   majority of the old voters, and two majorities share a voter, so the record or a later one is
-///   here. A complete replica stays complete for the whole epoch. A node that voted before must
-///   compare too, because it may have missed a write (`Rule.CATCH_UP_FIRST`).
+///   here. A complete replica stays complete until the epoch or this run ends; [SyncTable] checks
+///   for damage separately. A node that voted before must compare too, because it may have missed a
+///   write (`Rule.CATCH_UP_FIRST`). Only the founders of a cluster, and departing voters that are
+///   not needed ([#isNeeded]), start complete.
 /// - The replica is *in sync* when the partition is not moving and it is synced with all other
 ///   voters. After that, the other voters' lists of pending keys track what is missing here. So
 ///   being in sync ends when another voter restarts, which loses its list, or when a comparison
@@ -118,11 +120,10 @@ public final class SyncState {
   /// Whether this replica has to catch up before it may report that it is complete. Every voter of
   /// the target has to.
   ///
-  /// A departing voter normally need not. If one of three old voters is lost, the remaining two are
-  /// both needed for a majority, and one of them has each chosen record. But suppose that this has
-  /// happened, because a replica was damaged, and only two old voters are left. If a second replica
-  /// is damaged, the partition continues with the last one alone, which must then have every chosen
-  /// record. So with an even number of old voters, departing voters catch up too
+  /// A departing voter normally need not: if one of three old voters is lost, the other two still
+  /// hold every chosen record between them. But if one of only two old voters is lost, the last one
+  /// must hold them all. In general, half of an even number of voters need not include a holder of
+  /// each record. So with an even number of old voters, departing voters catch up too
   /// (`StabilizerTest.aDepartingVoterCatchesUpIfOnlyTwoOldVotersAreLeft`).
   private boolean isNeeded() {
     return set.target().contains(self) || set.old().size() % 2 == 0;

@@ -26,7 +26,8 @@ import java.util.function.Predicate;
 /// A position has a mark in the change log of each voter. A log is *usable* for the watcher if it
 /// shows everything since that mark. It is not usable if the voter has restarted (logs are in
 /// memory), if the log or this node has dropped changes after the mark, if the voter's replica is
-/// damaged, incomplete or newer than the watch, or if the position already records a gap in it.
+/// damaged or incomplete, if the voter joined the partition after the watch began, or if the
+/// position already records a gap in it.
 ///
 /// A watcher must list its keys again in these cases:
 /// 1. It has no position, or one that cannot be parsed. [ChangeFollower] also sends a running
@@ -40,8 +41,9 @@ import java.util.function.Predicate;
 ///    no log has the change.
 /// 4. It has missed changes of more than [#MAX_MISSED] keys.
 ///
-/// In every other case the watcher resumes. If no quorum of the voters answers, it does neither,
-/// and fails at its timeout.
+/// In every other case the watcher resumes, unless it fails at its timeout. That happens if no
+/// quorum of the voters answers, if a change of its keys stays undecided, or if some partition has
+/// no usable log at all.
 ///
 /// **The barrier.** A watcher may know more than its position says, for example if its connection
 /// broke between an event and the position. This node may lag behind the watcher's previous node,
