@@ -2,7 +2,6 @@ package io.trefoil.core.machine;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
-import io.trefoil.core.operation.WatchEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +61,7 @@ public sealed interface Command {
   /// @param withConditions also asks for the condition of each partition
   record Survey(long number, int partition, boolean withConditions) implements OfSteward {}
 
-  /// Starts a watch. It lasts until [Unwatch] or [WatchEvent.Failed].
+  /// Starts a watch. It lasts until [Unwatch] or `WatchEvent.Failed`.
   ///
   /// @param position the position that the watcher was last given, by any node; empty to begin now
   /// @param values whether each put comes with its value

@@ -11,7 +11,6 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Holders;
 import io.trefoil.core.register.protocol.RegisterMessage.Settled;
@@ -236,12 +235,12 @@ public final class Proposer {
     queueOf(key).ifPresent(queue -> queue.release(NodeId.NONE, 0, turn));
   }
 
-  /// Handles [RegisterAlarm.SlowLaneDue].
+  /// Handles `RegisterAlarm.SlowLaneDue`.
   public void slowLaneDue(RegisterTurn turn) {
     shared.slowLane().due(turn);
   }
 
-  /// Handles [RegisterAlarm.PauseEnded]: the backoff of a key is over.
+  /// Handles `RegisterAlarm.PauseEnded`: the backoff of a key is over.
   public void pauseEnded(Key key, RegisterTurn turn) {
     Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.resume(turn));
   }
