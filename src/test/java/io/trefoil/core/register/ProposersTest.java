@@ -29,6 +29,8 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
+import io.trefoil.core.register.protocol.RegisterMessage.Recall;
+import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
@@ -86,6 +88,96 @@ class ProposersTest extends RegisterScript {
     write(add(10), 1, 2);
     write(add(100), 0, 1, 2);
     assertEquals("111", read(1, 2));
+  }
+
+  @Test
+  void aProposerThatWasOutbidBeginsATermThatLasts() {
+    write(put("a"), 0, 1, 2);
+    write(put("b"), 1, 2);
+    Ballot begun = write(put("c"), 0, 1, 2).ballot();
+    assertEquals(id(0), begun.node());
+    assertTrue(write(put("d"), 0, 1, 2).ballot().sharesTermWith(begun));
+  }
+
+  /// The rival's prepare arrives while the round waits for the idempotency table.
+  @Test
+  void aStepThatTheOwnReplicaRefusesIsNeverSent() {
+    count(20);
+    Ballot term = network.site(0).register(KEY).accepted();
+    long addition = network.ask(3, once(add(1), 100));
+    network.deliver(packet -> packet.message() instanceof Submit);
+    assertTrue(network.packets.stream().anyMatch(packet -> packet.message() instanceof Recall));
+    var rival = new Ballot(term.epoch(), term.time().next(), id(1), 1);
+    var prepare = new Prepare(new RoundId(1, 1), new KeyLocation(KEY, 0, 1), rival, false);
+    network.deliver(new Packet<>(network.site(1).peer(), network.site(0).peer(), 0, prepare));
+    List<Accept> accepts = collect(Accept.class);
+
+    assertInstanceOf(Outcome.Done.class, await(addition, 3, 0, 1, 2));
+    assertTrue(accepts.getFirst().proposal().ballot().above(rival));
+    assertEquals("21", read(1, 2));
+  }
+
+  @Test
+  void outcomesWhoseRowsWereLostAreOffloadedAfterTheNextChange() {
+    isLost = packet -> packet.message() instanceof StoreOutcomes;
+    count(17);
+    network.run(3_000, connect(0, 1, 2));
+    assertEquals(17, network.site(0).register(KEY).dedupState().outcomes().size());
+
+    isLost = _ -> false;
+    write(add(1), 3, 0, 1, 2);
+    network.settle();
+    assertEquals(List.of(), network.site(0).register(KEY).dedupState().outcomes());
+  }
+
+  @Test
+  void aBatchBelowTheHorizonDoesNotGetTheResultsOfAnEarlierBatch() {
+    raiseHorizon();
+    assertInstanceOf(Declined.class, answerToBatchBelowTheHorizon());
+  }
+
+  /// The first one may have been applied, and its receipt dropped.
+  @Test
+  void aDuplicateOfABatchIsNotCalledUnapplied() {
+    raiseHorizon();
+    assertTrue(((Declined) answerToBatchBelowTheHorizon()).unappliedMillis() > 0);
+    assertEquals(0, ((Declined) answerToBatchBelowTheHorizon()).unappliedMillis());
+  }
+
+  /// The second write drops the receipt of the first, and leaves one of its own.
+  private void raiseHorizon() {
+    write(put("a"), 3, 0, 1, 2);
+    network.run(5_000);
+    write(put("a"), 3, 0, 1, 2);
+  }
+
+  private RegisterMessage answerToBatchBelowTheHorizon() {
+    long sentMillis = network.now().wallMillis();
+    var batch = new Submit(KEY, Long.MAX_VALUE, sentMillis, 1_000, 1, List.of(put("b")), false);
+    network.deliver(new Packet<>(network.site(3).peer(), network.site(0).peer(), 0, batch));
+    network.deliver(packet -> to(packet) != 3);
+    return network.packets.removeLast().message();
+  }
+
+  @Test
+  void aKeyTakesChangesAfterARoundThatOnlyReads() {
+    write(put("a"), 3, 0, 1, 2);
+    submitRead();
+    network.settle();
+    assertEquals(id(0), write(put("b"), 3, 0, 1, 2).ballot().node());
+  }
+
+  @Test
+  void aKeyTakesChangesAfterARoundOfReadsThatNoVoterAnswered() {
+    write(put("a"), 3, 0, 1, 2);
+    submitRead();
+    network.run(2_000, _ -> false);
+    assertEquals(id(0), write(put("b"), 3, 0, 1, 2).ballot().node());
+  }
+
+  private void submitRead() {
+    var batch = new Submit(KEY, 1, network.now().wallMillis(), 1_000, 0, List.of(), true);
+    network.deliver(new Packet<>(network.site(4).peer(), network.site(0).peer(), 0, batch));
   }
 
   /// It dies after so many packets. Membership does not notice.

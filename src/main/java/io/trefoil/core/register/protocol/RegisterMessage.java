@@ -97,11 +97,10 @@ public sealed interface RegisterMessage {
 
     /// Whether this batch was made by [#release].
     public boolean isRelease() {
-      /// Whether the batch was created with changes, even if this repetition no longer lists any.
       return !hasChanges() && !hasReads;
     }
 
-    /// Whether the batch has changes, be it only in an earlier message.
+    /// Whether the batch was created with changes, even if this repetition no longer lists any.
     public boolean hasChanges() {
       return untilMillis != 0;
     }
