@@ -501,7 +501,7 @@ paths:
                     http: 10.0.0.1:8080
                     peer: 10.0.0.1:7400
                     zone: ''
-                    version: 1
+                    protocolVersion: 1
                     replicas: 4096
                     keys: 120000
                     bytes: 25600000
@@ -1032,7 +1032,7 @@ components:
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Replication'}
-          example: {replicas: 5}
+          example: {replication: 5}
     GiveUp:
       description: The names of all lost members of the council.
       required: true
@@ -1152,7 +1152,7 @@ components:
             http: 10.0.0.2:8080
             peer: 10.0.0.2:7400
             zone: ''
-            version: 1
+            protocolVersion: 1
             replicas: 2457
             keys: 120000
             bytes: 25600000
@@ -1713,7 +1713,7 @@ components:
     Member:
       description: One node.
       type: object
-      required: [name, id, status, state, http, peer, zone, version, replicas, keys, bytes,
+      required: [name, id, status, state, http, peer, zone, protocolVersion, replicas, keys, bytes,
         diskUsePercent, epoch, clockOffsetMs, release]
       properties:
         name: {type: string, description: The operator's name for it.}
@@ -1732,7 +1732,7 @@ components:
         http: {type: string, description: 'Its address for clients, with https:// if only for TLS; empty if not known.'}
         peer: {type: string, description: Its address for other nodes.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
-        version: {type: integer, description: The highest protocol version it speaks.}
+        protocolVersion: {type: integer, description: The highest protocol version it speaks.}
         replicas: {type: integer, description: 'Partitions that need a replica on it.'}
         keys:
           description: About how many keys with a value it stores; null if not known.
@@ -1860,9 +1860,9 @@ components:
     Replication:
       description: The number of replicas.
       type: object
-      required: [replicas]
+      required: [replication]
       properties:
-        replicas: {type: integer, enum: [3, 5], description: How many replicas each key should have.}
+        replication: {type: integer, enum: [3, 5], description: How many replicas each key should have.}
     GiveUp:
       description: The members to give up.
       type: object

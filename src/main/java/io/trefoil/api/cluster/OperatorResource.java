@@ -37,7 +37,7 @@ public class OperatorResource {
   public static final String MEMBERS = ClusterResource.ROOT + "/members";
 
   private static final String GIVE_UP = "giveUp";
-  private static final String REPLICAS = "replicas";
+  private static final String REPLICATION = "replication";
 
   private final NodeFacade node;
   private final KeyService service;
@@ -103,7 +103,7 @@ public class OperatorResource {
   @POST
   @Path("replication")
   public Uni<Response> replicate(@Context RoutingContext http) {
-    return JsonBody.read(http, service, List.of(REPLICAS))
+    return JsonBody.read(http, service, List.of(REPLICATION))
         .map(OperatorResource::replicas)
         .chain(replicas -> setReplication(replicas, http))
         .map(_ -> Response.noContent().build());
@@ -122,11 +122,11 @@ public class OperatorResource {
   }
 
   private static int replicas(JsonBody body) {
-    Optional<Integer> replicas = body.number(REPLICAS);
+    Optional<Integer> replicas = body.number(REPLICATION);
     Optional<String> refusal =
         replicas.map(Replication::refusalOf).orElse(Optional.of("is missing"));
     if (refusal.isPresent()) {
-      throw ProblemException.badRequest("The field '" + REPLICAS + "' " + refusal.get() + ".");
+      throw ProblemException.badRequest("The field '" + REPLICATION + "' " + refusal.get() + ".");
     }
     return replicas.orElseThrow();
   }

@@ -73,7 +73,9 @@ final class ClusterText {
                 "disk",
                 "http",
                 "release"));
-    Stream.of("version", "epoch").filter(field -> kinds(members, field) > 1).forEach(columns::add);
+    Stream.of("protocolVersion", "epoch")
+        .filter(field -> kinds(members, field) > 1)
+        .forEach(columns::add);
     if (kinds(members, "name") < members.size()) {
       columns.add("id");
     }

@@ -36,7 +36,7 @@ public final class ReplicationCommand extends ResultCommand {
     if (refusal.isPresent()) {
       throw new CommandFailedException(ExitCode.USAGE, "REPLICAS " + refusal.get());
     }
-    ObjectNode body = document().put("replicas", replicas);
+    ObjectNode body = document().put("replication", replicas);
     nodes.send(HttpCall.post("/v1/cluster/replication", body.toString()));
     printResult(
         body.put("outcome", "done"),

@@ -137,7 +137,7 @@ public record ClusterView(
   /// @param http `host:port` where clients reach it; empty if unknown
   /// @param peer `host:port` where peers reach it
   /// @param zone its failure domain; empty if none was named
-  /// @param version the highest protocol version it speaks; 0 if unknown
+  /// @param protocolVersion the highest protocol version it speaks; 0 if unknown
   /// @param replicas how many partitions need a replica on it: it serves them, or they wait for it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
   /// @param bytes about how many bytes these keys and values take; empty while unknown
@@ -155,7 +155,7 @@ public record ClusterView(
       String http,
       String peer,
       String zone,
-      int version,
+      int protocolVersion,
       int replicas,
       Optional<Long> keys,
       Optional<Long> bytes,

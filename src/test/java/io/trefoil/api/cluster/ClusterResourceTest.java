@@ -72,7 +72,7 @@ class ClusterResourceTest extends ApiTest {
         .body("members.http", contains("10.0.0.1:8080", ""))
         .body("members.peer", contains("10.0.0.1:7400", "10.0.0.2:7400"))
         .body("members.zone", contains("east", ""))
-        .body("members.version", contains(1, 0))
+        .body("members.protocolVersion", contains(1, 0))
         .body("members.replicas", contains(16, 16))
         .body("members.status", contains("active", "leaving"))
         .body("members.keys", contains(100, null))

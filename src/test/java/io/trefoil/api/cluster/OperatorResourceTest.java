@@ -97,7 +97,7 @@ class OperatorResourceTest extends ApiTest {
         member.http(),
         member.peer(),
         member.zone(),
-        member.version(),
+        member.protocolVersion(),
         member.replicas(),
         member.keys(),
         member.bytes(),
@@ -133,10 +133,11 @@ class OperatorResourceTest extends ApiTest {
   @Test
   void onlyAPossibleNumberOfReplicasIsRequested() {
     String path = "/v1/cluster/replication";
-    assertProblem(request().body("{\"replicas\": 4}").post(path).then(), 400, "bad-request", "none")
-        .body("detail", containsString("'replicas' is 4; a key has 3 replicas"));
+    assertProblem(
+            request().body("{\"replication\": 4}").post(path).then(), 400, "bad-request", "none")
+        .body("detail", containsString("'replication' is 4; a key has 3 replicas"));
     request().body("{}").post(path).then().statusCode(400);
-    request().body("{\"replicas\": 5}").post(path).then().statusCode(204);
+    request().body("{\"replication\": 5}").post(path).then().statusCode(204);
     assertEquals(List.of("replication 5 8000"), node.commands());
   }
 
