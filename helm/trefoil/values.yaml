@@ -1,6 +1,6 @@
 # The chart's values with their defaults. Your own file needs only the values that differ.
 
-# -- Number of pods, at least as many as replicas of each key. A higher number moves a share of the data to
+# -- Number of pods, at least `cluster.replication`. A higher number moves a share of the data to
 # each new pod. A lower number moves data off the last pods first: see scaleDown.
 replicas: 3
 
@@ -24,8 +24,9 @@ cluster:
   # of them answer. This is separate from `replicas`, so that scaling restarts no pod. It cannot change for a
   # release: an upgrade that changes it is refused.
   seeds: 3
-  # -- Replicas of each key: with 3 any one pod may fail, with 5 any two. 5 needs as many replicas. It founds the
-  # cluster and sets the disruption budget. To change a running cluster: docs/guides/operations.md, "Five replicas".
+  # -- The replication factor: with 3 any one pod may fail, with 5 any two, which needs at least five pods. It applies
+  # when the cluster is founded, and sets the disruption budget.
+  # To change a running cluster: docs/guides/operations.md, "Five replicas".
   replication: 3
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
   # cluster's `name`, its keys in `peerEncryption.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the

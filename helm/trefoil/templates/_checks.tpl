@@ -11,7 +11,7 @@
 {{- fail (printf "cluster.replication is %d, but a key has 3 replicas, to survive one failure, or 5, to survive two." $factor) -}}
 {{- end -}}
 {{- if and $own (eq $factor 5) (lt $replicas 5) -}}
-{{- fail (printf "replicas is %d, but cluster.replication is 5: five replicas need five pods." $replicas) -}}
+{{- fail (printf "cluster.replication=5 needs at least five pods, but replicas is %d." $replicas) -}}
 {{- end -}}
 {{- if and (lt $replicas 3) (not .Values.allowFewerThanThree) -}}
 {{- fail (printf "replicas is %d, but the replication factor is 3: use 3 or more, or set allowFewerThanThree=true and cluster.seeds=%d for a cluster that may fail." $replicas $replicas) -}}

@@ -1182,7 +1182,7 @@ components:
             title: The cluster needs this member
             status: 409
             detail: >-
-              Without 'node-1' 2 members would be left to keep 3 replicas.
+              Removing 'node-1' would leave 2 members, but the replication factor is 3.
             outcome: refused
     ReplicationRefused:
       description: There are too few members, or more than one is away.
@@ -1529,7 +1529,7 @@ components:
         ttl: {type: string, description: 'How long the value lives, as in `Trefoil-TTL`.'}
         timeLeft:
           type: string
-          description: For PUT of a copy, in place of `ttl`. It may be above `trefoil.limits.ttl`.
+          description: For a PUT that restores a saved value, in place of `ttl`. It may be above `trefoil.limits.ttl`.
         add: {type: integer, format: int64, description: 'With POST, the number to add.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
         ifMatch: {type: string, description: '`*`, or the version that the key must have.'}

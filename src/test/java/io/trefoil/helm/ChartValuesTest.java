@@ -78,7 +78,7 @@ class ChartValuesTest {
         "podLabels: {app.kubernetes.io/name: a}         | invalid propertyName",
         "extraEnv: [{name: JAVA_TOOL_OPTIONS, value: a}] | use javaOptions",
         "cluster: {replication: 4}                      | a key has 3 replicas",
-        "cluster: {replication: 5}                      | five replicas need five pods",
+        "cluster: {replication: 5}                      | needs at least five pods",
         "cluster: {seeds: three}                        | /cluster/seeds",
         "cluster: {name: 'two words'}                   | /cluster/name",
         "cluster: {externalSeeds: [alder]}              | /cluster/externalSeeds/0",

@@ -135,7 +135,8 @@ class FiveReplicasTest {
     submit(new Fault.Replicate(5), new Fault.ChangeStatus(4, MemberStatus.LEAVING));
     assertTrue(
         commandAnswers().stream()
-            .anyMatch(text -> text.endsWith("4 members would be left to keep 5 replicas")),
+            .anyMatch(
+                text -> text.endsWith("would leave 4 members, but the replication factor is 5")),
         commandAnswers()::toString);
     awaitReplicas(5);
   }

@@ -95,7 +95,7 @@ public final class LoadReport {
             millis(micros.getValueAtPercentile(99)),
             millis(micros.getMaxValue())));
     if (repetitions > 0) {
-      lines.add(String.format("%,d requests were repeated", repetitions));
+      lines.add(String.format("%,d retries of records", repetitions));
     }
     lost.forEach(
         (field, records) -> lines.add("%,d records lost their '%s'".formatted(records, field)));

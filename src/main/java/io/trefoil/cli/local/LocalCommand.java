@@ -40,7 +40,7 @@ public final class LocalCommand extends ResultCommand {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "The number of nodes. Default: as many as replicas.")
+      description = "The number of nodes. Default: the replication factor.")
   private Integer nodes;
 
   @Option(

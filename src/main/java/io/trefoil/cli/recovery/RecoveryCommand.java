@@ -2,7 +2,7 @@ package io.trefoil.cli.recovery;
 
 import picocli.CommandLine.Command;
 
-/// `trefoil recovery`: the parent of the commands for values that lost after a split.
+/// `trefoil recovery`: the parent of the commands for values that were overwritten after a split.
 @Command(
     name = "recovery",
     subcommands = {
@@ -10,9 +10,9 @@ import picocli.CommandLine.Command;
       RecoveryExportCommand.class,
       RecoveryDiscardCommand.class
     },
-    header = "Show the values that lost after a split.",
+    header = "Show the values that were overwritten after a split.",
     description =
-        "If most of a key's nodes are away for long, the others go on alone. When the former"
+        "If most of a key's nodes are away for long, the others go on alone. When the missing nodes"
             + " return, the key may have been written on both sides. Then the later value counts,"
             + " and the other one is kept here until you discard it.",
     synopsisSubcommandLabel = "COMMAND",

@@ -8,10 +8,10 @@ import io.trefoil.client.http.Answer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `trefoil recovery discard`: deletes one value that lost after a split.
+/// `trefoil recovery discard`: deletes one value that was overwritten after a split.
 @Command(
     name = "discard",
-    header = "Delete one value that lost after a split.",
+    header = "Delete one value that was overwritten after a split.",
     description = "The key itself stays as it is.",
     footer = "  trefoil recovery discard KEY VERSION")
 public final class RecoveryDiscardCommand extends ResultCommand {

@@ -8,10 +8,10 @@ import io.trefoil.client.http.Answer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `trefoil recovery export`: prints one value that lost after a split.
+/// `trefoil recovery export`: prints one value that was overwritten after a split.
 @Command(
     name = "export",
-    header = "Print one value that lost after a split.",
+    header = "Print one value that was overwritten after a split.",
     description = "Prints exactly its bytes. With --json: as 'trefoil get --json'.",
     footer = "  trefoil recovery export KEY VERSION | trefoil put KEY   # make it count again")
 public final class RecoveryExportCommand extends ResultCommand {

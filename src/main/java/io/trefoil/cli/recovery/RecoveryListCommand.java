@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /// `trefoil recovery list`: prints which values lost after a split.
 @Command(
     name = "list",
-    header = "List the values that lost after a split.",
+    header = "List the values that were overwritten after a split.",
     description = "Prints the key, the version, and when it was written.",
     footer = {"  trefoil recovery list", "  trefoil recovery list orders/"})
 public final class RecoveryListCommand extends Subcommand {

@@ -88,7 +88,8 @@ final class ClusterChronicle {
                       ? " gets its share of the ring back."
                       : " has joined the ring.";
               case LEAVING -> " is being decommissioned.";
-              case EVICTED -> " was away too long; the cluster goes on without it.";
+              case EVICTED ->
+                  " was evicted, because it was dead for longer than the eviction delay.";
               case LOST -> " was given up, with its disk.";
             };
         note(

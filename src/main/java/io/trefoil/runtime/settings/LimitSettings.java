@@ -54,7 +54,7 @@ public interface LimitSettings {
   @WithDefault("30s")
   Duration slowWatcher();
 
-  /// Longest time to live in HTTP. Redis clients and restored copies have no such limit.
+  /// Longest time to live in HTTP. Redis clients and restored values have no such limit.
   @Bounds(min = "1s", max = "36500d")
   @WithDefault("365d")
   Duration ttl();

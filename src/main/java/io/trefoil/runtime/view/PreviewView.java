@@ -97,7 +97,7 @@ public record PreviewView(
     return staying >= map.replication()
         ? Optional.empty()
         : Optional.of(
-            "without '%s' %d members would be left to keep %d replicas"
+            "removing '%s' would leave %d members, but the replication factor is %d"
                 .formatted(leaver, staying, map.replication()));
   }
 

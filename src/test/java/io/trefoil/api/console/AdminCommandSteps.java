@@ -50,7 +50,7 @@ final class AdminCommandSteps {
     assertThat(page.getByLabel("Recommission node-4")).hasCount(0);
 
     page.getByLabel("Decommission node-3").click();
-    assertThat(dialog).containsText("2 members would be left to keep 3 replicas");
+    assertThat(dialog).containsText("would leave 2 members, but the replication factor is 3");
     assertThat(dialog.locator(".danger")).hasCount(0);
   }
 

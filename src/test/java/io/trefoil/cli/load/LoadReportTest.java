@@ -35,7 +35,7 @@ class LoadReportTest {
     List<String> lines = report.lines("written");
     assertEquals(
         List.of(
-            "14 requests were repeated",
+            "14 retries of records",
             "1 malformed:",
             "  line 8: no tab",
             "7 none:",

@@ -84,7 +84,7 @@ final class OperatorTest {
     var network = network(3);
     network.site(2).command(new Command.Decommission(7, "node-1"));
     network.run(2_000);
-    var refusal = "without 'node-1' 2 members would be left to keep 3 replicas";
+    var refusal = "removing 'node-1' would leave 2 members, but the replication factor is 3";
     assertTrue(network.site(2).events.contains(new Event.CommandAnswered(7, Optional.of(refusal))));
   }
 

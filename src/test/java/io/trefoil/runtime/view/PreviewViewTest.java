@@ -20,7 +20,8 @@ class PreviewViewTest {
   @Test
   void whatWouldBeRefusedIsNotPromised() {
     assertEquals(
-        Optional.of("without 'n3' 2 members would be left to keep 3 replicas"), refusal(map(3)));
+        Optional.of("removing 'n3' would leave 2 members, but the replication factor is 3"),
+        refusal(map(3)));
     assertEquals(Optional.empty(), refusal(map(4)));
   }
 

@@ -207,7 +207,7 @@ public final class PendingAdminCommands {
     return wanted != MemberStatus.LEAVING || staying >= needed
         ? Optional.empty()
         : Optional.of(
-            "without '%s' %d members would be left to keep %d replicas"
+            "removing '%s' would leave %d members, but the replication factor is %d"
                 .formatted(name, staying, needed));
   }
 

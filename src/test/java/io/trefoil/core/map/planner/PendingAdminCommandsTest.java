@@ -104,7 +104,8 @@ final class PendingAdminCommandsTest {
   }
 
   private static Answered refused(long number, int node) {
-    String why = "without 'node-" + node + "' 2 members would be left to keep 3 replicas";
+    String why =
+        "removing 'node-" + node + "' would leave 2 members, but the replication factor is 3";
     return new Answered(number, Optional.of(why));
   }
 
