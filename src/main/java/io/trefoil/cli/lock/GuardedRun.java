@@ -65,6 +65,7 @@ final class GuardedRun {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
+      Sessions.requireRunnable(words.getFirst());
       command = startStopped(words);
       guard = new CommandGuard(sessions, command.pid(), held.remaining(), stopTimeout);
       resume(command);

@@ -9,6 +9,7 @@ final class LockFailure extends Exception {
   static final int LOST = 76;
   static final int DENIED = 77;
   static final int CANNOT_RUN = 126;
+  static final int NOT_FOUND = 127;
 
   private static final long serialVersionUID = 1;
 

@@ -47,9 +47,24 @@ record Sessions(List<String> launcher, String bash) {
     return new ProcessBuilder(words);
   }
 
+  /// Reports the common mistakes with a command, for which Bash would print a confusing message.
+  ///
+  /// @param command a path, or the name of a program in the [#searchPath]
+  /// @throws LockFailure if there is no such program, or if it is not an executable file
+  static void requireRunnable(String command) throws LockFailure {
+    var file = new File(command);
+    boolean isPath = command.contains("/");
+    if (isPath ? !file.exists() : program(command).isEmpty()) {
+      throw new LockFailure(LockFailure.NOT_FOUND, "the command '" + command + "' was not found");
+    }
+    if (isPath && !(file.isFile() && file.canExecute())) {
+      throw new LockFailure(LockFailure.CANNOT_RUN, "'" + command + "' is not an executable file");
+    }
+  }
+
   private static Optional<String> program(String name) {
     return Stream.of(searchPath().split(":"))
-        .map(folder -> new File(folder, name))
+        .map(folder -> new File(folder.isEmpty() ? "." : folder, name))
         .filter(file -> file.isFile() && file.canExecute())
         .map(File::getPath)
         .findFirst();

@@ -174,6 +174,7 @@ class LockCommandIT {
   @Test
   void aProgramThatIsMissingFreesTheLock() throws Exception {
     assertEquals(127, exitCode(run("", List.of(LONG, "--", "no-such-program"))));
+    assertTrue(text("err").contains("the command 'no-such-program' was not found"), text("err"));
     assertFalse(isTaken());
   }
 
