@@ -753,6 +753,7 @@
                     <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
                     <argLine>${trefoil.short-test-flags}</argLine>
                     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+                    <vertx.cacheDirBase>${project.build.directory}/vertx-cache</vertx.cacheDirBase>
                   </properties>
                 </configuration>
               </execution>

@@ -63,7 +63,6 @@ if [ -n "$context" ]; then
   in_context=(--context "$context")
   helm_context=(--kube-context "$context")
 fi
-scratch=$(mktemp -d)
 
 k() { kubectl "${in_context[@]}" -n "$namespace" "$@"; }
 h() { helm "${helm_context[@]}" -n "$namespace" "$@"; }
@@ -74,6 +73,7 @@ if kubectl "${in_context[@]}" get namespace "$namespace" >/dev/null 2>&1; then
   refuse "the namespace '$namespace' is there already: it would be deleted; name another"
 fi
 
+scratch=$(mktemp -d)
 made=false
 cleanup() {
   local code=$?
