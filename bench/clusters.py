@@ -92,9 +92,9 @@ class Cluster:
         self.check()
         return Path(f"/proc/{self.nodes[n].pid}/{file}")
 
-    def cpu_seconds(self):
-        """User and system time of all nodes and their ended children."""
-        stats = (self.proc(n, "stat").read_text().rpartition(")")[2].split() for n in self.nodes)
+    def cpu_seconds(self, only=None):
+        """User and system time of all nodes, or those with these numbers, and their ended children."""
+        stats = (self.proc(n, "stat").read_text().rpartition(")")[2].split() for n in only or self.nodes)
         return sum(int(ticks) for stat in stats for ticks in stat[11:15]) / os.sysconf("SC_CLK_TCK")
 
     def mib(self, n, field):

@@ -3,10 +3,12 @@
 // Packaged clients are not enough: wrk has no gRPC, and h2load sends one fixed body.
 //
 // load.py compiles it, and describes its arguments (name=value). It ends after 'seconds', when all
-// keys are filled, or on SIGTERM. Then it prints one JSON object.
+// keys are filled, or on SIGTERM. Then it prints one JSON object. All counts are of operations, of
+// which a batch or a pipeline has several. It never pauses after a failure, and ignores Retry-After.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <err.h>
+#include <errno.h>
 #include <math.h>
 #include <netinet/tcp.h>
 #include <signal.h>
@@ -20,7 +22,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { POOL_BYTES = 4 << 20, BUCKETS = 2500, LAST_ANSWER_SECONDS = 10, NO_SUCCESS_SECONDS = 120 };
+enum { POOL_BYTES = 4 << 20, BUCKETS = 2500, CAUSES = 64, LAST_ANSWER_SECONDS = 10, NO_SUCCESS_SECONDS = 120 };
 
 typedef struct { char *bytes; long size, capacity; } Buffer;
 
@@ -28,23 +30,30 @@ typedef struct { char *bytes; long size, capacity; } Buffer;
 typedef struct { long stream, window, stream_window, first_window, received, owed; } Http2;
 
 typedef struct {
-  int socket, port, awaited; // awaited: the number of answers
-  bool writes, repeats;
+  int socket, port;
+  int awaited, succeeded; // operations of the present request
+  bool writes, repeats, closes; // closes: the server has announced that it closes the connection
   char key[64];
   double began;
   Buffer in, out, message; // message: what gRPC has not yet put into frames
+  struct iovec body;       // is sent after 'out', directly from the pool, since it may be large
   Http2 http2;
 } Connection;
 
-typedef enum { INCOMPLETE, DONE, FAILED } Answer;
+// 'ask' appends a request to 'out'. 'answer' takes an answer from 'in' and counts its operations, or
+// returns false if the answer is incomplete. A missing value is a failure.
+typedef struct { char *name; void (*ask)(Connection *); bool (*answer)(Connection *); } Protocol;
 
-// 'ask' appends a request to 'out'. 'answer' takes an answer from 'in'. A missing value is a failure.
-typedef struct { char *name; void (*ask)(Connection *); Answer (*answer)(Connection *); } Protocol;
+typedef struct { char cause[64]; long operations; } Failures;
+
+static const char *const SUCCESS = NULL, REFUSED[] = "refused", UNKNOWN[] = "unknown";
 
 static char **arguments, *prefix, pool[POOL_BYTES];
-static long keys, value_bytes, reads, pipeline, fill, zipf, add, once;
-static long filled, busy, done, done_in_time, failed, latencies[BUCKETS];
-static double end, last_success;
+static long keys, value_bytes, reads, pipeline, batch, fill, zipf, add, once, send_buffer;
+static long filled, busy, done, failed, latencies[BUCKETS];
+static long done_in_time, whole_in_time, refused_in_time; // between 'start' and 'end'
+static Failures failures[CAUSES];
+static double start, end, timeout, last_success; // start: the end of the lead-in
 static volatile sig_atomic_t terminated;
 static int poller;
 static Protocol protocol;
@@ -77,17 +86,68 @@ static void drop(Buffer *b, long size) {
   if (size) memmove(b->bytes, b->bytes + size, b->size + 1);
 }
 
-// Removes an answer of this size, if all of it has come. Shows the first failure.
-static Answer take(Connection *c, long size, bool good) {
-  if (c->in.size < size) return INCOMPLETE;
-  if (!good && !failed) warnx("port %d: %.*s", c->port, (int)strcspn(c->in.bytes, "\r"), c->in.bytes);
-  drop(&c->in, size);
-  return good ? DONE : FAILED;
+static long next_key(void) {
+  if (fill) return filled++;
+  if (!zipf) return lrand48() % keys;
+  // Rank n is drawn in proportion to log(1 + 1/n). Rejecting some draws makes that 1/n.
+  for (;;) {
+    long rank = pow(keys + 1, drand48());
+    if (drand48() * rank * log1p(1.0 / rank) < M_LN2) return rank - 1;
+  }
+}
+
+static void choose_key(Connection *c) {
+  if (!c->repeats) snprintf(c->key, sizeof c->key, "%s:%012ld", prefix, next_key());
+}
+
+static void count_failure(const char *cause, long operations) {
+  Failures *each = failures;
+  while (*each->cause && strcmp(each->cause, cause))
+    if (++each == failures + CAUSES - 1) errx(1, "too many different failures, such as %s", cause);
+  if (!*each->cause) snprintf(each->cause, sizeof each->cause, "%s", cause);
+  each->operations += operations;
+  failed += operations;
+}
+
+// Ends operations with SUCCESS or a cause of failure. During the lead-in only failures count.
+// Each bucket of latencies is 1 % wider than the one before, from 1 µs on.
+static void count(Connection *c, const char *cause, long operations) {
+  double time = now();
+  bool in_time = time >= start && time < end;
+  c->awaited -= operations;
+  c->repeats = fill && cause != SUCCESS;
+  if (cause != SUCCESS) {
+    count_failure(cause, operations);
+    refused_in_time += in_time && cause == REFUSED ? operations : 0;
+    return;
+  }
+  last_success = time;
+  c->succeeded += operations;
+  if (time < start) return;
+  done += operations;
+  done_in_time += in_time ? operations : 0;
+  whole_in_time += in_time && c->succeeded == pipeline * batch;
+  latencies[(int)MIN(BUCKETS - 1, log1p(1e6 * (time - c->began)) / log(1.01))] += operations;
 }
 
 // Trefoil's HTTP API.
 
+static void http_ask_batch(Connection *c) {
+  static Buffer lines;
+  lines.size = 0;
+  for (int i = 0; i < batch; i++) {
+    if (i) choose_key(c);
+    print(&lines, "{\"method\":\"PUT\",\"key\":\"%s\",\"value\":\"", c->key);
+    append(&lines, value(), value_bytes);
+    append(&lines, "\"}\n", 3);
+  }
+  print(&c->out, "POST /v1/kv:batch HTTP/1.1\r\nHost: 127.0.0.1\r\n");
+  print(&c->out, "Content-Type: application/x-ndjson\r\nContent-Length: %ld\r\n\r\n", lines.size);
+  append(&c->out, lines.bytes, lines.size);
+}
+
 static void http_ask(Connection *c) {
+  if (batch > 1) return http_ask_batch(c);
   bool adds = c->writes && add;
   long size = c->writes && !add ? value_bytes : 0;
   char *method = adds ? "POST" : c->writes ? "PUT" : "GET";
@@ -95,17 +155,51 @@ static void http_ask(Connection *c) {
   if (c->writes && once) print(&c->out, "Idempotency-Key: %08lx%08lx\r\n", lrand48(), lrand48());
   if (c->writes) print(&c->out, "Content-Type: application/octet-stream\r\nContent-Length: %ld\r\n", size);
   append(&c->out, "\r\n", 2);
-  append(&c->out, value(), size);
+  c->body = (struct iovec){value(), size};
 }
 
-static Answer http_answer(Connection *c) {
+// The position after the first 'word' between 'from' and 'to', or NULL.
+static char *after(char *from, char *to, const char *word) {
+  char *found = memmem(from, to - from, word, strlen(word));
+  return found ? found + strlen(word) : NULL;
+}
+
+// What a status means, with the problem document between 'from' and 'to'. Such as "503 not-ready".
+static const char *http_cause(int status, char *from, char *to) {
+  static char cause[64];
+  if (status / 100 == 2) return SUCCESS;
+  if (status == 429) return REFUSED;
+  if (after(from, to, "\"outcome\":\"unknown\"")) return UNKNOWN;
+  char *name = after(from, to, "urn:trefoil:problem:");
+  snprintf(cause, sizeof cause, "%d %.*s", status, name ? (int)strcspn(name, "\"") : 7, name ? name : "unnamed");
+  return cause;
+}
+
+static void http_count_outcomes(Connection *c, char *line, char *last) {
+  for (char *next; c->awaited; line = next) {
+    char *status = (next = after(line, last, "\n")) ? after(line, next, "\"status\":") : NULL;
+    if (!status) errx(1, "an outcome of a batch is missing: %.400s", c->in.bytes);
+    count(c, http_cause(atoi(status), line, next), 1);
+  }
+}
+
+static bool http_answer(Connection *c) {
   char *head = c->in.bytes, *blank = strstr(head, "\r\n\r\n");
-  if (!blank) return INCOMPLETE;
-  char *length = strcasestr(head, "\ncontent-length:");
+  if (!blank) return false;
+  *blank = 0; // Headers are not searched in the body.
+  char *length = strcasestr(head, "\ncontent-length:"), *closes = strcasestr(head, "\nconnection: close");
+  *blank = '\r';
   int status = atoi(head + strlen("HTTP/1.1"));
   if (!length && status != 204) errx(1, "an answer without a length: %.200s", head);
   long size = length ? atol(strchr(length, ':') + 1) : 0;
-  return take(c, blank + 4 - head + size, status / 100 == 2 && (c->writes || size == value_bytes));
+  char *body = blank + 4;
+  if (c->in.size < body - head + size) return false;
+  if (status == 200 && batch > 1) http_count_outcomes(c, body, body + size);
+  else if (status == 200 && !c->writes && size != value_bytes) count(c, "wrong value", 1);
+  else count(c, http_cause(status, body, body + size), batch);
+  c->closes = closes;
+  drop(&c->in, body - head + size);
+  return true;
 }
 
 // The Redis protocol.
@@ -119,11 +213,18 @@ static void resp_ask(Connection *c) {
   append(&c->out, "\r\n", 2);
 }
 
-static Answer resp_answer(Connection *c) {
+static const char *resp_cause(const char *error) {
+  return !strncmp(error, "-TRYAGAIN", 9) ? REFUSED : !strncmp(error, "-UNKNOWN", 8) ? UNKNOWN : "error reply";
+}
+
+static bool resp_answer(Connection *c) {
   char *line = c->in.bytes, *newline = strchr(line, '\n');
-  if (!newline) return INCOMPLETE;
-  long size = *line == '$' ? atol(line + 1) : -1;
-  return take(c, newline + 1 - line + (size < 0 ? 0 : size + 2), c->writes ? *line != '-' : size == value_bytes);
+  if (!newline) return false;
+  long size = *line == '$' ? atol(line + 1) : -1, total = newline + 1 - line + (size < 0 ? 0 : size + 2);
+  if (c->in.size < total) return false;
+  count(c, *line == '-' ? resp_cause(line) : c->writes || size == value_bytes ? SUCCESS : "wrong value", 1);
+  drop(&c->in, total);
+  return true;
 }
 
 // etcd's gRPC, over HTTP/2 (RFC 9113).
@@ -210,7 +311,7 @@ static void grpc_settings(Connection *c, const char *body, long size) {
 }
 
 // A call that fails has no message, so the trailers need not be decoded.
-static Answer grpc_answer(Connection *c) {
+static bool grpc_answer(Connection *c) {
   Http2 *h = &c->http2;
   bool ended = false;
   char *at = c->in.bytes, *last = at + c->in.size;
@@ -227,22 +328,12 @@ static Answer grpc_answer(Connection *c) {
     ended |= type == RST_STREAM || (type == HEADERS && flags & END_STREAM);
   }
   drop(&c->in, at - c->in.bytes);
-  if (ended) return h->received > (c->writes ? 0 : value_bytes) ? DONE : FAILED;
-  grpc_flow(c);
-  return INCOMPLETE;
+  if (ended) count(c, h->received > (c->writes ? 0 : value_bytes) ? SUCCESS : "failed call", 1);
+  else grpc_flow(c);
+  return ended;
 }
 
 // The loop.
-
-static long next_key(void) {
-  if (fill) return filled++;
-  if (!zipf) return lrand48() % keys;
-  // Rank n is drawn in proportion to log(1 + 1/n). Rejecting some draws makes that 1/n.
-  for (;;) {
-    long rank = pow(keys + 1, drand48());
-    if (drand48() * rank * log1p(1.0 / rank) < M_LN2) return rank - 1;
-  }
-}
 
 static void ask(Connection *c) {
   c->began = now();
@@ -251,21 +342,11 @@ static void ask(Connection *c) {
     busy--;
     return;
   }
-  if (!c->repeats) snprintf(c->key, sizeof c->key, "%s:%012ld", prefix, next_key());
   c->writes = fill || lrand48() % 100 >= reads;
-  for (; c->awaited < pipeline; c->awaited++) protocol.ask(c);
-}
-
-// Each bucket of latencies is 1 % wider than the one before, from 1 µs on.
-static void count(Connection *c, Answer answer) {
-  c->awaited--;
-  c->repeats = fill && answer == FAILED;
-  failed += answer == FAILED;
-  if (answer == FAILED) return;
-  last_success = now();
-  done++;
-  done_in_time += last_success < end;
-  latencies[(int)MIN(BUCKETS - 1, log1p(1e6 * (last_success - c->began)) / log(1.01))]++;
+  for (c->succeeded = 0; c->awaited < pipeline * batch; c->awaited += batch) {
+    choose_key(c);
+    protocol.ask(c);
+  }
 }
 
 static double p99_ms(void) {
@@ -274,33 +355,69 @@ static double p99_ms(void) {
   return pow(1.01, bucket) / 1000;
 }
 
+// A node that no longer listens ends the run. Other errors end a connection, which epoll reports.
+static long checked(Connection *c, long result) {
+  if (result < 0 && errno == ECONNREFUSED) err(1, "port %d", c->port);
+  return MAX(0, result);
+}
+
+// Does not wait, so that a node that is slow to accept connections does not stop all clients.
 static void dial(Connection *c) {
   struct sockaddr_in address = {
       .sin_family = AF_INET, .sin_port = htons(c->port), .sin_addr = {htonl(INADDR_LOOPBACK)}};
-  c->socket = socket(AF_INET, SOCK_STREAM, 0);
-  if (c->socket < 0 || connect(c->socket, (void *)&address, sizeof address)) err(1, "port %d", c->port);
+  c->socket = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
+  if (c->socket < 0 || (connect(c->socket, (void *)&address, sizeof address) && errno != EINPROGRESS))
+    err(1, "port %d", c->port);
   setsockopt(c->socket, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
+  if (send_buffer) setsockopt(c->socket, SOL_SOCKET, SO_SNDBUF, &(int){send_buffer}, sizeof(int));
   struct epoll_event event = {EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, {c}};
   epoll_ctl(poller, EPOLL_CTL_ADD, c->socket, &event);
-  c->in.size = c->out.size = c->http2.stream = 0;
+  c->in.size = c->out.size = c->body.iov_len = c->http2.stream = c->closes = 0;
+}
+
+// Gives up the connection and what is awaited on it, and opens a new one.
+static void redial(Connection *c, const char *cause) {
+  if (c->awaited) count(c, cause, c->awaited);
+  close(c->socket);
+  dial(c);
+}
+
+// Sends as much as the socket takes. Returns whether that was everything.
+static bool flush(Connection *c) {
+  if (!c->out.size && !c->body.iov_len) return true;
+  struct msghdr message = {.msg_iov = (struct iovec[]){{c->out.bytes, c->out.size}, c->body}, .msg_iovlen = 2};
+  long sent = checked(c, sendmsg(c->socket, &message, MSG_NOSIGNAL)), of_body = MAX(0, sent - c->out.size);
+  drop(&c->out, sent - of_body);
+  c->body = (struct iovec){(char *)c->body.iov_base + of_body, c->body.iov_len - of_body};
+  return !c->out.size && !c->body.iov_len;
+}
+
+// A server may refuse a request before it has read the body. Unless it then closes the connection,
+// the rest of the body must be sent before the next request.
+static void proceed(Connection *c) {
+  if (!flush(c) || c->awaited) return;
+  ask(c);
+  if (c->awaited) flush(c);
 }
 
 static void serve(Connection *c, unsigned events) {
   static char chunk[1 << 16];
   for (long size = sizeof chunk; events & EPOLLIN && size == sizeof chunk;) {
-    size = recv(c->socket, chunk, sizeof chunk, MSG_DONTWAIT);
-    if (size > 0) append(&c->in, chunk, size);
+    size = checked(c, recv(c->socket, chunk, sizeof chunk, 0));
+    if (size) append(&c->in, chunk, size);
   }
-  for (Answer answer; c->awaited && c->in.size && (answer = protocol.answer(c));) count(c, answer);
-  if (events & (EPOLLRDHUP | EPOLLHUP | EPOLLERR)) {
-    while (c->awaited) count(c, FAILED);
-    close(c->socket);
-    dial(c);
+  while (c->awaited && c->in.size && protocol.answer(c)) continue;
+  if (c->closes || events & (EPOLLRDHUP | EPOLLHUP | EPOLLERR)) redial(c, "connection closed");
+  proceed(c);
+}
+
+static void expire(Connection *connections, long clients) {
+  double oldest = now() - timeout;
+  for (Connection *c = connections; c < connections + clients; c++) {
+    if (c->began >= oldest || (!c->awaited && !c->out.size && !c->body.iov_len)) continue;
+    redial(c, "client timeout");
+    proceed(c);
   }
-  if (!c->awaited) ask(c);
-  if (!c->awaited || !c->out.size) return;
-  long sent = send(c->socket, c->out.bytes, c->out.size, MSG_DONTWAIT | MSG_NOSIGNAL);
-  if (sent > 0) drop(&c->out, sent);
 }
 
 static char *text(const char *name) {
@@ -318,12 +435,23 @@ static void configure(void) {
   if (!protocol.name) errx(2, "the protocol must be http, resp or grpc");
   prefix = text("prefix"), keys = number("keys"), zipf = number("zipf"), fill = number("fill");
   reads = number("reads"), value_bytes = number("value_bytes");
-  add = number("add"), once = number("once"), pipeline = number("pipeline");
+  add = number("add"), once = number("once"), pipeline = number("pipeline"), batch = number("batch");
+  send_buffer = number("send_buffer"), timeout = atof(text("timeout"));
   srand48(now() * 1e6);
-  for (int i = 0; i < POOL_BYTES; i++) pool[i] = 'A' + lrand48() % 32;
+  for (int i = 0; i < POOL_BYTES; i++) pool[i] = '0' + lrand48() % 32; // JSON needs no escapes for these
 }
 
 static void terminate(int signal) { terminated = signal; }
+
+static void report(void) {
+  double seconds = fmin(end, now()) - start;
+  printf("{\"operations\": %ld, \"rate\": %.1f, \"whole_rate\": %.1f, \"refused_rate\": %.1f, ", done,
+         done_in_time / seconds, whole_in_time / seconds, refused_in_time / seconds);
+  printf("\"p99_ms\": %.2f, \"failed\": %ld, \"failures\": {", p99_ms(), failed);
+  for (Failures *each = failures; *each->cause; each++)
+    printf("%s\"%s\": %ld", each == failures ? "" : ", ", each->cause, each->operations);
+  puts("}}");
+}
 
 int main(int size, char **words) {
   signal(SIGTERM, terminate);
@@ -336,17 +464,19 @@ int main(int size, char **words) {
     connections[i].port = number("port") + i % number("nodes");
     dial(&connections[i]);
   }
-  double began = last_success = now();
-  end = began + atof(text("seconds"));
-  // Awaits the last answers, so that their work does not fall into the next store's trial.
-  while (busy && now() < end + LAST_ANSWER_SECONDS) {
+  double next_expiry = last_success = now();
+  start = now() + atof(text("lead_in"));
+  end = start + atof(text("seconds"));
+  // Awaits the last answers, so that their work does not fall into the next trial.
+  while (busy && now() < end + (isinf(timeout) ? LAST_ANSWER_SECONDS : timeout + 1)) {
     struct epoll_event events[256];
     int ready = epoll_wait(poller, events, 256, 100);
     if (terminated) end = fmin(end, now());
     for (int i = 0; i < ready; i++) serve(events[i].data.ptr, events[i].events);
+    if (now() > next_expiry) expire(connections, clients), next_expiry = now() + 0.1;
     if (now() > last_success + NO_SUCCESS_SECONDS) errx(1, "no request succeeded for %d s", NO_SUCCESS_SECONDS);
   }
-  for (int i = 0; i < clients; i++) failed += connections[i].awaited;
-  printf("{\"operations\": %ld, \"rate\": %.1f, \"p99_ms\": %.2f, \"failed\": %ld}\n", done,
-         done_in_time / (fmin(end, now()) - began), p99_ms(), failed);
+  for (int i = 0; i < clients; i++)
+    if (connections[i].awaited) count_failure("client timeout", connections[i].awaited);
+  report();
 }

@@ -8,6 +8,7 @@ import json
 import math
 import os
 import subprocess
+import sys
 from statistics import median
 from typing import NamedTuple
 
@@ -28,9 +29,13 @@ class Load(NamedTuple):
     fill: bool = False  # writes each key once, and repeats what fails
     add: bool = False  # a write adds 1; etcd gets a plain put
     once: bool = False  # a write has an Idempotency-Key; etcd gets a plain put
-    pipeline: int = 1  # commands that are sent together, with the Redis protocol
+    pipeline: int = 1  # commands that are sent together, with the Redis protocol; each chooses its own key
+    batch: int = 1  # above 1, each HTTP request is a batch of so many writes; each chooses its own key
     protocol: str = ""  # http, resp or grpc; by default the cluster's own
     nodes: int = 0  # how many of the first nodes get clients; by default all that run
+    lead_in: float = 0  # seconds before the measured time, in which only failures count
+    timeout: float = math.inf  # seconds after which a client gives up its request and its connection
+    send_buffer: int = 0  # bytes, of each socket; by default the kernel decides
 
 
 def compile_client():
@@ -57,7 +62,11 @@ def measure(cluster, client):
 
 
 def send(cluster, load, seconds=math.inf, during=None):
-    """Runs load.c for some seconds, or during a function, or until it has filled the keys."""
+    """Runs load.c for some seconds, or during a function, or until it has filled the keys.
+
+    Returns operations, rate, whole_rate (requests or pipelines a second without any failure), refused_rate (429 or
+    TRYAGAIN), p99_ms, failed, and failures (operations by their cause, refusals included).
+    """
     protocol = load.protocol or cluster.protocol
     arguments = load._asdict() | dict(protocol=protocol, seconds=seconds, nodes=load.nodes or len(cluster.nodes),
                                       port=cluster.resp_port if protocol == "resp" else cluster.port)
@@ -76,8 +85,14 @@ def send(cluster, load, seconds=math.inf, during=None):
 
 
 def trial(cluster, load, seconds=math.inf, during=None):
-    """The figures of one call of send."""
-    return measure(cluster, lambda: send(cluster, load, seconds, during))
+    """The figures of one call of send. The causes of failures are printed."""
+    def client():
+        result = send(cluster, load, seconds, during)
+        if result["failures"]:
+            print(f"{cluster.name}: failed: {result['failures']}", file=sys.stderr)
+        return {name: result[name] for name in ("operations", "rate", "p99_ms", "failed")}
+
+    return measure(cluster, client)
 
 
 def warm_up(cluster, loads, seconds):

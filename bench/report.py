@@ -14,15 +14,24 @@ OTHERS = ("etcd", "Valkey")
 
 # The lines of a cell. Each has those of its figures that were measured.
 LINES = (
-    {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident"},
-    {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap"},
+    {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
+     "whole_rate": "{:,.1f} whole batches/s"},
+    {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
+    {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",
+     "quota_share": "{:.0%} of the quota"},
     {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB"},
+    {"bystander_failed": "bystander failed {}", "bystander_writes": "wrote {}", "bystander_ms": "slowest {:,.0f} ms"},
+    {"liveness_failed": "liveness failed {}", "liveness_ms": "slowest {:,.0f} ms"},
+    {"leases_lost": "leases lost {}", "suspected": "suspected {}", "dead": "dead {}"},
 )
 
 
 def phrases(figures):
     lines = [", ".join(form.format(figures[name]) for name, form in line.items() if name in figures) for line in LINES]
-    return [line for line in lines if line] + ([f"{figures['failed']:,} failed"] if figures.get("failed") else [])
+    if figures.get("failed"):
+        lines.append(f"{figures['failed']:,} failed")
+    lines += [f"{count:,} × {cause}" for cause, count in figures.get("failures", {}).items()]
+    return [line for line in lines if line]
 
 
 def builds(rows):
@@ -71,13 +80,16 @@ def draw(rows, path):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--json", type=Path, default=RESULTS, help="the file of results")
-    path = parser.parse_args().json
+    parser.add_argument("--keep-chart", action="store_true", help="for when 'speed' did not run; needs no matplotlib")
+    options = parser.parse_args()
+    path = options.json
     if not path.is_file():
         parser.error(f"there is no {path}; bench/run.py writes it")
     results = json.loads(path.read_text())
     blocks = ["<!-- bench/report.py writes this section. -->"]
     if rows := {label: row for label, row in results.get("speed", {}).get("rows", {}).items() if "etcd" in row}:
-        draw(rows, PAGE.with_suffix(".svg"))
+        if not options.keep_chart:
+            draw(rows, PAGE.with_suffix(".svg"))
         blocks.append("![Throughput as a multiple of etcd's; the table has the figures](benchmarks.svg)")
     blocks += [table(results), "\n".join(f"- {title}: {part['conditions']}." for title, part in results.items())]
     before, rest = PAGE.read_text().split(HEADING)

@@ -14,12 +14,14 @@ from pathlib import Path
 
 from clusters import program
 from load import compile_client
+from overload import CASES, overload
 from recovery import heal, restart
 from report import RESULTS, phrases
 from resp import redis
 from speed import CELLS, growth, speed
 
-PARTS = {part.__name__: part for part in (speed, redis, growth, heal, restart)}
+PARTS = {part.__name__: part for part in (speed, redis, growth, heal, restart, overload)}
+OVERLOAD_DEFAULTS = {"keys": 10_000, "seconds": 10}
 
 
 def build(text):
@@ -38,22 +40,38 @@ def positive(text):
     return int(text)
 
 
+def cores(text):
+    if not 0.01 <= float(text) <= 1000:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a number of cores from 0.01 to 1000")
+    return float(text)
+
+
 def parse():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     add = parser.add_argument
     add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
         help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
-    add("--keys", type=positive, default=100_000, help="the number of keys")
+    add("--keys", type=positive, default=100_000, help="the number of keys; overload: 10,000")
     add("--rounds", type=positive, default=3, help="trials of each store for each row")
-    add("--seconds", type=positive, default=2, help="the length of a trial")
+    add("--seconds", type=positive, default=2, help="the length of a trial; overload: 10")
     add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
     add("--no-etcd", action="store_true", help="speed: ratios are to the first build")
     add("--connections", type=positive, default=10_000, help="redis: the number of idle connections")
+    add("--cases", nargs="+", choices=CASES, default=CASES, metavar="CASE", help="overload: only these cases")
+    add("--quotas", nargs="+", type=cores, default=[0.25, 0.1], metavar="CORES", help="overload: of each node")
+    add("--clients", nargs="+", type=positive, default=[64, 512, 1000], help="overload: ratios are to the first")
+    add("--lead-in", type=positive, default=3, help="overload: seconds before a trial, in which only failures count")
+    add("--large-kib", type=positive, default=256, help="overload: the size of a large value, up to 1024")
+    add("--logs", type=Path, metavar="FOLDER", help="overload: keeps the nodes' logs, events and last metrics there")
     add("--port", type=positive, default=18300, help="the first port; each cluster takes 30")
     add("--json", type=Path, default=RESULTS, help="the file of results")
+    if parser.parse_args().part == "overload":
+        parser.set_defaults(**OVERLOAD_DEFAULTS)
     options = parser.parse_args()
+    if options.large_kib > 1024:
+        parser.error("a value has at most 1024 KiB")
     if len(dict(options.builds)) < len(options.builds) or {"etcd", "Valkey"} & set(dict(options.builds)):
         parser.error("each build needs a name of its own, other than etcd and Valkey")
     if not options.json.parent.is_dir():
@@ -64,7 +82,10 @@ def parse():
 def conditions(options):
     """What a reader must know about this run."""
     gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") / 2**30
-    facts = [f"{options.keys:,} keys", f"{options.rounds} trials of {options.seconds} s",
+    trials = f"{options.rounds} trials of {options.seconds} s"
+    if options.part == "overload":
+        trials = f"one trial of {options.seconds} s after a lead-in of {options.lead_in} s"
+    facts = [f"{options.keys:,} keys", trials,
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
     if other := {"speed": None if options.no_etcd else "etcd", "redis": "valkey-server"}.get(options.part):
         name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()
@@ -81,9 +102,12 @@ def main():
     part = results[options.part] = {"conditions": conditions(options), "rows": {}}
     compile_client()
     for row, store, figures in PARTS[options.part](options):
-        part["rows"].setdefault(row, {})[store] = {name: round(value, 3) for name, value in figures.items()}
-        print(f"{row:30} {store:11}", *phrases(figures), sep="  ", flush=True)
-    options.json.write_text(json.dumps({name: results[name] for name in PARTS if name in results}, indent=1) + "\n")
+        part["rows"].setdefault(row, {})[store] = {name: round(value, 3) if isinstance(value, float) else value
+                                                   for name, value in figures.items()}
+        print(f"{row:46} {store:8}", *phrases(figures), sep=" | ", flush=True)
+    if part["rows"]:  # A part that was skipped keeps its earlier results.
+        ordered = {name: results[name] for name in PARTS if name in results}
+        options.json.write_text(json.dumps(ordered, indent=1) + "\n")
 
 
 if __name__ == "__main__":
