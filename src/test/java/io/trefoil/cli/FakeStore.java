@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 
@@ -31,6 +32,11 @@ public final class FakeStore implements AutoCloseable {
   private final Map<String, Reply> failingOperations = new ConcurrentHashMap<>();
   private final Queue<Reply> scripted = new ArrayDeque<>();
   private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
+
+  private final List<Integer> batchSizes = Collections.synchronizedList(new ArrayList<>());
+  private final Set<String> refusedOnce = ConcurrentHashMap.newKeySet();
+  private volatile boolean isOverloaded;
+  private volatile String clusterId;
 
   /// An answer given by a test.
   ///
@@ -91,6 +97,22 @@ public final class FakeStore implements AutoCloseable {
     return failingOperations;
   }
 
+  /// From now on, the first operation of a batch on each key is refused for overload.
+  public void overload() {
+    isOverloaded = true;
+  }
+
+  /// From now on, `GET /v1/cluster` gives this id. It uses up no answer, and is not among the
+  /// [#requests].
+  public void clusterId(String id) {
+    clusterId = id;
+  }
+
+  /// The number of operations in each batch that was carried out, in order.
+  public List<Integer> batchSizes() {
+    return List.copyOf(batchSizes);
+  }
+
   /// The requests in order: method, path with query, and the important headers.
   public List<String> requests() {
     return List.copyOf(requests);
@@ -109,9 +131,13 @@ public final class FakeStore implements AutoCloseable {
         answer(exchange, 204, new byte[0]);
         return;
       }
-      requests.add(described(exchange));
       exchange.getResponseHeaders().set("Trefoil-Coordinator", "node-1");
       exchange.getResponseHeaders().set("Trefoil-Epoch", "1");
+      if (clusterId != null && exchange.getRequestURI().getPath().equals("/v1/cluster")) {
+        answer(exchange, 200, ("{\"id\":\"" + clusterId + "\"}").getBytes(StandardCharsets.UTF_8));
+        return;
+      }
+      requests.add(described(exchange));
       Reply reply = scripted();
       if (reply == null) {
         answerNormally(exchange, body);
@@ -151,7 +177,9 @@ public final class FakeStore implements AutoCloseable {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode answer = mapper.createObjectNode();
     ArrayNode outcomes = answer.putArray("outcomes");
-    for (JsonNode operation : mapper.readTree(body).path("operations")) {
+    JsonNode operations = mapper.readTree(body).path("operations");
+    batchSizes.add(operations.size());
+    for (JsonNode operation : operations) {
       String at = KeyPath.of("/v1/kv", operation.path("key").asText());
       byte[] value =
           operation.has("base64")
@@ -163,6 +191,10 @@ public final class FakeStore implements AutoCloseable {
               operation.path("method").asText() + " " + operation.path("key").asText());
       if (failure != null) {
         outcomes.add(mapper.readTree(failure.body()));
+      } else if (isOverloaded && refusedOnce.add(at)) {
+        outcomes.add(mapper.readTree(Reply.problem(429, "overloaded", "none", "Busy.").body()));
+      } else if (operation.path("method").asText().equals("DELETE") && values.remove(at) != null) {
+        outcomes.addObject().put("status", 204).put("version", "v1");
       } else if (isWrite && operation.has("ifNoneMatch") && values.containsKey(at)) {
         String exists = Reply.problem(412, "precondition-failed", "refused", "It exists.").body();
         outcomes.add(mapper.readTree(exists));

@@ -20,7 +20,16 @@ public final class TestConsole {
 
   /// A console with these bytes on standard input.
   public TestConsole(byte[] in) {
-    this.console = new Console(new ByteArrayInputStream(in), stream(out), stream(err), false);
+    this(in, false);
+  }
+
+  private TestConsole(byte[] in, boolean isTerminal) {
+    this.console = new Console(new ByteArrayInputStream(in), stream(out), stream(err), isTerminal);
+  }
+
+  /// A console on which progress bars are drawn.
+  public static TestConsole terminal() {
+    return new TestConsole(new byte[0], true);
   }
 
   /// The console for a command.

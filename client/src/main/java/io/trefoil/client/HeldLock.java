@@ -135,8 +135,21 @@ public final class HeldLock implements AutoCloseable {
       lastFailure = "";
     } catch (TrefoilException e) {
       lastFailure = lastFailure.isEmpty() ? " (" + e.getMessage() + ")" : lastFailure;
+      pause(e.problem().retryAfter());
     } catch (RuntimeException e) {
       lose("its renewal has failed: " + e);
+    }
+  }
+
+  /**
+   * Waits as a node has asked, but for at most half of the lock's remaining time. A few early
+   * requests do less harm than a lost lock.
+   */
+  private void pause(Duration requested) {
+    try {
+      closed.await(Math.min(requested.toNanos(), claim.left().toNanos() / 2), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -30,9 +31,12 @@ final class LockWaiter {
   private final Deadline end;
   private final Deadline firstTimeout;
   private final Semaphore wakeUps = new Semaphore(0);
-  private volatile boolean isCancelled;
+  private final CountDownLatch cancelled = new CountDownLatch(1);
   private boolean isInOutage;
   private Duration rest = Duration.ZERO;
+
+  /** The {@code Retry-After} with which the last step failed. No event of the watch shortens it. */
+  private Duration requestedPause = Duration.ZERO;
 
   /** Null until the waiter has joined the queue. */
   private LockPlace place;
@@ -58,8 +62,10 @@ final class LockWaiter {
   Optional<HeldLock> await() {
     Optional<HeldLock> held = Optional.empty();
     try {
-      for (held = step(); held.isEmpty() && !isOver(); held = isCancelled ? held : step()) {
+      for (held = step(); held.isEmpty() && !isOver(); held = isCancelled() ? held : step()) {
         Duration beat = lock.key.equals(ahead) ? FIRST_BEAT : BEAT.plus(rest);
+        long pause = Math.min(requestedPause.toNanos(), end.left().toNanos());
+        cancelled.await(pause, TimeUnit.NANOSECONDS);
         wakeUps.tryAcquire(Math.min(beat.toNanos(), end.left().toNanos()), TimeUnit.NANOSECONDS);
         wakeUps.drainPermits();
       }
@@ -72,7 +78,7 @@ final class LockWaiter {
   }
 
   void cancel() {
-    isCancelled = true;
+    cancelled.countDown();
     wakeUps.release();
   }
 
@@ -102,12 +108,17 @@ final class LockWaiter {
     return Duration.ofNanos(10 * Math.min(System.nanoTime() - begun, TimeUnit.SECONDS.toNanos(1)));
   }
 
+  private boolean isCancelled() {
+    return cancelled.getCount() == 0;
+  }
+
   private boolean isOver() {
-    return isCancelled || end.left().isNegative();
+    return isCancelled() || end.left().isNegative();
   }
 
   private Optional<HeldLock> step() {
     long begun = System.nanoTime();
+    requestedPause = Duration.ZERO;
     try {
       Optional<HeldLock> held = isFirst() ? take() : Optional.empty();
       isInOutage = false;
@@ -120,6 +131,7 @@ final class LockWaiter {
       if (!e.problem().isPassing() || isOver()) {
         throw e;
       }
+      requestedPause = e.problem().retryAfter();
       if (!isInOutage) {
         isInOutage = true;
         lock.onOutage.accept(e);

@@ -17,6 +17,7 @@ import io.trefoil.cli.load.RecordOutcome;
 import io.trefoil.cli.load.RecordPipeline;
 import io.trefoil.cli.load.RecordSteps;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
@@ -135,10 +136,11 @@ public final class RestoreCommand extends ResultCommand {
       SourceCluster target = options.cluster(client).state().origin();
       requireSameName(backup.manifest().origin(), target);
       String prefix = options.prefix();
+      Throttle throttle = new Throttle(clients, Transport.MAX_OPERATIONS);
       var settings =
           new RecordPipeline.Settings(
-              clients, Transport.MAX_OPERATIONS, key -> key.text().startsWith(prefix), false);
-      RecordSteps steps = new RecordSteps(client.transport(), false);
+              throttle, entry -> entry.key().text().startsWith(prefix), false);
+      RecordSteps steps = new RecordSteps(client.transport(), throttle, false);
       return restore(new RestoreRun(console, backup, settings, steps), target);
     }
   }

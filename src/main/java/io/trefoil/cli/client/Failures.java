@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Throttle;
 import java.util.stream.Stream;
 
 /// What the command line makes of a request that failed.
@@ -41,6 +42,13 @@ public final class Failures {
     return problem.detail().contains("no TLS connection")
         ? "; check --ca and --cert. For a node without TLS, begin its address with http://"
         : "";
+  }
+
+  /// How the note of a bulk job's progress bar begins, such as `overloaded, 3 failed, `. Empty text
+  /// if all is well.
+  public static String note(Throttle throttle, long failed) {
+    return (throttle.isOverloaded() ? "overloaded, " : "")
+        + (failed == 0 ? "" : "%,d failed, ".formatted(failed));
   }
 
   /// What a command that watches says when no node serves it.

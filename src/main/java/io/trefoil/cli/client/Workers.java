@@ -31,11 +31,16 @@ public final class Workers {
 
   /// Waits until a worker is free, and gives it a task.
   public void submit(Task task) throws InterruptedException {
-    free.acquire();
-    Thread.startVirtualThread(() -> run(task));
+    submit(task, () -> {});
   }
 
-  private void run(Task task) {
+  /// The same with a cleanup, which also runs if the task fails or is left out after a failure.
+  void submit(Task task, Runnable cleanup) throws InterruptedException {
+    free.acquire();
+    Thread.startVirtualThread(() -> run(task, cleanup));
+  }
+
+  private void run(Task task, Runnable cleanup) {
     try {
       if (!haveFailed()) {
         task.run();
@@ -43,6 +48,7 @@ public final class Workers {
     } catch (Throwable thrown) {
       failure.compareAndSet(null, thrown);
     } finally {
+      cleanup.run();
       free.release();
     }
   }

@@ -12,7 +12,9 @@ import java.util.function.Supplier;
 /// else moves. It is on standard error, and only if that is a terminal. Safe for many threads.
 public final class Progress implements AutoCloseable {
 
-  private static final int CELLS = 24;
+  private static final int COLUMNS = 99;
+  private static final int MAX_CELLS = 24;
+  private static final int MIN_CELLS = 4;
   private static final Duration REDRAWN_EVERY = Duration.ofMillis(200);
 
   /// What is counted.
@@ -28,7 +30,7 @@ public final class Progress implements AutoCloseable {
   private final long begun = System.nanoTime();
   private final AtomicLong done = new AtomicLong();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-  private volatile String note = "";
+  private volatile Supplier<String> note = () -> "";
 
   private Progress(Console console, String task, long whole, Unit unit) {
     this.console = console;
@@ -63,9 +65,9 @@ public final class Progress implements AutoCloseable {
     done.set(steps);
   }
 
-  /// Sets the text after the bar. It is made only if the bar is shown.
+  /// Sets the text after the bar. It is made each time the bar is drawn, on another thread.
   public void note(Supplier<String> text) {
-    note = console.interactive() ? text.get() : "";
+    note = text;
   }
 
   /// Draws the bar a last time and goes on to the next line.
@@ -79,34 +81,35 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  /// Always 99 columns wide, so that it covers what it drew before.
+  /// Always [#COLUMNS] wide, so that it covers what it drew before.
   private void draw() {
-    console.err().printf("\r%-99.99s", whole < 0 ? count() : bar());
+    console.err().printf("\r%-" + COLUMNS + "." + COLUMNS + "s", whole < 0 ? count() : bar());
     console.err().flush();
   }
 
   private String count() {
     return "%s %d%s (%s) %s"
-        .formatted(task, done.get() / unit.size(), unit.name(), time(elapsed()), note);
+        .formatted(task, done.get() / unit.size(), unit.name(), time(elapsed()), note.get());
   }
 
+  /// The bar shrinks to make room for a long note.
   private String bar() {
     long steps = done.get();
     double share = whole == 0 ? 1 : Math.min(1, (double) steps / whole);
-    int filled = (int) (share * CELLS);
     double elapsed = elapsed();
-    return "%s %3d%% [%s%s] %d/%d%s (%s, %s left) %s"
-        .formatted(
-            task,
-            (int) (share * 100),
-            "=".repeat(filled),
-            " ".repeat(CELLS - filled),
-            steps / unit.size(),
-            whole / unit.size(),
-            unit.name(),
-            time(elapsed),
-            share == 0 ? "?" : time(elapsed / share - elapsed),
-            note);
+    String before = "%s %3d%% [".formatted(task, (int) (share * 100));
+    String after =
+        "] %d/%d%s (%s, %s left) %s"
+            .formatted(
+                steps / unit.size(),
+                whole / unit.size(),
+                unit.name(),
+                time(elapsed),
+                share == 0 ? "?" : time(elapsed / share - elapsed),
+                note.get());
+    int cells = Math.clamp(COLUMNS - before.length() - after.length(), MIN_CELLS, MAX_CELLS);
+    int filled = (int) (share * cells);
+    return before + "=".repeat(filled) + " ".repeat(cells - filled) + after;
   }
 
   private double elapsed() {

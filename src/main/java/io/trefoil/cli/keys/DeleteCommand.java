@@ -10,6 +10,7 @@ import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,8 +54,18 @@ public final class DeleteCommand extends ResultCommand {
       description = "With --prefix or --all: print the keys and their number, and delete nothing.")
   private boolean dryRun;
 
+  @Option(
+      names = "--retry-timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      description =
+          "With --prefix or --all: how long to retry a key that was not deleted. A key that is"
+              + " refused for overload is retried for as long as others are deleted. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private int retryTimeoutSeconds;
+
   @Override
-  protected void run() {
+  protected void run() throws InterruptedException {
     misuse()
         .ifPresent(
             message -> {
@@ -80,11 +91,12 @@ public final class DeleteCommand extends ResultCommand {
         : Optional.empty();
   }
 
-  private void deleteMany() {
+  private void deleteMany() throws InterruptedException {
     if (!all) {
       OptionCheck.prefix(prefix, "to delete every key of the store, use --all");
     }
-    try (Trefoil store = nodes.builder().build()) {
+    OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
+    try (Trefoil store = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds))) {
       new PrefixDeletion(store, console, isJson()).run(all ? "" : prefix, dryRun);
     }
   }

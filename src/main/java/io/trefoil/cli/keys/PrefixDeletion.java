@@ -1,31 +1,44 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.trefoil.cli.client.Batcher;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.Progress;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Operation;
-import io.trefoil.client.Outcome;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.client.Written;
+import io.trefoil.client.http.KeyResult;
+import io.trefoil.client.http.OutcomeKind;
 import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
-import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Deletes the keys with a prefix, and tells how many, also if it fails halfway. Held locks stay:
 /// without its key, a lock would get a second holder while the first still works.
 final class PrefixDeletion {
 
+  private static final int MAX_REQUESTS = 8;
+
   private final Trefoil store;
   private final Console console;
   private final boolean isJson;
-  private long count;
+  private final Throttle throttle = new Throttle(MAX_REQUESTS, Transport.MAX_OPERATIONS);
+  private final AtomicLong count = new AtomicLong();
+
+  /// Why keys were not deleted. Unknown outcomes come first, because they decide the exit code.
+  private final Deque<RequestProblem> problems = new ConcurrentLinkedDeque<>();
+
   private long locksKept;
 
   PrefixDeletion(Trefoil store, Console console, boolean isJson) {
@@ -37,21 +50,25 @@ final class PrefixDeletion {
   /// Deletes the keys, or in a dry run only shows them.
   ///
   /// @throws CommandFailedException if the keys cannot be listed, or one cannot be deleted
-  void run(String prefix, boolean isDry) {
+  void run(String prefix, boolean isDry) throws InterruptedException {
     try {
-      store
-          .list(prefix)
-          .<String>mapMulti(this::unlessLock)
-          .gather(Gatherers.windowFixed(Transport.MAX_OPERATIONS))
-          .forEach(isDry ? this::show : this::delete);
+      Stream<String> keys = store.list(prefix).mapMulti(this::unlessLock);
+      if (isDry) {
+        keys.forEach(this::show);
+      } else {
+        deleteAll(keys.iterator());
+      }
     } catch (TrefoilException e) {
-      CommandFailedException cause = Failures.of(e.problem());
+      problems.add(e.problem());
+    }
+    if (!problems.isEmpty()) {
+      CommandFailedException cause = Failures.of(problems.getFirst());
       throw isDry
           ? cause
           : new CommandFailedException(
               cause.exitCode(),
-              "stopped after deleting " + keys(count) + ": " + cause.getMessage(),
-              cause.json().put("count", count));
+              "stopped after deleting " + keys(count.get()) + ": " + cause.getMessage(),
+              cause.json().put("count", count.get()));
     }
     if (locksKept > 0) {
       console.message(
@@ -62,11 +79,11 @@ final class PrefixDeletion {
           JsonNodeFactory.instance
               .objectNode()
               .put("prefix", prefix)
-              .put("count", count)
+              .put("count", count.get())
               .put("locksKept", locksKept)
               .put("dryRun", isDry));
     } else {
-      console.print((isDry ? "would delete " : "deleted ") + keys(count));
+      console.print((isDry ? "would delete " : "deleted ") + keys(count.get()));
     }
   }
 
@@ -78,24 +95,43 @@ final class PrefixDeletion {
     }
   }
 
-  private void show(List<String> keys) {
-    count += keys.size();
+  private void show(String key) {
+    count.incrementAndGet();
     if (!isJson) {
-      keys.stream().map(OneLine::of).forEach(console.out()::println);
+      console.out().println(OneLine.of(key));
     }
   }
 
-  /// A key that is gone already is no failure. Of the others, one with an unknown outcome is told.
-  private void delete(List<String> keys) {
-    List<RequestProblem> problems = new ArrayList<>();
-    for (Outcome<Written> outcome : store.batch(keys.stream().map(Operation::delete).toList())) {
-      switch (outcome) {
-        case Outcome.Done<Written> _ -> count++;
-        case Outcome.Unknown<Written> unknown -> problems.addFirst(unknown.problem());
-        case Outcome.Failed<Written> failed -> problems.add(failed.problem());
+  private void deleteAll(Iterator<String> keys) throws InterruptedException {
+    try (Progress progress = Progress.of(console, "Deleting", -1)) {
+      progress.note(() -> Failures.note(throttle, problems.size()) + keys(count.get()) + " gone");
+      Batcher<String> batches = new Batcher<>(throttle, batch -> delete(batch, progress));
+      try {
+        while (!batches.hasFailed() && keys.hasNext()) {
+          batches.add(keys.next(), 0);
+        }
+      } finally {
+        batches.finish();
       }
     }
-    problems.removeIf(problem -> problem.name().equals("not-found"));
+  }
+
+  /// A key that is gone already is no failure.
+  ///
+  /// @throws TrefoilException if any key so far could not be deleted, which stops the job
+  private void delete(List<String> keys, Progress progress) {
+    var operations =
+        keys.stream().map(key -> Transport.named(Operation.delete(key).json())).toList();
+    for (KeyResult result : store.transport().batch(operations, false, throttle)) {
+      switch (result) {
+        case KeyResult.Done _ -> count.incrementAndGet();
+        case KeyResult.Failed(var problem, _) when problem.name().equals("not-found") -> {}
+        case KeyResult.Failed(var problem, _) when problem.outcome() == OutcomeKind.UNKNOWN ->
+            problems.addFirst(problem);
+        case KeyResult.Failed(var problem, _) -> problems.add(problem);
+      }
+    }
+    progress.step(keys.size());
     if (!problems.isEmpty()) {
       throw TrefoilException.of(problems.getFirst());
     }

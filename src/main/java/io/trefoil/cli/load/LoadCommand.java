@@ -11,6 +11,7 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
@@ -76,14 +77,14 @@ public final class LoadCommand extends ResultCommand {
       names = "--clients",
       paramLabel = "N",
       defaultValue = "8",
-      description = "The number of simultaneous requests. Default: ${DEFAULT-VALUE}.")
+      description = "The most simultaneous requests. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
   @Option(
       names = "--batch",
       paramLabel = "N",
       defaultValue = "" + Transport.MAX_OPERATIONS,
-      description = "The number of records in one request, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+      description = "The most records in one request, 1 to 1000. Default: ${DEFAULT-VALUE}.")
   private int batch;
 
   @Option(
@@ -99,8 +100,8 @@ public final class LoadCommand extends ResultCommand {
       paramLabel = "SECONDS",
       defaultValue = "30",
       description =
-          "How long to retry a record that was not written. The pauses grow. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "How long to retry a record that was not written. A record that is refused for overload"
+              + " is retried for as long as others are written. Default: ${DEFAULT-VALUE}.")
   private int retryTimeoutSeconds;
 
   @Option(
@@ -243,9 +244,11 @@ public final class LoadCommand extends ResultCommand {
       throw empty(only.toString());
     }
     Set<String> unused = new TreeSet<>(listed);
+    Throttle throttle = new Throttle(clients, batch);
     var settings =
-        new RecordPipeline.Settings(clients, batch, key -> isSelected(key, listed, unused), lossy);
-    RecordSteps steps = new RecordSteps(client.transport(), repeatUnknown);
+        new RecordPipeline.Settings(
+            throttle, entry -> isSelected(entry.key(), listed, unused), lossy);
+    RecordSteps steps = new RecordSteps(client.transport(), throttle, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
       Pass writing =

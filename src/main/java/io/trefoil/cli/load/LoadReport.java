@@ -73,6 +73,14 @@ public final class LoadReport {
     return worst;
   }
 
+  /// How many records had an outcome that makes the command fail.
+  synchronized long failures() {
+    return counts.keySet().stream()
+        .filter(outcome -> outcome.exitCode() != ExitCode.OK)
+        .mapToLong(this::count)
+        .sum();
+  }
+
   /// A short text for the progress bar.
   synchronized String progress() {
     long done = count(RecordOutcome.DONE) + count(RecordOutcome.KEPT);

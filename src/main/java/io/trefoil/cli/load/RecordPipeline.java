@@ -1,11 +1,11 @@
 package io.trefoil.cli.load;
 
+import io.trefoil.cli.client.Batcher;
+import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.TimeLeft;
-import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.Progress;
-import io.trefoil.client.http.Transport;
-import io.trefoil.core.model.Key;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 
 /// One pass over many records, such as writing them or verifying them.
 ///
-/// The calling thread reads the records and forms groups. A fixed number of workers each apply the
-/// [RecordStep] to one group at a time. Reading waits while all workers are busy, so only one group
-/// per worker and the next group are in memory, however large the source is.
+/// The calling thread reads the records, and a [Batcher] applies the [RecordStep] to groups of
+/// them, as fast as the cluster allows. Reading waits while the cluster is behind, so only the
+/// groups in flight and the next group are in memory, however large the source is.
 ///
 /// Every selected record gets exactly one [RecordResult], and so does every malformed one. A failed
 /// record does not stop the pass. To stop it, the listener throws an exception.
@@ -27,30 +27,29 @@ public final class RecordPipeline {
 
   private final Settings settings;
   private final RecordStep step;
-  private final Progress progress;
   private final Consumer<RecordResult> listener;
   private final LoadReport report = new LoadReport();
 
   /// What all passes of one command have in common.
   ///
-  /// @param clients how many groups are processed at the same time, at least 1
-  /// @param groupSize how many records a group has at most, at least 1. Its values have at most
-  ///   [Transport#MAX_BYTES] together; a larger value is a group by itself
-  /// @param selected selects records by their keys, on the calling thread
+  /// @param throttle sets the size and the number of the groups. The step reports to the same one
+  /// @param selected selects records, on the calling thread
   /// @param isLossy whether to accept a record with fields that this store has no place for
-  public record Settings(int clients, int groupSize, Predicate<Key> selected, boolean isLossy) {}
+  public record Settings(
+      Throttle throttle, Predicate<RecordLine.Entry> selected, boolean isLossy) {}
 
   /// Begins a pass. The time in its report is measured from now on.
   ///
   /// @param step what is done with each group
-  /// @param progress shows the number of records and their rate. The source moves the bar
-  /// @param listener takes each result before it is counted, on many threads
+  /// @param progress shows overload, failures, and the number of records and their rate. The source
+  ///   moves the bar
+  /// @param listener takes each result after it is counted, on many threads
   public RecordPipeline(
       Settings settings, RecordStep step, Progress progress, Consumer<RecordResult> listener) {
     this.settings = settings;
     this.step = step;
-    this.progress = progress;
     this.listener = listener;
+    progress.note(() -> Failures.note(settings.throttle(), report.failures()) + report.progress());
   }
 
   /// Processes all records of a source, and returns when each has its result. A pass may process
@@ -62,11 +61,11 @@ public final class RecordPipeline {
   ///
   /// @throws IOException if not even the first record can be read
   public void process(RecordSource source) throws IOException, InterruptedException {
-    Workers workers = new Workers(settings.clients());
+    Batcher<RecordLine.Entry> groups = new Batcher<>(settings.throttle(), this::send);
     try {
-      submitAll(source, workers);
+      submitAll(source, groups);
     } finally {
-      workers.finish();
+      groups.finish();
     }
   }
 
@@ -75,28 +74,17 @@ public final class RecordPipeline {
     return report;
   }
 
-  private void submitAll(RecordSource source, Workers workers)
+  private void submitAll(RecordSource source, Batcher<RecordLine.Entry> groups)
       throws IOException, InterruptedException {
-    List<RecordLine.Entry> group = new ArrayList<>();
-    long bytes = 0;
     for (Optional<RecordLine> line = source.next();
-        line.isPresent() && !workers.haveFailed();
+        line.isPresent() && !groups.hasFailed();
         line = next(source, line.get().number() + 1)) {
       switch (line.get()) {
         case RecordLine.Malformed malformed -> deliver(RecordResult.of(malformed));
-        case RecordLine.Entry entry when !settings.selected().test(entry.key()) -> {}
-        case RecordLine.Entry entry -> {
-          bytes += entry.value().length;
-          if (group.size() == settings.groupSize() || bytes > Transport.MAX_BYTES) {
-            submit(group, workers);
-            group = new ArrayList<>();
-            bytes = entry.value().length;
-          }
-          group.add(entry);
-        }
+        case RecordLine.Entry entry when !settings.selected().test(entry) -> {}
+        case RecordLine.Entry entry -> groups.add(entry, entry.value().length);
       }
     }
-    submit(group, workers);
   }
 
   private Optional<RecordLine> next(RecordSource source, long number) {
@@ -106,12 +94,6 @@ public final class RecordPipeline {
       String reason = "the file cannot be read further: " + FileErrors.message(e);
       deliver(RecordResult.of(new RecordLine.Malformed(number, reason)));
       return Optional.empty();
-    }
-  }
-
-  private void submit(List<RecordLine.Entry> group, Workers workers) throws InterruptedException {
-    if (!group.isEmpty()) {
-      workers.submit(() -> send(group));
     }
   }
 
@@ -147,8 +129,7 @@ public final class RecordPipeline {
   }
 
   private void deliver(RecordResult result) {
-    listener.accept(result);
     report.add(result);
-    progress.note(report::progress);
+    listener.accept(result);
   }
 }

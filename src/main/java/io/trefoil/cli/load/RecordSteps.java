@@ -6,6 +6,7 @@ import io.trefoil.client.Operation;
 import io.trefoil.client.Value;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,10 +18,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// The steps that write records to a cluster, or compare them with it. Each step sends its group as
-/// one batch. The client retries the operations that failed, until its retry timeout is over.
+/// one batch. The client retries the operations that failed, until its retry timeout is over; see
+/// [Transport#batch(List, boolean, Throttle)].
 public final class RecordSteps {
 
   private final Transport transport;
+  private final Throttle throttle;
   private final boolean repeatsUnknown;
 
   /// What the result of an operation means for its record.
@@ -38,10 +41,12 @@ public final class RecordSteps {
 
   /// Steps for one cluster.
   ///
+  /// @param throttle learns how fast the cluster answers
   /// @param repeatsUnknown false to give each write an Idempotency-Key, so that it takes effect
   ///   only once. True to retry writes without one, which is safe only if no other client writes
   ///   the same keys
-  public RecordSteps(Transport transport, boolean repeatsUnknown) {
+  public RecordSteps(Transport transport, Throttle throttle, boolean repeatsUnknown) {
+    this.throttle = throttle;
     this.transport = transport;
     this.repeatsUnknown = repeatsUnknown;
   }
@@ -92,7 +97,7 @@ public final class RecordSteps {
     return entries -> {
       long started = System.nanoTime();
       List<KeyResult> answers =
-          transport.batch(entries.stream().map(operation).toList(), repeatsUnknown);
+          transport.batch(entries.stream().map(operation).toList(), repeatsUnknown, throttle);
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - started);
       List<RecordResult> results = new ArrayList<>(entries.size());
       for (int i = 0; i < entries.size(); i++) {

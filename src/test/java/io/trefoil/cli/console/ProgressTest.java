@@ -38,6 +38,15 @@ class ProgressTest {
   }
 
   @Test
+  void theBarMakesRoomForALongNote() {
+    String note = "overloaded, 1,234 failed, 56,789 records";
+    try (Progress progress = Progress.ofBytes(console(true), "Writing", 50_000_000)) {
+      progress.note(() -> note);
+    }
+    assertTrue(drawn.toString(StandardCharsets.UTF_8).contains(note));
+  }
+
+  @Test
   void aBarWithoutAStepIsEmpty() {
     Progress.of(console(true), "Working", 4).close();
     String text = drawn.toString(StandardCharsets.UTF_8);

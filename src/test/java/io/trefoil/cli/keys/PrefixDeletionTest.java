@@ -7,6 +7,10 @@ import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PrefixDeletionTest {
@@ -28,6 +32,24 @@ class PrefixDeletionTest {
     }
     assertTrue(captured.err().contains("stopped after deleting 1 key: "), captured.err());
     assertTrue(captured.err().contains("No right."), captured.err());
+  }
+
+  @Test
+  void keysThatAreRefusedForOverloadAreDeletedLater() throws IOException {
+    List<String> keys = IntStream.range(0, 20).mapToObj(i -> "a" + i).toList();
+    String page = "{\"keys\":[{\"key\":\"" + String.join("\"},{\"key\":\"", keys) + "\"}]}";
+    TestConsole terminal = TestConsole.terminal();
+    try (FakeStore store = new FakeStore()) {
+      keys.forEach(key -> store.values().put("/v1/kv/" + key, new byte[1]));
+      store.next(new Reply(200, "application/json", page));
+      store.overload();
+      assertEquals(
+          0, terminal.run("delete", "--prefix=a", "--timeout=300", "-e", store.endpoint()));
+      assertEquals(Map.of(), store.values());
+      assertEquals(8, Collections.max(store.batchSizes()));
+    }
+    assertEquals("deleted 20 keys\n", terminal.out());
+    assertTrue(terminal.err().contains(") overloaded"), terminal.err());
   }
 
   @Test

@@ -38,6 +38,7 @@ class LoadCommandTest {
   @BeforeEach
   void start() throws IOException {
     store = new FakeStore();
+    store.clusterId("one");
   }
 
   @AfterEach
@@ -72,6 +73,7 @@ class LoadCommandTest {
   @Test
   void recordsAreSpreadOverTheNodes() throws IOException {
     try (FakeStore second = new FakeStore()) {
+      second.clusterId("one");
       Path file = records(10);
       String both = store.endpoint() + "," + second.endpoint();
       assertEquals(0, captured.run("load", file.toString(), "-e", both, "--batch", "1"));
@@ -100,6 +102,33 @@ class LoadCommandTest {
     store.next(Reply.problem(429, "overloaded", "none", "Too much."));
     assertEquals(0, run(records(1), "--json"), captured.err());
     assertEquals(2, json().path("written").path("repetitions").asInt());
+  }
+
+  @Test
+  void batchesStartSmallAndNeverExceedTheOption() throws IOException {
+    assertEquals(0, run(records(1_000), "--clients=1", "--batch=70"));
+    assertEquals(32, store.batchSizes().getFirst());
+    assertTrue(store.batchSizes().stream().allMatch(size -> size <= 70));
+    assertEquals(1_000, store.values().size());
+  }
+
+  @Test
+  void anOverloadedClusterGetsSmallerBatchesAndEveryRecord() throws IOException {
+    store.overload();
+    // The second batch is formed while the first is in flight, so only the third is smaller.
+    assertEquals(0, run(records(32 + 32 + 25), "--clients=1"), captured.out());
+    assertEquals(89, store.values().size());
+    assertTrue(store.batchSizes().get(4) <= 24, store.batchSizes().toString());
+  }
+
+  @Test
+  void theProgressBarShowsFailuresAndOverload() throws IOException {
+    store.overload();
+    store.failingOperations().put("PUT key 1", Reply.problem(403, "forbidden", "none", "No."));
+    TestConsole terminal = TestConsole.terminal();
+    assertEquals(1, terminal.run("load", records(3).toString(), "-e", store.endpoint()));
+    assertTrue(terminal.err().contains("overloaded, 1 failed, "), terminal.err());
+    assertTrue(terminal.err().contains("1 failed, 2 records, "), terminal.err());
   }
 
   @Test

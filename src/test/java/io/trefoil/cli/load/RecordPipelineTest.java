@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import java.io.ByteArrayInputStream;
@@ -119,7 +120,9 @@ class RecordPipelineTest {
 
   private RecordPipeline pipeline(
       int clients, int groupSize, RecordStep step, Predicate<Key> selected) {
-    var settings = new RecordPipeline.Settings(clients, groupSize, selected, false);
+    var settings =
+        new RecordPipeline.Settings(
+            new Throttle(clients, groupSize), entry -> selected.test(entry.key()), false);
     return new RecordPipeline(settings, step, progress, results::add);
   }
 

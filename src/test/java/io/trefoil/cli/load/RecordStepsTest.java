@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.cli.FakeStore;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Throttle;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.time.Instant;
@@ -21,7 +22,7 @@ class RecordStepsTest {
   RecordStepsTest() throws IOException {
     store = new FakeStore();
     client = Trefoil.connect(store.endpoint());
-    steps = new RecordSteps(client.transport(), false);
+    steps = new RecordSteps(client.transport(), new Throttle(1, 1), false);
   }
 
   @Test

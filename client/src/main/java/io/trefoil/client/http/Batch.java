@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.http.HttpCall.Repeat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -58,7 +60,7 @@ final class Batch {
   List<KeyResult> run() {
     while (!open.isEmpty()) {
       HttpCall call = call();
-      Answer answer = failover.send(call);
+      Answer answer = failover.sendParts(call);
       if (answer instanceof Answer.Failed failed) {
         failAll(failed.problem());
       } else if (answer instanceof Answer.Done done) {
@@ -100,6 +102,7 @@ final class Batch {
   private void take(Answer.Done done) {
     Iterator<JsonNode> outcomes = done.json().path("outcomes").iterator();
     List<Integer> sent = List.copyOf(open);
+    Map<Integer, RequestProblem> reported = new HashMap<>();
     open.clear();
     for (int i : sent) {
       JsonNode outcome = outcomes.next();
@@ -108,19 +111,29 @@ final class Batch {
         continue;
       }
       boolean isRead = isRead(operations.get(i));
-      RequestProblem problem = ProblemReader.of(done.endpoint(), isRead, outcome, Duration.ZERO);
+      RequestProblem problem = ProblemReader.ofPart(done.endpoint(), isRead, outcome);
+      reported.put(i, problem);
       fail(i, isRead ? problem : failover.withDoubt(problem));
       if (repeat == Repeat.NEVER ? problem.isWorthRepeating() : problem.isPassing()) {
         open.add(i);
       }
     }
     open.removeIf(this::isOvertaken);
+    int completed = sent.size() - open.size();
+    List<RequestProblem> failures = open.stream().map(reported::get).toList();
     // A node refuses the reads that no longer fit into its answer. If it has made progress and only
-    // reads are left, it is healthy, so ask it again at once.
-    if (open.size() < sent.size() && areReadsLeft()) {
+    // reads are left, it is healthy, so ask it again. After a large answer the refusal does not
+    // mean overload, and needs no pause.
+    if (completed > 0 && areReadsLeft()) {
       failover.stay();
+      if (done.body().length >= Transport.MAX_BYTES) {
+        failures = failures.stream().filter(problem -> problem.status() != 429).toList();
+      }
     }
-    open.forEach(i -> failover.partFailed(problem(i)));
+    failover.partsAnswered(completed, failures);
+    if (open.stream().noneMatch(i -> has(i, OutcomeKind.UNKNOWN))) {
+      failover.endDoubt();
+    }
   }
 
   /** Whether a later operation of the same key may have been executed. Two reads have no order. */

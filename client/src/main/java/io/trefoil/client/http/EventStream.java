@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The listener is told of an <i>outage</i> when all nodes have failed since the last event, or
  * when the current node keeps the stream open but fails its probes. The stream goes on trying
- * during an outage.
+ * during an outage. Before it asks the nodes again, it waits for their longest {@code Retry-After}.
  */
 final class EventStream {
 
@@ -52,6 +52,7 @@ final class EventStream {
 
   Optional<RequestProblem> follow(Duration timeout) throws InterruptedException {
     while (true) {
+      Duration requestedPause = Duration.ZERO;
       for (Node node : nodes.order(false)) {
         Connection connection = new Connection(node);
         RequestProblem problem = connection.read(timeout);
@@ -61,6 +62,9 @@ final class EventStream {
         if (isFinal(problem)) {
           return Optional.of(problem);
         }
+        if (problem.retryAfter().compareTo(requestedPause) > 0) {
+          requestedPause = problem.retryAfter();
+        }
         if (!connection.hasServed) {
           problems.put(node, problem);
         }
@@ -68,7 +72,7 @@ final class EventStream {
           beginOutage(RequestProblem.mostTelling(problems.values()));
         }
       }
-      Thread.sleep(RetryPolicy.pause(failedRounds++, Duration.ZERO).toMillis());
+      Thread.sleep(RetryPolicy.pause(failedRounds++, requestedPause).toMillis());
     }
   }
 
@@ -222,7 +226,7 @@ final class EventStream {
       String name = fields.getOrDefault("event", "");
       JsonNode data = Json.parse(fields.getOrDefault("data", "").getBytes(StandardCharsets.UTF_8));
       if (name.equals("end")) {
-        RequestProblem end = ProblemReader.of(node.endpoint, true, data, Duration.ZERO);
+        RequestProblem end = ProblemReader.ofPart(node.endpoint, true, data);
         // A 401 on a stream that has worked means that its token has expired or was replaced.
         // Reconnect instead of failing, because the client may have a new token by now.
         return Optional.of(

@@ -34,6 +34,13 @@ import java.util.concurrent.TimeUnit;
  * <p>Only temporary failures lead to another attempt: no answer, 408, 429 and 5xx. Any other answer
  * ends the request.
  *
+ * <h2>When the cluster is overloaded</h2>
+ *
+ * <p>The next round waits for the longest {@code Retry-After} of this one. A 429 also pauses its
+ * node for the client's other requests ({@link #nextNode}). Attempts that add load need a token of
+ * the client's {@link RetryBudget} ({@link #needsToken}). A request that meets a pause or an empty
+ * budget waits, and fails only when its time is over.
+ *
  * <h2>When a write is sent again</h2>
  *
  * <p>A write is <i>in doubt</i> while an attempt is open, and permanently once an attempt has ended
@@ -57,16 +64,24 @@ import java.util.concurrent.TimeUnit;
  */
 final class Failover {
 
+  /** An attempt is not stuck before it has taken this many times the usual latency. */
+  private static final int USUAL_LATENCIES = 3;
+
   private final Nodes nodes;
   private final RetryPolicy policy;
   private final Stopwatch stopwatch;
-  private final long deadline;
+  private final double jitter = RetryPolicy.jitter();
+
+  /** The throttle of the bulk job to which this request belongs. */
+  private final Optional<Throttle> throttle;
+
+  private long deadline;
 
   /**
    * No new round begins after this time. A bulk request gets only one round if the previous request
    * reached no node, so that a large job fails quickly when the cluster is down.
    */
-  private final long lastRoundAt;
+  private long lastRoundAt;
 
   /** The nodes that are still to be asked in this round, the next one first. */
   private final Deque<Node> round;
@@ -105,16 +120,19 @@ final class Failover {
   private static final class Attempt {
     final long startedAt = System.nanoTime();
     final Node node;
+    final boolean hasToken;
     Future<?> task;
     Answer answer;
 
-    Attempt(Node node) {
+    Attempt(Node node, boolean hasToken) {
       this.node = node;
+      this.hasToken = hasToken;
     }
   }
 
-  Failover(Nodes nodes, List<Node> firstRound, RetryPolicy policy) {
+  Failover(Nodes nodes, List<Node> firstRound, RetryPolicy policy, Optional<Throttle> throttle) {
     this.nodes = nodes;
+    this.throttle = throttle;
     this.policy = policy;
     this.stopwatch = new Stopwatch(nodes.wallClock);
     this.round = new ArrayDeque<>(firstRound);
@@ -124,11 +142,22 @@ final class Failover {
             + (policy.isBulk() && nodes.areLost ? 0 : policy.retryTimeout().toNanos());
   }
 
-  /**
-   * Sends a request until it is settled or the time is over. A {@link Batch} calls this again with
-   * its remaining operations; the calls share the deadline and the rounds.
-   */
+  /** Sends a request until it is settled or the time is over. */
   Answer send(HttpCall request) {
+    Answer answer = sendParts(request);
+    if (!(answer instanceof Answer.Failed failed)
+        || failed.problem().outcome() == OutcomeKind.REFUSED) {
+      creditBudget();
+    }
+    return answer;
+  }
+
+  /**
+   * Like {@link #send}, for a request whose parts can fail although its answer is a success. A
+   * {@link Batch} reports them to {@link #partsAnswered}, and calls this again with its remaining
+   * operations; the calls share the deadline and the rounds.
+   */
+  Answer sendParts(HttpCall request) {
     call = request;
     doubt = Optional.empty();
     Optional<Answer> settled;
@@ -156,12 +185,33 @@ final class Failover {
     return doubt.map(problem::after).orElse(problem);
   }
 
-  /** Records that one operation in the last, otherwise successful answer to a batch has failed. */
-  void partFailed(RequestProblem problem) {
-    note(last, problem);
+  /**
+   * Records what became of the operations in the last, otherwise successful answer to a batch.
+   *
+   * @param completed how many need no retry
+   * @param failures the problems of those that are to be sent again
+   */
+  void partsAnswered(int completed, List<RequestProblem> failures) {
+    if (completed > 0) {
+      creditBudget();
+    }
+    // An answer that waited for keys without a quorum is late however small the load is.
+    boolean lacksQuorum =
+        failures.stream().anyMatch(problem -> problem.name().equals("quorum-unavailable"));
+    throttle.ifPresent(
+        job -> job.answered(lacksQuorum ? System.nanoTime() : last.startedAt, completed));
+    failures.forEach(problem -> note(last, problem));
   }
 
-  /** Makes the node that answered last the next one to be asked, without a pause. */
+  /**
+   * Records that none of the remaining operations of a batch may have been executed. The
+   * idempotency time then no longer limits their retries.
+   */
+  void endDoubt() {
+    inDoubtSince = OptionalLong.empty();
+  }
+
+  /** Makes the node that answered last the next one to be asked, without beginning a new round. */
   void stay() {
     round.addFirst(last.node);
   }
@@ -215,13 +265,57 @@ final class Failover {
         && left() < Math.max(0, pause) + failureNanos + Node.TICK) {
       return false;
     }
-    if (pause <= 0 && !round.isEmpty()) {
-      Node node = round.removeFirst();
-      if (isFit(node) && mayRepeat() && left() > 0) {
-        start(node);
-      }
+    Optional<Node> next = pause > 0 ? Optional.empty() : nextNode();
+    if (next.isPresent()) {
+      tryToStart(next.get());
     }
     return true;
+  }
+
+  /**
+   * The next node of the round that has not asked for a pause; empty if the request must wait.
+   * Waiting for a paused node is better than turning to a suspect one, which may be frozen.
+   *
+   * <p>A request spends at most half of its time on pauses that other requests were asked for.
+   * Otherwise the client's bulk work could keep a lock's renewal from ever being sent.
+   */
+  private Optional<Node> nextNode() {
+    boolean canWait = left() > policy.timeout().toNanos() / 2;
+    return round.stream()
+        .filter(node -> !canWait || !node.isPaused(jitter))
+        .filter(node -> node == round.getFirst() || !node.isSuspect())
+        .findFirst();
+  }
+
+  private void tryToStart(Node node) throws InterruptedException {
+    boolean needsToken = needsToken();
+    if (needsToken && !nodes.budget.tryTake()) {
+      return;
+    }
+    round.remove(node);
+    if (isFit(node) && mayRepeat() && left() > 0) {
+      start(new Attempt(node, needsToken));
+    } else if (needsToken) {
+      nodes.budget.giveBack();
+    }
+  }
+
+  /**
+   * Whether the next attempt counts against the retry budget: it runs beside an open attempt, or a
+   * node has already answered "not done". Leaving a node that cannot be reached adds no load, and
+   * is free. So is the retry of a write with an unknown outcome, which must not be delayed until
+   * the nodes forget its Idempotency-Key. A bulk job limits its own number of requests.
+   */
+  private boolean needsToken() {
+    return !open.isEmpty() || failureNanos > 0 && inDoubtSince.isEmpty() && !policy.isBulk();
+  }
+
+  private void creditBudget() {
+    if (last.hasToken) {
+      nodes.budget.giveBack();
+    } else {
+      nodes.budget.succeeded();
+    }
   }
 
   /**
@@ -253,10 +347,14 @@ final class Failover {
 
   /**
    * Whether the request should also go to another node. A single node is not probed, because there
-   * is no other node to turn to.
+   * is no other node to turn to. If all nodes are slow, their probes are late too, and a second
+   * attempt would only add load. So an attempt first gets a multiple of the usual latency.
    */
   private boolean isStuck(Attempt attempt) {
-    return isOverdue(attempt) || nodes.all.size() > 1 && attempt.node.isSilent(attempt.startedAt);
+    return isOverdue(attempt)
+        || nodes.all.size() > 1
+            && System.nanoTime() - attempt.startedAt > USUAL_LATENCIES * nodes.usualLatency()
+            && attempt.node.isSilent(attempt.startedAt);
   }
 
   /**
@@ -361,13 +459,12 @@ final class Failover {
             || System.nanoTime() - open.get(open.size() - 1).startedAt < rest);
   }
 
-  private void start(Node node) {
-    Attempt attempt = new Attempt(node);
+  private void start(Attempt attempt) {
     attempts++;
     open.add(attempt);
     attempt.task =
         nodes.start(
-            node,
+            attempt.node,
             call,
             BodyHandlers.ofByteArray(),
             answer -> {
@@ -384,7 +481,7 @@ final class Failover {
     last = attempt;
     if (!(attempt.answer instanceof Answer.Failed failed)
         || failed.problem().outcome() == OutcomeKind.REFUSED) {
-      nodes.stayWith(attempt.node);
+      nodes.stayWith(attempt.node, System.nanoTime() - attempt.startedAt);
       return true;
     }
     RequestProblem problem = failed.problem();
@@ -406,6 +503,9 @@ final class Failover {
    * message.
    */
   private void note(Attempt attempt, RequestProblem problem) {
+    if (problem.retryAfter().compareTo(requestedPause) > 0) {
+      requestedPause = problem.retryAfter();
+    }
     if (problem.outcome() == OutcomeKind.UNKNOWN) {
       inDoubtSince = earlierDoubt(attempt);
       doubt = Optional.of(problem);
@@ -416,8 +516,23 @@ final class Failover {
         problem,
         (earlier, later) -> earlier.weight() > later.weight() ? earlier : later);
     if (problem.status() != 0) {
-      requestedPause = problem.retryAfter();
       failureNanos = System.nanoTime() - attempt.startedAt;
+    }
+    // Other problems with a Retry-After, such as a missing quorum, may concern only this key.
+    if (problem.status() == 429) {
+      attempt.node.pause(problem.retryAfter());
+    }
+    if (problem.isOverload() && throttle.isPresent()) {
+      throttle.get().refused(attempt.startedAt);
+      restartTimeouts(System.nanoTime() - throttle.get().sinceProgress().toNanos());
+    }
+  }
+
+  /** Lets the timeouts count from this time, if that gives the request longer. */
+  private void restartTimeouts(long start) {
+    if (start + policy.timeout().toNanos() - deadline > 0) {
+      deadline = start + policy.timeout().toNanos();
+      lastRoundAt = start + policy.retryTimeout().toNanos();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.client.http;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +44,8 @@ final class Node {
   private long probedAt = System.nanoTime() - QUIET;
   private volatile long heardAt = probedAt;
   private volatile boolean isSuspect;
+  private long pausedAt = probedAt;
+  private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
     this.endpoint = endpoint;
@@ -62,6 +65,24 @@ final class Node {
 
   boolean isSuspect() {
     return isSuspect;
+  }
+
+  /** Records that the node is overloaded, and has asked this client for a pause. */
+  synchronized void pause(Duration time) {
+    long now = System.nanoTime();
+    if (time.toNanos() > pauseNanos - (now - pausedAt)) {
+      pausedAt = now;
+      pauseNanos = time.toNanos();
+    }
+  }
+
+  /**
+   * Whether the pause that the node has asked for still lasts.
+   *
+   * @param jitter by which the caller stretches the pause; see {@link RetryPolicy#jitter}
+   */
+  synchronized boolean isPaused(double jitter) {
+    return System.nanoTime() - pausedAt < pauseNanos * jitter;
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -47,7 +48,11 @@ final class Nodes {
    */
   private static final Duration USUAL_IDEMPOTENCY_TIME = Duration.ofMinutes(1);
 
+  /** Longer answers count as this long, so that one long poll does not delay later failovers. */
+  private static final long MAX_LATENCY_NANOS = Duration.ofSeconds(2).toNanos();
+
   final List<Node> all;
+  final RetryBudget budget;
   final Credentials credentials;
   final InstantSource wallClock;
 
@@ -60,13 +65,16 @@ final class Nodes {
   private final HttpClient http;
   private final ExecutorService threads = Executors.newCachedThreadPool(Transport::newThread);
   private final AtomicInteger nextNode = new AtomicInteger();
+  private final AtomicLong latency = new AtomicLong();
   private volatile Node current;
 
   Nodes(
       List<URI> endpoints,
       Credentials credentials,
       Optional<SSLContext> tls,
-      InstantSource wallClock) {
+      InstantSource wallClock,
+      RetryBudget budget) {
+    this.budget = budget;
     this.all = endpoints.stream().map(endpoint -> new Node(endpoint, this::probe)).toList();
     this.current = all.get(0);
     this.credentials = credentials;
@@ -118,9 +126,16 @@ final class Nodes {
     return order;
   }
 
-  void stayWith(Node node) {
+  /** Records that a node has served a request in this many nanoseconds. */
+  void stayWith(Node node, long nanos) {
     node.heard();
     current = node;
+    latency.updateAndGet(mean -> mean + (Math.min(nanos, MAX_LATENCY_NANOS) - mean) / 4);
+  }
+
+  /** The moving average of the time in which the nodes have served requests, in nanoseconds. */
+  long usualLatency() {
+    return latency.get();
   }
 
   /**

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class ProblemReader {
   private static final String PREFIX = "urn:trefoil:problem:";
   private static final String CONNECT_TIMEOUT = "the connection timed out";
+  private static final Duration USUAL_RETRY_AFTER = Duration.ofSeconds(1);
 
   private ProblemReader() {}
 
@@ -46,11 +47,24 @@ final class ProblemReader {
     return new Answer.Failed(
         json.path("type").asText().startsWith(PREFIX)
             ? of(endpoint, call.isRead(), json, retryAfter(response))
-            : foreign(endpoint, call, status));
+            : foreign(endpoint, call, status).withRetryAfter(retryAfter(response)));
+  }
+
+  /**
+   * Reads a problem document inside a successful answer: the outcome of one operation of a batch,
+   * or the end of a stream. Such a document has no headers, so it gets the {@code Retry-After} that
+   * a node sends with the same problem for a whole request.
+   */
+  static RequestProblem ofPart(URI endpoint, boolean isRead, JsonNode json) {
+    RequestProblem problem = of(endpoint, isRead, json, Duration.ZERO);
+    boolean asksForPause =
+        problem.status() == 429 || problem.status() == 503 && problem.isWorthRepeating();
+    return asksForPause ? problem.withRetryAfter(USUAL_RETRY_AFTER) : problem;
   }
 
   /** Reads a problem document (RFC 9457). */
-  static RequestProblem of(URI endpoint, boolean isRead, JsonNode json, Duration retryAfter) {
+  private static RequestProblem of(
+      URI endpoint, boolean isRead, JsonNode json, Duration retryAfter) {
     String name = json.path("type").asText().replace(PREFIX, "");
     OutcomeKind outcome = outcome(isRead, OutcomeKind.of(json.path("outcome").asText()));
     String detail = json.path("detail").asText(json.path("title").asText(name));

@@ -60,6 +60,14 @@ public record RequestProblem(
         : status == 408 || status == 429 || status >= 500;
   }
 
+  /**
+   * Whether the cluster was too busy: a node refused the work with 429, or the time ended although
+   * enough replicas were alive.
+   */
+  boolean isOverload() {
+    return status == 429 || status == 503 && name.equals("timeout");
+  }
+
   /** The detail, the replicas that did not answer, and the version of the key. */
   public String message() {
     List<String> missing = new ArrayList<>();
@@ -69,6 +77,10 @@ public record RequestProblem(
         + (document.has("version")
             ? " The key's ETag is " + document.get("version").asText() + "."
             : "");
+  }
+
+  RequestProblem withRetryAfter(Duration pause) {
+    return new RequestProblem(name, status, outcome, detail, pause, endpoint, document);
   }
 
   RequestProblem with(OutcomeKind newOutcome, String newDetail) {

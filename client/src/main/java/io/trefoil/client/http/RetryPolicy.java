@@ -6,7 +6,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * How long a request is retried. In one round, each node is asked once. The pause after the first
  * round is 50 ms, and it doubles with each round up to 1 s. Each pause is shortened at random by up
- * to half, and extended if a node's {@code Retry-After} asks for more.
+ * to half. If a node's {@code Retry-After} asks for more, the pause is that time plus up to half.
  *
  * @param timeout the time for everything: connections, repetitions, and the last byte of the answer
  * @param retryTimeout for how long after the start new rounds may begin; zero for a single round
@@ -32,6 +32,16 @@ public record RetryPolicy(Duration timeout, Duration retryTimeout, boolean isBul
   static Duration pause(int round, Duration requested) {
     long half = Math.min(25L << Math.min(round, 5), 500);
     return Duration.ofMillis(
-        Math.max(half + ThreadLocalRandom.current().nextLong(half + 1), requested.toMillis()));
+        Math.max(
+            half + ThreadLocalRandom.current().nextLong(half + 1),
+            (long) (requested.toMillis() * jitter())));
+  }
+
+  /**
+   * A random factor from 1 to 1.5 for a pause that a node has requested. Without it, the callers
+   * that were refused together would return together.
+   */
+  static double jitter() {
+    return ThreadLocalRandom.current().nextDouble(1, 1.5);
   }
 }

@@ -45,7 +45,9 @@ public final class Transport implements AutoCloseable {
       Optional<SSLContext> tls,
       RetryPolicy policy,
       InstantSource wallClock) {
-    this(new Nodes(endpoints, credentials, tls, wallClock), policy);
+    this(
+        new Nodes(endpoints, credentials, tls, wallClock, new RetryBudget(System::nanoTime)),
+        policy);
   }
 
   private Transport(Nodes nodes, RetryPolicy policy) {
@@ -87,7 +89,7 @@ public final class Transport implements AutoCloseable {
    * Sends a request until it is done or refused, cannot be repeated safely, or its time is over.
    */
   public Answer send(HttpCall call) {
-    return failover().send(call);
+    return failover(Optional.empty()).send(call);
   }
 
   /**
@@ -102,7 +104,11 @@ public final class Transport implements AutoCloseable {
             .findFirst()
             .orElseThrow(
                 () -> new IllegalArgumentException(endpoint + " is no endpoint of this client"));
-    return new Failover(nodes, List.of(node), new RetryPolicy(timeout(), Duration.ZERO, false))
+    return new Failover(
+            nodes,
+            List.of(node),
+            new RetryPolicy(timeout(), Duration.ZERO, false),
+            Optional.empty())
         .send(call);
   }
 
@@ -117,7 +123,17 @@ public final class Transport implements AutoCloseable {
    * @return one result for each operation, in the same order
    */
   public List<KeyResult> batch(List<ObjectNode> operations, boolean repeatsUnknown) {
-    return new Batch(operations, repeatsUnknown, failover()).run();
+    return new Batch(operations, repeatsUnknown, failover(Optional.empty())).run();
+  }
+
+  /**
+   * Like {@link #batch(List, boolean)}, for one batch of a bulk job. Every answer is reported to
+   * the job's throttle. Operations that are refused for overload are retried for as long as the job
+   * makes progress: their timeouts count from the last operation that the job has completed.
+   */
+  public List<KeyResult> batch(
+      List<ObjectNode> operations, boolean repeatsUnknown, Throttle throttle) {
+    return new Batch(operations, repeatsUnknown, failover(Optional.of(throttle))).run();
   }
 
   /**
@@ -144,8 +160,8 @@ public final class Transport implements AutoCloseable {
     return new EventStream(nodes, path, listener, EventStream.MAX_SILENCE).follow(timeout());
   }
 
-  private Failover failover() {
-    return new Failover(nodes, nodes.order(policy.isBulk()), policy);
+  private Failover failover(Optional<Throttle> throttle) {
+    return new Failover(nodes, nodes.order(policy.isBulk()), policy, throttle);
   }
 
   /** Whether this transport, or one that shares its connections, was closed. */

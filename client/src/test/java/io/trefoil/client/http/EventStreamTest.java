@@ -107,7 +107,8 @@ class EventStreamTest extends StandIns implements WatchListener {
             endpoints,
             new Credentials(List.of(), Optional.empty(), Optional.empty()),
             Optional.empty(),
-            InstantSource.system());
+            InstantSource.system(),
+            new RetryBudget(System::nanoTime));
     var stream = new EventStream(nodes, "/", (name, data) -> !name.equals("put"), silence);
     try {
       assertEquals(

@@ -1,9 +1,9 @@
 package io.trefoil.client.http;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RetryPolicyTest {
@@ -20,8 +20,14 @@ class RetryPolicyTest {
   }
 
   @Test
-  void aNodeThatAsksForMoreIsGivenIt() {
+  void aNodeThatAsksForMoreIsGivenItWithJitter() {
     Duration asked = Duration.ofSeconds(3);
-    assertEquals(asked, RetryPolicy.pause(0, asked));
+    var pauses =
+        Stream.generate(() -> RetryPolicy.pause(0, asked))
+            .limit(1_000)
+            .mapToLong(Duration::toMillis)
+            .summaryStatistics();
+    assertTrue(pauses.getMin() >= 3_000 && pauses.getMin() < 3_500, pauses.toString());
+    assertTrue(pauses.getMax() > 4_000 && pauses.getMax() <= 4_500, pauses.toString());
   }
 }
