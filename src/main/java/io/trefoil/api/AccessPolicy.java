@@ -9,6 +9,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.service.AccessLog;
@@ -40,9 +41,15 @@ public class AccessPolicy {
   private final Authenticator tokens;
   private final Provider<HttpAuthenticator> provider;
   private final AccessLog log;
+  private final UnreadAnswers unreadAnswers;
 
   @Inject
-  AccessPolicy(Authenticator tokens, Provider<HttpAuthenticator> provider, AccessLog log) {
+  AccessPolicy(
+      Authenticator tokens,
+      Provider<HttpAuthenticator> provider,
+      AccessLog log,
+      UnreadAnswers unreadAnswers) {
+    this.unreadAnswers = unreadAnswers;
     this.tokens = tokens;
     this.provider = provider;
     this.log = log;
@@ -111,12 +118,13 @@ public class AccessPolicy {
 
   /// Throws the problem of a request that is not allowed.
   private void check(RoutingContext http, Caller caller) {
-    HttpServerRequest request = http.request();
-    RequestTarget target = RequestTarget.of(request.uri());
-    Need need = ApiEndpoint.of(target).need;
-    caller.require(need);
+    RequestTarget target = RequestTarget.of(http);
+    Optional<Need> need = ApiEndpoint.of(target).need;
+    need.ifPresent(caller::require);
     Callers.set(http, caller);
-    if (need.role() == Role.OPERATOR && RequestCheck.READ_METHODS.contains(request.method())) {
+    unreadAnswers.authenticated(http.request(), caller.client());
+    if (need.filter(each -> each.role() == Role.OPERATOR).isPresent()
+        && RequestCheck.READ_METHODS.contains(http.request().method())) {
       log.read(caller, target.path() + (target.query().isEmpty() ? "" : "?" + target.query()));
     }
   }

@@ -13,17 +13,17 @@ import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Optional;
 
-/// The table of the API's paths, with their methods and the least right that they need. Rights for
-/// keys are checked by [io.trefoil.service.KeyService]. A path that ends in `/*` includes all
-/// below.
+/// The table of the API's paths, with their methods and the right that they need. A path that ends
+/// in `/*` includes all below.
 enum ApiEndpoint {
-  KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE", Need.of(Role.READER)),
+  KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE"),
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
-  WATCH(WatchRoute.PATH, "GET, HEAD", Need.of(Role.READER)),
+  WATCH(WatchRoute.PATH, "GET, HEAD"),
   CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),
-  REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD", Need.of(Role.READER)),
+  REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD"),
   EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
   STATS(ClusterResource.ROOT + "/stats", "GET, HEAD", Need.of(Role.READER)),
   TIMELINE(ClusterResource.ROOT + "/timeline", "GET, HEAD", Need.of(Role.READER)),
@@ -42,16 +42,23 @@ enum ApiEndpoint {
   /// The value of the header Allow.
   final String allow;
 
-  final Need need;
+  /// Empty if the request names a key or prefix, whose right [io.trefoil.service.KeyService]
+  /// checks.
+  final Optional<Need> need;
+
   private final String path;
   private final List<String> methods;
+
+  ApiEndpoint(String route, String methods) {
+    this(route, methods, null);
+  }
 
   ApiEndpoint(String route, String methods, Need need) {
     this.route = route;
     this.path = route.replace("/*", "");
     this.methods = List.of(methods.split(", "));
     this.allow = methods + ", OPTIONS";
-    this.need = need;
+    this.need = Optional.ofNullable(need);
   }
 
   static ApiEndpoint of(RequestTarget target) {

@@ -144,7 +144,7 @@ public class RequestFilter {
     unreadAnswers.received(http.request());
     http.addBodyEndHandler(
         _ -> unreadAnswers.written(http.request(), Callers.find(http).map(Caller::client)));
-    RequestTarget target = RequestTarget.of(http.request().uri());
+    RequestTarget target = RequestTarget.of(http);
     // It runs after all other handlers of headers, because it is registered first.
     http.addHeadersEndHandler(_ -> headers.add(http, target));
     // While an answer ends it is too late to ask for this.

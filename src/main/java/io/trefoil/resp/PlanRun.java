@@ -96,7 +96,7 @@ public final class PlanRun {
 
   private void count(long bytes) {
     kept += bytes;
-    if (kept > ClientMemory.SMALL_ANSWER) {
+    if (kept > ClientMemory.SMALL_BYTES) {
       memory.grow(bytes);
     }
   }

@@ -12,18 +12,23 @@ import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.Reply;
 import io.trefoil.service.Budget;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
-/// What a client watches, and what it has queued since MULTI. Both count as an upload that waits
-/// for its client. If others need the memory, the transaction is aborted.
+/// What a client watches, and what it has queued since MULTI. Both count in the budget for
+/// requests, so a transaction that its client does not end in time is aborted.
 public final class RespTransaction {
 
   /// About the memory of a watched key.
   private static final int WATCH_BYTES = 1 << 10;
+
+  /// The time from the first WATCH or MULTI to EXEC. It is long enough for a person who types.
+  private static final int MAX_MINUTES = 5;
 
   private static final Reply QUEUED = new Reply.Status("QUEUED");
 
@@ -31,6 +36,7 @@ public final class RespTransaction {
 
   private final Session session;
   private final Budget.Hold memory;
+  private final Future<?> timer;
   private Map<Key, Condition> watched = new HashMap<>();
   private List<Queued> queued = new ArrayList<>();
   private long bytes;
@@ -39,11 +45,14 @@ public final class RespTransaction {
   /// Why EXEC will be refused; null if it will not.
   private String aborted;
 
-  RespTransaction(Session session) {
+  RespTransaction(Session session, ScheduledExecutorService loop) {
     this.session = session;
-    this.memory = session.memory().uploads().open(session.client());
-    var loop = Vertx.currentContext();
-    memory.evictable(() -> loop.runOnContext(_ -> evicted()));
+    this.memory = session.memory().requests().open(session.client());
+    this.timer =
+        loop.schedule(
+            () -> abort("it was open for more than " + MAX_MINUTES + " minutes"),
+            MAX_MINUTES,
+            TimeUnit.MINUTES);
   }
 
   /// MULTI, EXEC, DISCARD, WATCH and UNWATCH.
@@ -147,18 +156,12 @@ public final class RespTransaction {
   }
 
   private Uni<Reply> exec() {
-    if (!memory.pin()) {
-      evicted();
-    }
+    timer.cancel(false);
     if (aborted != null) {
       end();
       throw new CommandException("EXECABORT Transaction discarded because " + aborted + ".");
     }
     return new TransactionRun(session, watched).run(queued).onTermination().invoke(this::end);
-  }
-
-  private void evicted() {
-    abort("other requests needed its memory");
   }
 
   private void abort(String because) {
@@ -176,6 +179,7 @@ public final class RespTransaction {
   }
 
   void close() {
+    timer.cancel(false);
     memory.close();
   }
 }

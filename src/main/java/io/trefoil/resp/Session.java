@@ -20,6 +20,7 @@ import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.net.SocketAddress;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /// What the client of one connection has set up, and its way to the keys. Use it on the event loop
@@ -29,6 +30,7 @@ public final class Session {
   private final SessionServices services;
   private final long id;
   private final Caller.Origin origin;
+  private final ScheduledExecutorService loop;
 
   /// Null while the client may do nothing.
   private Caller caller;
@@ -46,7 +48,11 @@ public final class Session {
   private boolean hasQuit;
 
   /// The session of a new connection.
-  public Session(SessionServices services, long id, SocketAddress from) {
+  ///
+  /// @param loop the connection's event loop, for timers
+  public Session(
+      SessionServices services, long id, SocketAddress from, ScheduledExecutorService loop) {
+    this.loop = loop;
     this.services = services;
     this.id = id;
     this.origin = new Caller.Origin(from, () -> "RESP " + command);
@@ -187,7 +193,7 @@ public final class Session {
   /// What the client watches and has queued.
   public RespTransaction transaction() {
     if (transaction == null) {
-      transaction = new RespTransaction(this);
+      transaction = new RespTransaction(this, loop);
     }
     return transaction;
   }

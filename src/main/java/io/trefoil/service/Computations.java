@@ -33,7 +33,7 @@ public class Computations {
   /// Runs `work` on the worker, and emits its result on the caller's event loop. The caller must
   /// subscribe at once, because memory is reserved from this call until the result is emitted.
   ///
-  /// @param heldBytes the size of the work's input, which counts as an unread answer of `client`
+  /// @param heldBytes the size of the work's input, which counts as an answer to `client`
   /// @param timeout if the work cannot start within this time, it is skipped, and the result fails
   ///   with a [ProblemException]
   /// @throws ProblemException if there is no memory for the input

@@ -18,12 +18,10 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -76,6 +74,9 @@ public final class KeyCursor implements AutoCloseable {
 
   /// How many values were read since the last wait for the rate.
   private int valuesRead;
+
+  /// Whether the listing may still turn out to be small, so that it need not wait for memory.
+  private boolean mayBeSmall = true;
 
   /// What is listed.
   ///
@@ -169,7 +170,7 @@ public final class KeyCursor implements AutoCloseable {
     if (isLate()) {
       return Uni.createFrom().failure(TotalCount.late());
     }
-    return part()
+    return part(KEYS)
         .map(keys -> before + keys.size())
         .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
   }
@@ -191,20 +192,31 @@ public final class KeyCursor implements AutoCloseable {
             });
   }
 
+  /// Without a reservation, only the first few keys are listed. A longer listing then waits.
   private Uni<Void> next(ReadMemory.Share share, ToIntFunction<Entry> sink) {
-    Consumer<Entry> counted = entry -> share.add(sink.applyAsInt(entry));
-    if (!query.values()) {
-      return part()
-          .invoke(keys -> keys.stream().map(key -> entry(key, Optional.empty())).forEach(counted))
-          .replaceWithVoid();
+    if (!mayBeSmall && !share.hasReservation()) {
+      return share.await().chain(() -> next(share, sink));
     }
-    return listed.isEmpty()
-        ? page(KEYS_WITH_VALUES).invoke(listed::addAll).chain(() -> read(share, counted))
-        : read(share, counted);
+    int most = !share.hasReservation() ? ReadMemory.FEW : query.values() ? KEYS_WITH_VALUES : KEYS;
+    Uni<?> done;
+    if (!query.values()) {
+      done =
+          part(most)
+              .invoke(
+                  keys ->
+                      keys.forEach(
+                          key -> share.add(sink.applyAsInt(entry(key, Optional.empty())))));
+    } else if (listed.isEmpty()) {
+      done = page(most).invoke(listed::addAll).chain(() -> read(share, sink));
+    } else {
+      done = read(share, sink);
+    }
+    return done.invoke(() -> mayBeSmall &= !share.hasReservation() && !listed.isEmpty())
+        .replaceWithVoid();
   }
 
-  private Uni<List<ListedKey>> part() {
-    return page(KEYS).invoke(keys -> advance(keys.size(), behindListed));
+  private Uni<List<ListedKey>> part(int most) {
+    return page(most).invoke(keys -> advance(keys.size(), behindListed));
   }
 
   /// Lists keys behind the last listed one.
@@ -273,16 +285,15 @@ public final class KeyCursor implements AutoCloseable {
 
   /// Reads the values of as many listed keys as there is memory for. A key that was deleted
   /// meanwhile is left out.
-  private Uni<Void> read(ReadMemory.Share share, Consumer<Entry> sink) {
+  private Uni<Void> read(ReadMemory.Share share, ToIntFunction<Entry> sink) {
     int wanted = Math.min(listed.size(), service.admission.burst() - valuesRead);
     int most = wanted == 0 ? 0 : share.reserve(wanted);
+    if (most == 0 && !listed.isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
     service.admission.count(
         client, valuesRead == 0 && most > 0 ? most - 1 : most, System.nanoTime());
-    valuesRead += most;
-    List<Key> keys = new ArrayList<>(most);
-    while (keys.size() < most) {
-      keys.add(listed.remove().key());
-    }
+    List<Key> keys = listed.stream().limit(most).map(ListedKey::key).toList();
     List<Request> reads =
         keys.stream()
             .filter(key -> level.folderOf(key).isEmpty())
@@ -291,8 +302,13 @@ public final class KeyCursor implements AutoCloseable {
             .toList();
     return service
         .executeAll(client, reads, 0)
-        .invoke(
+        .chain(
             outcomes -> {
+              if (!share.fits(outcomes.stream().mapToLong(Outcome::foundBytes).sum())) {
+                return share.await().chain(() -> read(share, sink));
+              }
+              valuesRead += most;
+              keys.forEach(_ -> listed.remove());
               advance(
                   keys.size(),
                   listed.isEmpty() ? behindListed : Optional.of(level.endOf(keys.getLast())));
@@ -303,10 +319,10 @@ public final class KeyCursor implements AutoCloseable {
                         () ->
                             found(read.next())
                                 .map(each -> entry(ListedKey.of(key, each), each.value())))
-                    .ifPresent(sink);
+                    .ifPresent(entry -> share.add(sink.applyAsInt(entry)));
               }
-            })
-        .replaceWithVoid();
+              return Uni.createFrom().voidItem();
+            });
   }
 
   private static Optional<Record> found(Outcome outcome) {

@@ -22,7 +22,6 @@ import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -95,7 +94,7 @@ public class KeyService {
     this.answerBytes = limits.batchBytes();
     this.valueBytes = limits.valueBytes();
     this.admission = new Admission(vertx, limits.operationsAtOnce(), limits.operationsPerSecond());
-    this.readMemory = new ReadMemory(memory.reads(), valueBytes, MEMORY_TIMEOUT);
+    this.readMemory = new ReadMemory(vertx, memory.answers(), valueBytes, MEMORY_TIMEOUT);
     this.watches = Budget.ofCount("watches", limits.watchers());
     Gauge.builder("trefoil.watchers", watches, Budget::used)
         .description("Clients that watch keys at this node")
@@ -105,15 +104,20 @@ public class KeyService {
   @Produces
   @Singleton
   static ClientMemory memoryOfThisProcess() {
-    return ClientMemory.of(
-        MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heap(), System::nanoTime);
+    return ClientMemory.of(MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heap());
   }
 
-  /// Gives `work` an empty hold in the budget for uploads, which it grows as the request's body
+  /// Gives `work` an empty hold in the budget for requests, which it grows as the request's body
   /// arrives. The hold is closed when the work ends.
   public <T> Uni<T> upload(Caller caller, Function<Budget.Hold, Uni<T>> work) {
-    Budget.Hold hold = memory.uploads().open(caller.client());
+    Budget.Hold hold = memory.requests().open(caller.client());
     return work.apply(hold).onTermination().invoke(hold::close);
+  }
+
+  /// Refuses a caller that may not write a key. [#execute] checks this too, but a client should
+  /// learn it before it uploads a large value.
+  public void requireWriter(Caller caller, Key key) {
+    caller.require(Need.of(Role.WRITER, visible(key)));
   }
 
   /// Executes one operation. The caller needs the role `reader` for a read of the key, and `writer`
@@ -192,16 +196,20 @@ public class KeyService {
         item.refused.accept(refusal.problem());
       }
     }
+    long reads = allowed.stream().filter(item -> isRead(item.request)).count();
     Admission.Client client = admission.client(caller.client());
     return admission.atRate(
         client,
         Math.max(1, items.size()),
         waited ->
-            allowed.stream().noneMatch(item -> isRead(item.request))
+            reads == 0
                 ? run(client, allowed, waited).chain(answer::get)
                 : withMemory(
                     caller,
-                    share -> runInStages(client, allowed, waited, share).chain(answer::get)));
+                    share ->
+                        (reads > ReadMemory.FEW ? share.await() : Uni.createFrom().voidItem())
+                            .chain(() -> runInStages(client, allowed, waited, share))
+                            .chain(answer::get)));
   }
 
   /// Splits a batch into stages that run one after the other. The node executes the writes of one
@@ -290,13 +298,23 @@ public class KeyService {
     }
     long part = Math.max(Math.ceilDiv(millis * size, left.size()), isOutage ? 0 : millis / 2);
     long sinceNanos = System.nanoTime();
-    List<Item> later = left.subList(size, left.size());
-    return run(client, left.subList(0, size), timeout - part)
-        .invoke(outcomes -> outcomes.forEach(each -> share.add(each.foundBytes())))
+    List<Item> group = left.subList(0, size);
+    return executeAll(client, group.stream().map(Item::request).toList(), timeout - part)
         .chain(
             outcomes -> {
-              long used = (System.nanoTime() - sinceNanos) / 1_000_000;
-              return read(client, later, waited + used, isOutage || lackQuorum(outcomes), share);
+              long used = waited + (System.nanoTime() - sinceNanos) / 1_000_000;
+              long bytes = outcomes.stream().mapToLong(Outcome::foundBytes).sum();
+              if (!share.fits(bytes)) {
+                return share
+                    .await()
+                    .onFailure()
+                    .recoverWithNull()
+                    .chain(() -> read(client, left, used, isOutage, share));
+              }
+              share.add(bytes);
+              deliver(group, outcomes);
+              List<Item> later = left.subList(size, left.size());
+              return read(client, later, used, isOutage || lackQuorum(outcomes), share);
             });
   }
 
@@ -316,11 +334,12 @@ public class KeyService {
 
   private Uni<List<Outcome>> run(Admission.Client client, List<Item> items, long waited) {
     return executeAll(client, items.stream().map(Item::request).toList(), waited)
-        .invoke(
-            outcomes -> {
-              Iterator<Outcome> next = outcomes.iterator();
-              items.forEach(item -> item.executed.accept(next.next()));
-            });
+        .invoke(outcomes -> deliver(items, outcomes));
+  }
+
+  private static void deliver(List<Item> items, List<Outcome> outcomes) {
+    Iterator<Outcome> next = outcomes.iterator();
+    items.forEach(item -> item.executed.accept(next.next()));
   }
 
   /// Begins a listing. The cursor must be closed.
@@ -370,17 +389,12 @@ public class KeyService {
     return admission.atRate(admission.client(caller.client()), 1, _ -> work.get());
   }
 
-  /// Runs work that builds an answer of unknown size, once [ReadMemory] has room. The work is
-  /// refused if the budget for unread answers could not take one more value of the maximum size: a
-  /// client that does not read its answers should not make the node build more.
+  /// Runs work that builds an answer of unknown size; see [ReadMemory].
   <T> Uni<T> withMemory(Caller caller, Function<ReadMemory.Share, Uni<T>> work) {
-    Context context = vertx.getOrCreateContext();
     return readMemory.use(
         caller.client(),
-        task -> context.runOnContext(_ -> task.run()),
         share -> {
           caller.requireCurrent();
-          memory.answers().take(caller.client(), valueBytes).close();
           return work.apply(share);
         });
   }

@@ -29,7 +29,8 @@ public final class KeyWatch implements AutoCloseable {
   private final WatchedKeys keys;
   private final boolean values;
   private final Budget.Hold place;
-  private final ReadMemory.Share kept;
+  private final Budget.Hold kept;
+  private long keptBytes;
 
   /// The actions that end the current run, which lasts from [#start] to [#pause]. The identity of
   /// the list also identifies the run, so that late events of an earlier run can be dropped.
@@ -51,7 +52,7 @@ public final class KeyWatch implements AutoCloseable {
     this.keys = keys;
     this.values = values;
     this.place = place;
-    this.kept = service.readMemory.begin(caller.client());
+    this.kept = service.memory.answers().open(caller.client());
   }
 
   /// Starts the watch, or resumes it after a pause; see [NodeFacade#watch].
@@ -140,11 +141,10 @@ public final class KeyWatch implements AutoCloseable {
   ///
   /// @throws ProblemException if there is no room
   public void keep(long bytes) {
-    boolean wasSmall = kept.bytes() <= ClientMemory.SMALL_ANSWER;
-    kept.add(bytes);
-    if (kept.bytes() > ClientMemory.SMALL_ANSWER) {
-      admit(kept.bytes());
-      kept.keep(wasSmall ? kept.bytes() : bytes);
+    boolean wasSmall = keptBytes <= ClientMemory.SMALL_BYTES;
+    keptBytes += bytes;
+    if (keptBytes > ClientMemory.SMALL_BYTES) {
+      kept.grow(wasSmall ? keptBytes : bytes);
     }
   }
 

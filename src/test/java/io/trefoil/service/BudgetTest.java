@@ -7,34 +7,33 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.service.problem.ProblemException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A budget of 100 bytes, of which one client may have 75.
+/// A budget of 8 MiB, so that each eighth is one MiB.
 class BudgetTest {
 
-  private long nanos;
-  private final Budget budget = Budget.ofBytes("test", 100, () -> nanos);
-  private final List<String> evicted = new ArrayList<>();
+  private static final int MIB = 1 << 20;
+  private static final int SMALL = ClientMemory.SMALL_BYTES;
 
-  private Budget.Hold stall(String client, int bytes) {
-    Budget.Hold hold = budget.take(client, bytes);
-    hold.evictable(() -> evicted.add(client + bytes));
-    return hold;
+  private final Budget budget = Budget.ofBytes("test", 8 * MIB);
+
+  /// Opens holds until one is refused, and returns how much all clients have then.
+  private static long fill(Budget budget, String client, int each) {
+    assertThrows(
+        ProblemException.class,
+        () -> Stream.generate(() -> client).forEach(name -> budget.take(name, each)));
+    return budget.used();
   }
 
   @Test
   void theBudgetsOfEveryPlanLeaveAnEighthOfItsHeap() {
     for (long total = 384 << 20; total < 1L << 40; total += total / 3) {
       MemoryPlan plan = MemoryPlan.of(total, false, false);
-      ClientMemory all = ClientMemory.of(plan.heap(), () -> 0);
+      ClientMemory all = ClientMemory.of(plan.heap());
       long clients =
-          Stream.of(all.uploads(), all.reads(), all.answers(), all.files(), all.pipelines())
+          Stream.of(all.requests(), all.answers(), all.unauthenticated())
               .mapToLong(Budget::capacity)
               .sum();
       assertTrue(
@@ -61,7 +60,7 @@ class BudgetTest {
   void severalGreedyClientsLeaveRoomAndTheLargestIsRefusedFirst() {
     Budget watches = Budget.ofCount("watches", 100);
     for (String client : List.of("a", "b", "c")) {
-      IntStream.range(0, 100).forEach(_ -> watches.open(client).tryGrow(1));
+      fill(watches, client, 1);
     }
 
     assertEquals(50 + 25 + 12, watches.used());
@@ -71,61 +70,65 @@ class BudgetTest {
   }
 
   @Test
-  void theLargestHolderLosesItsOldestHoldHoweverYoung() {
-    stall("modest", 30);
-    Budget.Hold oldest = stall("greedy", 20);
-    stall("greedy", 50);
-
-    budget.take("new", 10);
-
-    assertEquals(List.of("greedy20"), evicted);
-    assertFalse(oldest.pin());
-    assertEquals(90, budget.used());
+  void aClientWithManyLargeRequestsCanStillMakeSmallOnes() {
+    assertEquals(4 * MIB, fill(budget, "greedy", 2 * SMALL));
+    assertEquals(6 * MIB, fill(budget, "greedy", SMALL));
   }
 
   @Test
-  void aClientBeyondItsShareEvictsOnlyItsOwnOldHolds() {
-    stall("modest", 20);
-    stall("greedy", 70);
-    assertThrows(ProblemException.class, () -> budget.take("greedy", 10));
-
-    nanos += Duration.ofSeconds(2).toNanos();
-    budget.take("greedy", 10);
-    assertEquals(List.of("greedy70"), evicted);
+  void whateverOneClientHoldsAnotherCanMakeALargeRequest() {
+    fill(budget, "greedy", SMALL);
+    assertEquals(7 * MIB, fill(budget, "other", MIB));
   }
 
   @Test
-  void manySmallHoldersGiveWayAfterASecond() {
-    IntStream.range(0, 10).forEach(i -> stall("client " + i, 10));
-    assertThrows(ProblemException.class, () -> budget.take("new", 20));
-
-    nanos += Duration.ofSeconds(2).toNanos();
-    budget.take("new", 20);
-    assertEquals(2, evicted.size());
+  void largeRequestsOfManyClientsLeaveRoomForSmallOnes() {
+    fill(budget, "a", MIB);
+    assertEquals(7 * MIB, fill(budget, "b", MIB));
+    assertEquals(8 * MIB, fill(budget, "c", SMALL));
   }
 
   @Test
-  void whatNoLongerWaitsForItsClientStays() {
-    assertTrue(stall("a", 100).pin());
-    assertThrows(ProblemException.class, () -> budget.take("b", 1));
+  void reservationsLeaveRoomForLargeAnswers() {
+    assertTrue(budget.open("a").reserve(3 * MIB));
+    assertFalse(budget.open("a").reserve(1));
+    assertEquals(4 * MIB, fill(budget, "a", MIB));
   }
 
   @Test
-  void whatCannotBeRefusedIsBoundedToo() {
-    stall("modest", 10);
-    IntStream.range(0, 100).forEach(_ -> budget.force("greedy", 10, () -> evicted.add("greedy")));
+  void theOnlyRequestOfAClientMayExceedItsShare() {
+    Budget.Hold only = budget.take("a", 5 * MIB);
+    assertThrows(ProblemException.class, () -> only.grow(1));
+    budget.take("a", SMALL);
+  }
 
-    assertEquals(160, budget.used());
-    assertEquals(Set.of("greedy"), Set.copyOf(evicted));
+  @Test
+  void memoryThatIsAlreadyInUseHasAHigherLimit() {
+    fill(budget, "a", MIB);
+    Budget.Hold last = budget.open("a");
+    assertTrue(last.count(MIB + SMALL));
+    assertFalse(budget.open("a").count(MIB));
+    assertTrue(budget.open("a").count(SMALL));
+
+    assertTrue(last.count(MIB), "a hold can always shrink");
+    assertEquals(5 * MIB + SMALL, budget.used());
+  }
+
+  @Test
+  void aClosedHoldTakesNothing() {
+    Budget.Hold hold = budget.take("a", 1);
+    hold.close();
+    assertThrows(ProblemException.class, () -> hold.grow(1));
+    assertEquals(0, budget.used());
   }
 
   @Test
   void aSmallAnswerPassesWhenTheMemoryIsFull() {
-    ClientMemory memory = ClientMemory.of(8 << 20, () -> 0);
-    memory.answers().take("a", 1 << 20);
+    ClientMemory memory = ClientMemory.of(8 * MIB);
+    fill(memory.answers(), "a", SMALL);
 
-    memory.admitAnswer("a", ClientMemory.SMALL_ANSWER);
+    memory.admitAnswer("a", ClientMemory.SMALL_BYTES);
     assertThrows(
-        ProblemException.class, () -> memory.admitAnswer("a", ClientMemory.SMALL_ANSWER + 1));
+        ProblemException.class, () -> memory.admitAnswer("a", ClientMemory.SMALL_BYTES + 1));
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.WaitLimit;
 import io.trefoil.core.model.Ballot;
@@ -56,7 +57,7 @@ class DatabaseCommandsTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final List<Meter> meters = Metrics.globalRegistry.getMeters();
-  private final ClientMemory memory = ClientMemory.of(256 << 20, System::nanoTime);
+  private final ClientMemory memory = ClientMemory.of(256 << 20);
   private final NavigableSet<Key> keys = new ConcurrentSkipListSet<>();
   private final AtomicInteger pagesLeft = new AtomicInteger(Integer.MAX_VALUE);
   private Function<Key, Outcome> write = this::delete;
@@ -75,7 +76,12 @@ class DatabaseCommandsTest {
     var services =
         new SessionServices(
             service, memory, new Computations(vertx, memory), settings, tokens, null, log);
-    session = new Session(services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"));
+    session =
+        new Session(
+            services,
+            1,
+            SocketAddress.inetSocketAddress(1, "127.0.0.1"),
+            GlobalEventExecutor.INSTANCE);
   }
 
   @AfterEach
@@ -84,7 +90,7 @@ class DatabaseCommandsTest {
     Metrics.globalRegistry.getMeters().stream()
         .filter(meter -> !meters.contains(meter))
         .forEach(Metrics.globalRegistry::remove);
-    assertEquals(0, memory.answers().used() + memory.reads().used());
+    assertEquals(0, memory.answers().used());
   }
 
   @Test

@@ -81,11 +81,7 @@ class KeyServiceTest {
             .toList();
     var caller = new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, null, () -> true, null);
 
-    new KeyService(
-            node,
-            vertx,
-            ClientMemory.of(256 << 20, System::nanoTime),
-            TestServices.settings(Map.of()))
+    new KeyService(node, vertx, ClientMemory.of(256 << 20), TestServices.settings(Map.of()))
         .batch(caller, items, () -> Uni.createFrom().voidItem())
         .await()
         .atMost(Duration.ofMinutes(2));

@@ -1,8 +1,8 @@
 package io.trefoil.service;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.smallrye.mutiny.Uni;
@@ -10,67 +10,100 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.WaitLimit;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.impl.VertxInternal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/// A value takes 20 bytes of the budget, and a request reserves two. One client may reserve 120
+/// bytes, and all clients 280.
 class ReadMemoryTest {
 
   private static final int MANY = 1_000;
 
-  private final List<ReadMemory.Share> served = new ArrayList<>();
-  private final List<Throwable> refused = Collections.synchronizedList(new ArrayList<>());
-  private final List<UniEmitter<? super String>> work = new ArrayList<>();
-  private final Budget budget = Budget.ofBytes("reads", 100, () -> 0);
-  private int clients;
-  private ReadMemory memory = new ReadMemory(budget, 10, WaitLimit.MAX_WAIT);
+  private final Vertx vertx = Vertx.vertx();
+  private final List<ReadMemory.Share> served = new CopyOnWriteArrayList<>();
+  private final List<Throwable> refused = new CopyOnWriteArrayList<>();
+  private final List<UniEmitter<? super String>> work = new CopyOnWriteArrayList<>();
+  private final Budget budget = Budget.ofBytes("test", 320);
+  private ReadMemory memory = new ReadMemory(vertx, budget, 10, WaitLimit.MAX_WAIT);
 
-  private void ask() {
-    ask("client " + clients++);
+  @AfterEach
+  void close() {
+    vertx.close();
   }
 
-  private void ask(String client) {
-    memory.use(client, Runnable::run, this::begin).subscribe().with(_ -> {}, refused::add);
+  /// Returns the request's share, which it has before it is served.
+  private ReadMemory.Share ask(String client) {
+    List<ReadMemory.Share> own = new ArrayList<>();
+    memory
+        .use(
+            client,
+            share -> {
+              own.add(share);
+              return share.await().chain(() -> begin(share));
+            })
+        .subscribe()
+        .with(_ -> {}, refused::add);
+    return own.getFirst();
   }
 
   private Uni<String> begin(ReadMemory.Share share) {
-    served.add(share);
-    return Uni.createFrom().emitter(work::add);
+    return Uni.createFrom()
+        .emitter(
+            done -> {
+              work.add(done);
+              served.add(share);
+            });
+  }
+
+  private void awaitServed(int requests) {
+    await()
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(WaitLimit.MAX_WAIT)
+        .until(() -> served.size() == requests);
   }
 
   @Test
-  void requestsWaitInTheirOrderUntilThereIsRoomForALargeValue() {
-    for (int i = 0; i < 7; i++) {
-      ask();
+  void requestsWaitInTheirOrderUntilThereIsRoom() {
+    List<ReadMemory.Share> asked = IntStream.range(0, 10).mapToObj(_ -> ask("a")).toList();
+    assertEquals(3, served.size());
+    for (int done = 0; done < 7; done++) {
+      work.get(done).complete("done");
+      awaitServed(4 + done);
     }
-    assertEquals(5, served.size());
-    work.getFirst().complete("done");
-    work.getLast().complete("done");
-    assertEquals(7, served.size());
+    assertEquals(asked, served);
+    assertEquals(List.of(), refused);
+  }
+
+  @Test
+  void aRequestGetsTheMemoryOfAnAnswerThatWasSent() {
+    Budget.Hold unread = budget.take("a", 120);
+    assertFalse(ask("a").hasReservation());
+    unread.close();
+    awaitServed(1);
   }
 
   @Test
   void largeValuesAreNeverMoreThanTheMemory() {
-    ask();
-    ReadMemory.Share share = served.getFirst();
+    ReadMemory.Share share = ask("a");
     assertEquals(4, share.reserve(MANY), "half of the rest is for others");
     int read = 0;
     for (int next = 4; next > 0; next = share.reserve(MANY)) {
       share.add(next * 10L);
       read += next;
     }
-    assertEquals(10, read);
+    assertEquals(8, read);
   }
 
   @Test
   void smallValuesAreReadHoweverManyOthersRead() {
-    for (int i = 0; i < 5; i++) {
-      ask();
-    }
+    IntStream.range(0, 10).forEach(i -> ask("client " + i));
     ReadMemory.Share share = served.getFirst();
     for (int i = 0; i < 10; i++) {
       assertTrue(share.reserve(MANY) > 0);
@@ -80,37 +113,25 @@ class ReadMemoryTest {
 
   @Test
   void whatARequestDidNotNeedIsForOthers() {
-    ask();
-    assertEquals(4, served.getFirst().reserve(MANY));
-    served.getFirst().add(4);
-    assertEquals(1, served.getFirst().reserve(1));
-    for (int i = 0; i < 4; i++) {
-      ask();
-    }
-    assertEquals(5, served.size());
-  }
-
-  @Test
-  void aValueLargerThanTheMemoryIsReadAlone() {
-    memory = new ReadMemory(budget, MANY, WaitLimit.MAX_WAIT);
-    ask();
-    ask();
-    assertEquals(1, served.size());
-    assertEquals(1, served.getFirst().reserve(MANY));
-    work.getFirst().complete("done");
-    assertEquals(2, served.size());
+    ReadMemory.Share share = ask("a");
+    assertEquals(4, share.reserve(MANY));
+    share.add(4);
+    assertEquals(1, share.reserve(1));
+    ask("a");
+    ask("a");
+    assertEquals(3, served.size());
   }
 
   @Test
   void nobodyWaitsForEver() {
-    memory = new ReadMemory(budget, MANY, Duration.ofMillis(1));
-    ReadMemory.Share all = memory.begin("all");
-    all.keep(100);
-    ask();
+    memory = new ReadMemory(vertx, budget, 10, Duration.ofMillis(1));
+    Budget.Hold unread = budget.take("a", 120);
+    ReadMemory.Share share = ask("a");
     await().atMost(WaitLimit.MAX_WAIT).until(() -> refused.size() == 1);
-    all.close();
+    unread.close();
     assertEquals(List.of(), served);
-    assertDoesNotThrow(() -> memory.begin("all").keep(100), "the refused one holds nothing");
+    assertEquals(0, share.reserve(1));
+    assertEquals(0, budget.used());
   }
 
   @Test
@@ -118,48 +139,35 @@ class ReadMemoryTest {
     IntStream.range(0, MANY).forEach(_ -> ask("greedy"));
     assertEquals(3, served.size());
 
-    ask("modest");
-    assertEquals(4, served.size());
+    assertTrue(ask("modest").hasReservation());
   }
 
   @Test
   void whatFailsOrIsGivenUpHoldsNothing() {
-    memory = new ReadMemory(budget, MANY, WaitLimit.MAX_WAIT);
     memory
         .use(
             "a",
-            Runnable::run,
             _ -> {
               throw new IllegalStateException("no");
             })
         .subscribe()
         .with(_ -> {}, refused::add);
-    ask();
+    ask("a");
     work.getFirst().fail(new IllegalStateException("no"));
-    memory.use("a", Runnable::run, this::begin).subscribe().with(_ -> {}).cancel();
-    ask();
-    assertEquals(3, served.size());
+    memory.use("a", this::begin).subscribe().with(_ -> {}).cancel();
     assertEquals(2, refused.size());
+    assertEquals(0, budget.used());
   }
 
   @Test
   void aRequestThatHasWaitedGoesOnInItsOwnContext() {
-    IntStream.range(0, 5).forEach(_ -> ask());
-    Vertx vertx = Vertx.vertx();
-    try {
-      Context own = vertx.getOrCreateContext();
-      var asked = new CompletableFuture<CompletableFuture<Context>>();
-      Uni<Context> request =
-          memory.use(
-              "a",
-              task -> own.runOnContext(_ -> task.run()),
-              _ -> Uni.createFrom().item(Vertx.currentContext()));
-      own.runOnContext(_ -> asked.complete(request.subscribeAsCompletionStage()));
-      CompletableFuture<Context> answer = asked.join();
-      work.getFirst().complete("done");
-      assertEquals(own, answer.join());
-    } finally {
-      vertx.close();
-    }
+    IntStream.range(0, 3).forEach(_ -> ask("a"));
+    Context own = ((VertxInternal) vertx).createEventLoopContext();
+    var asked = new CompletableFuture<CompletableFuture<Context>>();
+    Uni<Context> request = memory.use("a", share -> share.await().map(_ -> Vertx.currentContext()));
+    own.runOnContext(_ -> asked.complete(request.subscribeAsCompletionStage()));
+    CompletableFuture<Context> answer = asked.join();
+    work.getFirst().complete("done");
+    assertEquals(own, answer.join());
   }
 }

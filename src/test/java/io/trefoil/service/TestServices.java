@@ -29,7 +29,7 @@ public final class TestServices {
 
   /// Those of a node with 256 MiB of heap, and without an identity provider.
   public static SessionServices of(Vertx vertx, NodeFacade node, TrefoilSettings settings) {
-    var memory = ClientMemory.of(256 << 20, System::nanoTime);
+    var memory = ClientMemory.of(256 << 20);
     var log = new AccessLog();
     var tokens =
         new Authenticator(

@@ -88,7 +88,7 @@ public class ClusterResource {
   @GET
   @Path("keys{key: (/.*)?}")
   public Uni<KeyView> explain(@Context RoutingContext http) {
-    RequestTarget target = RequestTarget.of(http.request().uri());
+    RequestTarget target = RequestTarget.of(http);
     var parameters = QueryParameters.parse(target.query(), List.of(KeyEncoding.PARAMETER));
     Key key = KeyEncoding.parse(target, KEYS, parameters);
     return service.explain(Callers.of(http), key);

@@ -43,7 +43,7 @@ public class HistoryResource {
   @GET
   @Path("timeline")
   public Uni<TimelineView> timeline(@Context RoutingContext http) {
-    String query = RequestTarget.of(http.request().uri()).query();
+    String query = RequestTarget.of(http).query();
     String after = QueryParameters.parse(query, List.of(AFTER)).word(AFTER).orElse("0");
     if (!after.matches("[0-9]{1,18}")) {
       throw ProblemException.badRequest(

@@ -55,7 +55,7 @@ public class OperatorResource {
   @POST
   @Path("members{rest: (/.*)?}")
   public Uni<Response> memberCommand(@Context RoutingContext http) {
-    MemberCommand request = MemberCommand.parse(RequestTarget.of(http.request().uri()));
+    MemberCommand request = MemberCommand.parse(RequestTarget.of(http));
     String wish = request.givenBy(clientOf(http)).wish();
     return log.audit(
         Callers.of(http),

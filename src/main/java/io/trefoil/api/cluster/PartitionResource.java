@@ -54,7 +54,7 @@ public class PartitionResource {
   @Path("{partition}/keys")
   public Uni<Page> keys(@PathParam("partition") String partition, @Context RoutingContext http) {
     int number = number(partition);
-    RequestTarget target = RequestTarget.of(http.request().uri());
+    RequestTarget target = RequestTarget.of(http);
     Optional<Key> after = QueryParameters.parse(target.query(), List.of(AFTER)).key(AFTER);
     return service
         .partition(Callers.of(http), number, after, PAGE, TIMEOUT_MILLIS)

@@ -26,7 +26,7 @@ public record JsonBody(JsonObject fields) {
   /// @param service has the memory for it
   /// @param known the supported fields
   public static Uni<JsonBody> read(RoutingContext http, KeyService service, List<String> known) {
-    QueryParameters.parse(RequestTarget.of(http.request().uri()).query(), List.of());
+    QueryParameters.parse(RequestTarget.of(http).query(), List.of());
     return ValueBody.<Value>use(http, service, LIMIT, Uni.createFrom()::item)
         .invoke(Callers.of(http)::requireCurrent)
         .map(value -> of(value, known));

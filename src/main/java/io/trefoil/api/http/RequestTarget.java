@@ -1,5 +1,7 @@
 package io.trefoil.api.http;
 
+import io.vertx.ext.web.RoutingContext;
+
 /// The target of a request line as it was sent, neither decoded nor normalised. Keys are read from
 /// it, because the framework's path is changed: dot segments are removed, double slashes are
 /// joined, escapes are decoded.
@@ -7,6 +9,18 @@ package io.trefoil.api.http;
 /// @param path the path, from its first slash
 /// @param query the text after the first question mark; empty without one
 public record RequestTarget(String path, String query) {
+
+  private static final String KEY = "trefoil.target";
+
+  /// The target of a request. It is split once, and then kept in the request's context.
+  public static RequestTarget of(RoutingContext http) {
+    RequestTarget target = http.get(KEY);
+    if (target == null) {
+      target = of(http.request().uri());
+      http.put(KEY, target);
+    }
+    return target;
+  }
 
   /// Splits a request target. It may have the absolute form, which clients send to proxies.
   public static RequestTarget of(String uri) {

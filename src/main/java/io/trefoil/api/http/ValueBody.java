@@ -33,7 +33,7 @@ public final class ValueBody {
 
   /// The memory of a value that has begun to arrive. It also stands for the memory of the request
   /// itself.
-  private static final int FIRST_BYTES = 16 << 10;
+  private static final int FIRST_BYTES = ClientMemory.SMALL_BYTES;
 
   private final HttpServerRequest request;
   private final int limit;
@@ -68,6 +68,13 @@ public final class ValueBody {
     return service.upload(
         Callers.of(http),
         memory -> read(http.request(), limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work));
+  }
+
+  /// Whether a body is worth refusing before it is read: it may be large, or its client waits to be
+  /// told to send it.
+  public static boolean isCostly(HttpServerRequest request) {
+    long length = contentLength(request.headers());
+    return length < 0 || length > FIRST_BYTES || request.headers().contains(HttpHeaders.EXPECT);
   }
 
   /// Reads the value of a request. Call it on the request's event loop, before anything was read.
@@ -111,7 +118,6 @@ public final class ValueBody {
     if (!over) {
       Vertx vertx = context.owner();
       long timer = vertx.setTimer(time.toMillis(), _ -> refuse(tooSlow(time)));
-      upload.evictable(() -> context.runOnContext(_ -> refuse(noMemory())));
       atEnd = () -> vertx.cancelTimer(timer);
     }
   }
@@ -157,9 +163,7 @@ public final class ValueBody {
   }
 
   private void finish() {
-    if (!upload.pin()) {
-      refuse(noMemory());
-    } else if (!over) {
+    if (!over) {
       end();
       byte[] exact = bytes.length == length ? bytes : Arrays.copyOf(bytes, length);
       emitter.complete(new Value(exact, contentType));
@@ -224,11 +228,6 @@ public final class ValueBody {
         Problem.of(
             ProblemKind.VALUE_TOO_LARGE,
             "The value has more than " + limit + " bytes, which is the limit of this store."));
-  }
-
-  private static ProblemException noMemory() {
-    return ProblemException.overloaded(
-        "Other requests needed the memory of this body before it was complete. Nothing was done.");
   }
 
   private static ProblemException tooSlow(Duration time) {

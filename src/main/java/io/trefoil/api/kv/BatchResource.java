@@ -79,7 +79,7 @@ public class BatchResource {
           "A batch has no Idempotency-Key and no condition; give each operation its own fields"
               + " idempotencyKey, ifMatch and ifNoneMatch.");
     }
-    QueryParameters.parse(RequestTarget.of(http.uri()).query(), List.of());
+    QueryParameters.parse(RequestTarget.of(context).query(), List.of());
     Caller caller = Callers.of(context);
     return ValueBody.use(
         context,

@@ -49,7 +49,7 @@ public class KeyListRoute {
 
   /// Whether a request for keys asks for a list.
   public static boolean isListing(RoutingContext http) {
-    RequestTarget target = RequestTarget.of(http.request().uri());
+    RequestTarget target = RequestTarget.of(http);
     return (http.request().method() == HttpMethod.GET || isHead(http))
         && target.path().equals(KeyValueRoute.ROOT)
         && !("&" + target.query()).contains("&key=");
@@ -61,7 +61,7 @@ public class KeyListRoute {
 
   /// Answers a request, or throws a [ProblemException].
   public void handle(RoutingContext http) {
-    ListQuery query = ListQuery.of(http.request(), mostKeys);
+    ListQuery query = ListQuery.of(http, mostKeys);
     KeyCursor keys = service.list(Callers.of(http), query.keys());
     http.addEndHandler(_ -> keys.close());
     switch (query.form()) {
@@ -163,7 +163,12 @@ public class KeyListRoute {
         keys.isWanted()
             ? response.write(lines).onSuccess(_ -> stream(http, keys))
             : response.end(lines.appendBuffer(line(end)));
-    unreadAnswers.sending(http.request(), Callers.of(http).client(), lines.length(), sent);
+    unreadAnswers.sending(
+        http.request(),
+        Callers.of(http).client(),
+        lines.length(),
+        sent,
+        UnreadAnswers.DOWNLOAD_TIME);
   }
 
   private void breakOff(RoutingContext http, KeyCursor keys, Throwable failure) {

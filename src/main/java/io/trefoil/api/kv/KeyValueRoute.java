@@ -13,6 +13,7 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.http.TimeToLive;
 import io.trefoil.api.http.ValueBody;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -20,8 +21,6 @@ import io.trefoil.core.operation.Operation.Delete;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.access.Need;
-import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
@@ -34,6 +33,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Reads and writes keys over HTTP, as docs/reference/http.md describes. Each method checks the
@@ -94,7 +94,7 @@ public class KeyValueRoute {
           case "PUT", "DELETE" -> WRITE_PARAMETERS;
           default -> READ_PARAMETERS;
         };
-    RequestTarget target = RequestTarget.of(http.request().uri());
+    RequestTarget target = RequestTarget.of(http);
     var parameters = QueryParameters.parse(target.query(), known);
     Key key = KeyEncoding.parse(target, ROOT, parameters);
     MultiMap headers = http.request().headers();
@@ -131,10 +131,10 @@ public class KeyValueRoute {
               + " An addition that creates its key takes the expiry from that header.");
     }
     if (amount.isPresent()) {
-      return withoutBody(context, ADD, () -> add(headers, key, amount.get()));
+      return withoutBody(context, key, ADD, () -> add(headers, key, amount.get()));
     }
     if (ttl.isPresent()) {
-      return withoutBody(context, EXPIRE, () -> expire(headers, key, ttl.get()));
+      return withoutBody(context, key, EXPIRE, () -> expire(headers, key, ttl.get()));
     }
     return put(context, key, Conditions.ofPost(headers));
   }
@@ -143,11 +143,10 @@ public class KeyValueRoute {
   ///
   /// @param parameter the query parameter that takes its place
   private Uni<Buffer> withoutBody(
-      RoutingContext context, String parameter, Supplier<Request> request) {
-    return ValueBody.use(
+      RoutingContext context, Key key, String parameter, Supplier<Request> request) {
+    return withBody(
         context,
-        service,
-        valueBytes,
+        key,
         body -> {
           if (body.bytes().length > 0) {
             throw ProblemException.badRequest(
@@ -185,13 +184,16 @@ public class KeyValueRoute {
 
   private Uni<Buffer> put(RoutingContext http, Key key, Condition condition) {
     RequestOptions options = RequestOptions.ofWrite(http.request().headers(), mostTtl);
-    // The service checks this when the body has arrived. A client is spared sending it in vain.
-    Callers.of(http).require(Need.of(Role.WRITER, key.text()));
-    return ValueBody.use(
-        http,
-        service,
-        valueBytes,
-        value -> change(http, options.request(new Put(key, value, condition))));
+    return withBody(
+        http, key, value -> change(http, options.request(new Put(key, value, condition))));
+  }
+
+  private Uni<Buffer> withBody(
+      RoutingContext http, Key key, Function<Value, Uni<? extends Buffer>> work) {
+    if (ValueBody.isCostly(http.request())) {
+      service.requireWriter(Callers.of(http), key);
+    }
+    return ValueBody.use(http, service, valueBytes, work);
   }
 
   private Uni<Buffer> change(RoutingContext http, Request request) {

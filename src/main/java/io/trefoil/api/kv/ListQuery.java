@@ -9,6 +9,7 @@ import io.trefoil.service.KeyCursor;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -54,8 +55,9 @@ record ListQuery(KeyCursor.Query keys, Form form) {
   ///
   /// @param most the largest page
   /// @throws ProblemException naming the parameter that is wrong
-  static ListQuery of(HttpServerRequest http, int most) {
-    var parameters = QueryParameters.parse(RequestTarget.of(http.uri()).query(), PARAMETERS);
+  static ListQuery of(RoutingContext context, int most) {
+    HttpServerRequest http = context.request();
+    var parameters = QueryParameters.parse(RequestTarget.of(context).query(), PARAMETERS);
     Form form = formOf(http, parameters);
     if (Conditions.isIn(http.headers())) {
       throw ProblemException.badRequest("A listing has no condition.");

@@ -11,14 +11,18 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /// Counts the memory of pipelined HTTP/1 requests: those that a client sends before its earlier
 /// requests are answered. Vert.x queues them, and a decoded request takes far more memory than its
-/// bytes on the wire. A connection is closed if the budget has no room for its requests, or evicts
-/// them.
+/// bytes on the wire. Their own tokens have not been checked yet, so they count for the client of
+/// the last request that had one, or else for their address. A connection is closed if the budget
+/// has no room for its requests, or if they wait for too long.
 final class RequestsAhead extends ChannelDuplexHandler {
 
   /// About the memory of a request without a body, with a few headers.
@@ -30,10 +34,20 @@ final class RequestsAhead extends ChannelDuplexHandler {
   /// The handler of Vert.x that takes requests.
   static final String SERVER = "handler";
 
-  private final Budget.Hold memory;
+  /// How long pipelined requests may wait for the end of the answer before them. A request takes a
+  /// minute at most, so only a stream without an end takes longer.
+  static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
-  /// The bytes counted for each unanswered request, oldest first. A request that was not pipelined
-  /// counts as 0. The first entry is the request that caused this handler to be installed.
+  private Budget.Hold memory;
+
+  /// The authenticated client for which [#memory] counts; null if there is none.
+  private String client;
+
+  /// Closes the connection after [#MAX_WAIT]; null while no request waits.
+  private Future<?> timer;
+
+  /// The bytes counted for each unanswered request, oldest first. The request that is being
+  /// answered counts as 0. At first, that is the request that caused this handler to be installed.
   private final Deque<Integer> waiting = new ArrayDeque<>(List.of(0));
 
   private RequestsAhead(Budget.Hold memory) {
@@ -56,10 +70,19 @@ final class RequestsAhead extends ChannelDuplexHandler {
 
   /// Counts the requests of a connection whose first request has just arrived.
   static void install(Channel channel, Budget budget, String client) {
-    Budget.Hold memory = budget.open(client);
-    memory.evictable(() -> channel.eventLoop().execute(() -> drop(channel)));
     HeadTimer.headRead(channel);
-    channel.pipeline().addBefore(SERVER, null, new RequestsAhead(memory));
+    channel.pipeline().addBefore(SERVER, null, new RequestsAhead(budget.open(client)));
+  }
+
+  /// Counts the waiting requests of a connection for this client from now on.
+  static void authenticated(Channel channel, Budget budget, String client) {
+    RequestsAhead requests = channel.pipeline().get(RequestsAhead.class);
+    if (requests != null && !client.equals(requests.client)) {
+      requests.client = client;
+      requests.memory.close();
+      requests.memory = budget.open(client);
+      requests.hold(requests.waiting.stream().mapToInt(bytes -> bytes).sum(), channel);
+    }
   }
 
   /// Closes a connection without sending what its client has not read.
@@ -77,12 +100,27 @@ final class RequestsAhead extends ChannelDuplexHandler {
     }
   }
 
+  private void startTimer(Channel channel) {
+    if (timer == null && waiting.size() > 1 && channel.isOpen()) {
+      timer =
+          channel.eventLoop().schedule(() -> drop(channel), MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
+    }
+  }
+
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+      timer = null;
+    }
+  }
+
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (message instanceof HttpRequest request) {
       HeadTimer.headRead(context.channel());
       waiting.add(waiting.isEmpty() ? 0 : sizeOf(request));
       hold(waiting.getLast(), context.channel());
+      startTimer(context.channel());
     }
     if (message instanceof LastHttpContent) {
       HeadTimer.requestRead(context.channel());
@@ -100,13 +138,21 @@ final class RequestsAhead extends ChannelDuplexHandler {
         message instanceof HttpResponse response
             && response.status().equals(HttpResponseStatus.CONTINUE);
     if (message instanceof LastHttpContent && !isInterim && !waiting.isEmpty()) {
-      hold(-waiting.remove(), context.channel());
+      waiting.remove();
+      stopTimer();
+      startTimer(context.channel());
+      if (!waiting.isEmpty()) {
+        // This request no longer waits, and its answer may be a stream without an end.
+        hold(-waiting.remove(), context.channel());
+        waiting.addFirst(0);
+      }
     }
     context.write(message, promise);
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
+    stopTimer();
     memory.close();
   }
 }

@@ -15,6 +15,7 @@ import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
@@ -22,19 +23,23 @@ import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
 
 /// Counts each HTTP answer in the [ClientMemory] until it has been handed to the operating system.
 /// A client that sends requests and never reads would otherwise fill the node's memory with
-/// answers. When a [Budget] evicts an answer, this class resets its HTTP/2 stream or closes its
-/// connection.
+/// answers. If an answer is not read in time, or its [Budget] has no room for it, this class resets
+/// its HTTP/2 stream or closes its connection.
 @Singleton
 public final class UnreadAnswers {
 
-  /// The bytes counted for a static file, which is sent from disk in parts.
+  /// How long a client may take to read an answer, or one part of a streamed listing.
+  public static final Duration DOWNLOAD_TIME = Duration.ofSeconds(60);
+
+  /// The bytes counted for a static file until it is written.
   private static final int FILE_BYTES = 64 << 10;
 
   /// About the memory of an answer without its body.
@@ -43,20 +48,26 @@ public final class UnreadAnswers {
   private static final AttributeKey<Streams> STREAMS = AttributeKey.valueOf("trefoil.streams");
 
   private final ClientMemory memory;
+  private final Duration downloadTime;
 
   /// The unread answers of an HTTP/2 connection.
   private static final class Streams extends Http2ConnectionAdapter {
-    private final Map<Integer, Budget.Hold> holds = new HashMap<>();
+    private final Map<Integer, Promise<Void>> sent = new HashMap<>();
 
     @Override
     public void onStreamClosed(Http2Stream stream) {
-      Optional.ofNullable(holds.remove(stream.id())).ifPresent(Budget.Hold::close);
+      Optional.ofNullable(sent.remove(stream.id())).ifPresent(Promise::complete);
     }
   }
 
   @Inject
   UnreadAnswers(ClientMemory memory) {
+    this(memory, DOWNLOAD_TIME);
+  }
+
+  UnreadAnswers(ClientMemory memory, Duration downloadTime) {
     this.memory = memory;
+    this.downloadTime = downloadTime;
   }
 
   /// Call this for each request. On the first request of an HTTP/1 connection, it installs
@@ -69,7 +80,17 @@ public final class UnreadAnswers {
         && channel.isActive()
         && channel.pipeline().get(RequestsAhead.class) == null) {
       AnswerParts.install(channel.pipeline());
-      RequestsAhead.install(channel, memory.pipelines(), networkOf(request));
+      RequestsAhead.install(channel, memory.unauthenticated(), networkOf(request));
+    }
+  }
+
+  /// Call this when the client of a request is known; see [RequestsAhead].
+  public void authenticated(HttpServerRequest request, String client) {
+    Channel channel = channel(request);
+    if (channel.eventLoop().inEventLoop()) {
+      RequestsAhead.authenticated(channel, memory.requests(), client);
+    } else {
+      channel.eventLoop().execute(() -> authenticated(request, client));
     }
   }
 
@@ -94,8 +115,7 @@ public final class UnreadAnswers {
   /// @throws ProblemException if its client has left too many files unread
   public void admitFile(RoutingContext http) {
     if (!http.response().closed()) {
-      Budget.Hold hold = memory.files().take(networkOf(http.request()), FILE_BYTES);
-      hold.evictable(cutOff(http.request()));
+      Budget.Hold hold = memory.unauthenticated().take(networkOf(http.request()), FILE_BYTES);
       http.addEndHandler(_ -> hold.close());
     }
   }
@@ -103,9 +123,10 @@ public final class UnreadAnswers {
   /// Counts one part of a streamed answer, which has just been written.
   ///
   /// @param sent completes when the part has been sent
-  public void sending(HttpServerRequest request, String client, long bytes, Future<Void> sent) {
-    Budget.Hold hold = memory.answers().force(client, bytes, cutOff(request));
-    sent.onComplete(_ -> hold.close());
+  /// @param time how long the client may take to read it
+  public void sending(
+      HttpServerRequest request, String client, long bytes, Future<Void> sent, Duration time) {
+    count(request, memory.answers().open(client), bytes, sent, time);
   }
 
   /// Counts a complete answer, which has just been written. To keep the usual case cheap, a small
@@ -116,35 +137,44 @@ public final class UnreadAnswers {
     HttpServerResponse response = request.response();
     Channel channel = channel(request);
     long bytes = response.isChunked() ? 0 : response.bytesWritten();
-    if (!isHttp2(request) && Math.max(bytes, pendingBytes(channel)) <= ClientMemory.SMALL_ANSWER) {
+    if (!isHttp2(request) && Math.max(bytes, pendingBytes(channel)) <= ClientMemory.SMALL_BYTES) {
       return;
     }
-    Budget budget = client.isPresent() ? memory.answers() : memory.files();
-    Supplier<Budget.Hold> count =
-        () ->
-            budget.force(
-                client.orElseGet(() -> networkOf(request)), bytes + HEAD_BYTES, cutOff(request));
+    Budget budget = client.isPresent() ? memory.answers() : memory.unauthenticated();
+    Budget.Hold hold = budget.open(client.orElseGet(() -> networkOf(request)));
+    Promise<Void> sent = Promise.promise();
+    Runnable count = () -> count(request, hold, bytes + HEAD_BYTES, sent.future(), downloadTime);
     if (isHttp2(request)) {
-      // Count a large answer now, so that the check for the next answer already sees it.
-      Budget.Hold large = bytes > ClientMemory.SMALL_ANSWER ? count.get() : null;
-      channel
-          .eventLoop()
-          .execute(
-              () -> {
-                Optional<Streams> streams = streamsIfOpen(channel, response.streamId());
-                if (streams.isPresent()) {
-                  streams.get().holds.put(response.streamId(), large == null ? count.get() : large);
-                } else if (large != null) {
-                  large.close();
-                }
-              });
+      channel.eventLoop().execute(() -> whenClosed(channel, response.streamId(), sent));
     } else {
-      Budget.Hold hold = count.get();
-      ChannelPromise sent = channel.newPromise().addListener(_ -> hold.close());
+      ChannelPromise flushed = channel.newPromise().addListener(_ -> sent.complete());
       // Not ConnectionBase.flush: after a call from another thread, Vert.x never flushes again.
-      ((ConnectionBase) request.connection()).writeToChannel(Unpooled.EMPTY_BUFFER, sent);
+      ((ConnectionBase) request.connection()).writeToChannel(Unpooled.EMPTY_BUFFER, flushed);
       channel.flush();
     }
+    // Count a large answer now, so that the check for the next answer already sees it. Others have
+    // usually been sent by the next task.
+    if (bytes > ClientMemory.SMALL_BYTES && channel.eventLoop().inEventLoop()) {
+      count.run();
+    } else {
+      channel.eventLoop().execute(count);
+    }
+  }
+
+  /// Holds the memory of an answer until it is sent, but not for longer than `time`.
+  private static void count(
+      HttpServerRequest request, Budget.Hold hold, long bytes, Future<Void> sent, Duration time) {
+    if (sent.isComplete()) {
+      return;
+    }
+    long millis = hold.count(bytes) ? time.toMillis() : 0;
+    var timer =
+        channel(request).eventLoop().schedule(cutOff(request), millis, TimeUnit.MILLISECONDS);
+    sent.onComplete(
+        _ -> {
+          timer.cancel(false);
+          hold.close();
+        });
   }
 
   private static long pendingBytes(Channel channel) {
@@ -152,37 +182,35 @@ public final class UnreadAnswers {
     return sending == null ? 0 : sending.totalPendingWriteBytes();
   }
 
-  private static Optional<Streams> streamsIfOpen(Channel channel, int stream) {
+  private static void whenClosed(Channel channel, int stream, Promise<Void> sent) {
     Http2ConnectionHandler handler = channel.pipeline().get(Http2ConnectionHandler.class);
     if (!channel.isActive() || handler.connection().stream(stream) == null) {
-      return Optional.empty();
+      sent.complete();
+      return;
     }
     if (!channel.hasAttr(STREAMS)) {
       channel.attr(STREAMS).set(new Streams());
       handler.connection().addListener(channel.attr(STREAMS).get());
     }
-    return Optional.of(channel.attr(STREAMS).get());
+    channel.attr(STREAMS).get().sent.put(stream, sent);
   }
 
-  /// The action that evicts an answer. It discards the unsent data, whereas a close through Vert.x
-  /// would wait until that is sent. In HTTP/2 only this stream is reset, unless the whole
+  /// The action that gives up an answer. It discards the unsent data, whereas a close through
+  /// Vert.x would wait until that is sent. In HTTP/2 only this stream is reset, unless the whole
   /// connection is stalled.
   private static Runnable cutOff(HttpServerRequest request) {
     Channel channel = channel(request);
     int stream = request.response().streamId();
-    Runnable drop =
-        () -> {
-          ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
-          if (http2 != null && channel.isWritable()) {
-            ((Http2ConnectionHandler) http2.handler())
-                .resetStream(
-                    http2, stream, Http2Error.ENHANCE_YOUR_CALM.code(), http2.newPromise());
-            http2.flush();
-          } else {
-            RequestsAhead.drop(channel);
-          }
-        };
-    return () -> channel.eventLoop().execute(drop);
+    return () -> {
+      ChannelHandlerContext http2 = channel.pipeline().context(Http2ConnectionHandler.class);
+      if (http2 != null && channel.isWritable()) {
+        ((Http2ConnectionHandler) http2.handler())
+            .resetStream(http2, stream, Http2Error.ENHANCE_YOUR_CALM.code(), http2.newPromise());
+        http2.flush();
+      } else {
+        RequestsAhead.drop(channel);
+      }
+    };
   }
 
   private static String networkOf(HttpServerRequest request) {

@@ -8,6 +8,7 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +32,10 @@ record WatchQuery(
   /// Reads a request.
   ///
   /// @throws ProblemException naming the parameter that is wrong
-  static WatchQuery of(HttpServerRequest http) {
+  static WatchQuery of(RoutingContext context) {
+    HttpServerRequest http = context.request();
     RequestOptions.of(http.headers());
-    var parameters = QueryParameters.parse(RequestTarget.of(http.uri()).query(), PARAMETERS);
+    var parameters = QueryParameters.parse(RequestTarget.of(context).query(), PARAMETERS);
     return new WatchQuery(
         keysOf(parameters),
         positionOf(http, parameters),

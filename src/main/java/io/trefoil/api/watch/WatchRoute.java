@@ -41,7 +41,7 @@ public class WatchRoute {
 
   /// Answers a request, or throws a [ProblemException].
   public void handle(RoutingContext http) {
-    WatchQuery query = WatchQuery.of(http.request());
+    WatchQuery query = WatchQuery.of(http);
     KeyWatch watch = service.watch(Callers.of(http), query.keys(), query.values());
     if (http.request().method() == HttpMethod.HEAD) {
       watch.close();

@@ -15,6 +15,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,10 @@ final class WatchStream {
   private void pause(Future<Void> sent, int bytes) {
     isPaused = true;
     watch.pause();
-    unreadAnswers.sending(request, watch.caller().client(), bytes + TOLD_BYTES * told.size(), sent);
+    // The connection is dropped only if the client does not read why its watch ends, either.
+    Duration untilDropped = Duration.ofMillis(2 * unreadTimeoutMillis);
+    unreadAnswers.sending(
+        request, watch.caller().client(), bytes + TOLD_BYTES * told.size(), sent, untilDropped);
     long timer = vertx.setTimer(unreadTimeoutMillis, _ -> cutOff());
     sent.onSuccess(
         _ -> {

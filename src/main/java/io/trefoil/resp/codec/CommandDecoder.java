@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /// Reads one command from bytes that arrive in pieces: an array of bulk strings, or an inline line.
@@ -45,7 +44,6 @@ public final class CommandDecoder {
 
   private final Allowance allowed;
   private final Supplier<Budget.Hold> uploads;
-  private final Executor loop;
   private final StringBuilder line = new StringBuilder();
   private List<Bytes> words = new ArrayList<>(4);
 
@@ -72,11 +70,9 @@ public final class CommandDecoder {
   /// A decoder for the next command of a connection.
   ///
   /// @param uploads opens a hold for a large command
-  /// @param loop runs a task later, on the thread of the connection
-  public CommandDecoder(Allowance allowed, Supplier<Budget.Hold> uploads, Executor loop) {
+  public CommandDecoder(Allowance allowed, Supplier<Budget.Hold> uploads) {
     this.allowed = allowed;
     this.uploads = uploads;
-    this.loop = loop;
   }
 
   /// Reads up to the end of the command; empty if more bytes are needed. An empty line or array is
@@ -85,9 +81,6 @@ public final class CommandDecoder {
     while (input.hasRemaining()) {
       boolean hasEnded = wordLength < 0 ? readLine(input) : readWord(input);
       if (hasEnded && missingWords == 0) {
-        if (refusal == null && upload != null && !upload.pin()) {
-          evicted();
-        }
         return Optional.of(
             new ReceivedCommand(
                 words, bytes, Optional.ofNullable(upload), Optional.ofNullable(refusal)));
@@ -250,7 +243,6 @@ public final class CommandDecoder {
   private void countAsUpload() {
     if (upload == null) {
       upload = uploads.get();
-      upload.evictable(() -> loop.execute(this::evicted));
     }
     try {
       upload.grow(bytes - counted);
@@ -258,13 +250,6 @@ public final class CommandDecoder {
     } catch (ProblemException full) {
       skip(full);
     }
-  }
-
-  private void evicted() {
-    skip(
-        ProblemException.overloaded(
-            "Other requests needed the memory of this command before it was complete."
-                + " Nothing was done."));
   }
 
   private void skip(ProblemException reason) {

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.Deque;
 import java.util.LinkedList;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /// The bytes that a connection has received. They stay bytes until their command is next, because
 /// commands take several times as much memory.
@@ -23,7 +22,6 @@ final class CommandInbox {
   private static final int MIN_WORD = 64 << 10;
 
   private final Session session;
-  private final Executor loop;
 
   /// Linked, because an array would keep its largest size.
   private final Deque<ByteBuffer> pieces = new LinkedList<>();
@@ -33,9 +31,8 @@ final class CommandInbox {
   /// Null between commands.
   private CommandDecoder decoder;
 
-  CommandInbox(Session session, Executor loop) {
+  CommandInbox(Session session) {
     this.session = session;
-    this.loop = loop;
   }
 
   void add(byte[] piece) {
@@ -79,11 +76,12 @@ final class CommandInbox {
     int word = Math.max(MIN_WORD, limits.valueBytes());
     int command = Math.max(limits.batchBytes(), word + MIN_WORD);
     Budget budget =
-        session.isUnauthenticated() ? session.memory().files() : session.memory().uploads();
+        session.isUnauthenticated()
+            ? session.memory().unauthenticated()
+            : session.memory().requests();
     return new CommandDecoder(
         new CommandDecoder.Allowance(word, command, session.isUnauthenticated()),
-        () -> budget.open(session.client()),
-        loop);
+        () -> budget.open(session.client()));
   }
 
   void clear() {

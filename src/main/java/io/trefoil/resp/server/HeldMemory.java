@@ -10,29 +10,33 @@ final class HeldMemory {
 
   private static final int SMALL = 8 << 10;
 
-  private final Runnable evict;
+  private Budget budget;
+  private String client;
   private Budget.Hold hold;
   private long counted;
 
-  /// @param evict as in [Budget.Hold#evictable]
-  HeldMemory(Runnable evict) {
-    this.evict = evict;
-  }
-
-  /// Sets the amount. Each change shows that the connection moves, and makes its hold young again.
-  void set(Budget budget, Session session, long bytes) {
+  /// Sets the amount. Returns false if it has grown, and the budget has no room for it.
+  ///
+  /// @param current the session's budget, which changes when its client authenticates
+  boolean set(Budget current, Session session, long bytes) {
     long wanted = bytes > SMALL ? bytes : 0;
-    if (wanted != counted) {
-      close();
-      counted = wanted;
-      hold = wanted == 0 ? null : budget.force(session.client(), wanted, evict);
+    if (wanted == counted) {
+      return true;
     }
+    if (current != budget || !session.client().equals(client)) {
+      close();
+      budget = current;
+      client = session.client();
+      hold = budget.open(client);
+    }
+    counted = wanted;
+    return hold.count(wanted);
   }
 
   /// Whether the budget would give more. If not, it counts a refusal.
   boolean hasRoom() {
     try {
-      if (hold != null) {
+      if (counted > 0) {
         hold.grow(1);
       }
       return true;

@@ -49,8 +49,8 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private final CommandInbox inbox;
   private final CommandPipeline pipeline;
   private final ReplyOutbox outbox;
-  private final HeldMemory ahead = new HeldMemory(() -> later(this::endForMemory));
-  private final HeldMemory unread = new HeldMemory(() -> later(this::drop));
+  private final HeldMemory ahead = new HeldMemory();
+  private final HeldMemory unread = new HeldMemory();
   private final CompletableFuture<Void> answered = new CompletableFuture<>();
 
   private enum Phase {
@@ -79,7 +79,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     this.channel = channel;
     this.context = context;
     this.session = session;
-    this.inbox = new CommandInbox(session, channel.eventLoop());
+    this.inbox = new CommandInbox(session);
     this.pipeline = new CommandPipeline(session, table, this::step);
     this.outbox = new ReplyOutbox(channel);
   }
@@ -107,7 +107,13 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext handler) {
-    step(() -> {});
+    step(
+        () -> {
+          if (phase == Phase.OPEN && channel.isWritable() && !session.isUnauthenticated()) {
+            // The client has read a part of its replies.
+            cancelDeadline();
+          }
+        });
   }
 
   @Override
@@ -261,16 +267,20 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private Budget budget(Budget ofClients) {
-    return session.isUnauthenticated() ? session.memory().files() : ofClients;
+    return session.isUnauthenticated() ? session.memory().unauthenticated() : ofClients;
   }
 
   private void count() {
     ClientMemory memory = session.memory();
-    ahead.set(budget(memory.pipelines()), session, inbox.bytes() + pipeline.uncountedBytes());
+    if (!ahead.set(budget(memory.requests()), session, inbox.bytes() + pipeline.uncountedBytes())) {
+      later(this::endForMemory);
+    }
     // Once the output is shut down, Netty holds nothing, but says that it is endlessly behind.
     long behind = channel.bytesBeforeWritable();
     long unsent = outbox.bytes() + pipeline.replyBytes() + (behind == Long.MAX_VALUE ? 0 : behind);
-    unread.set(budget(memory.answers()), session, unsent);
+    if (!unread.set(budget(memory.answers()), session, unsent)) {
+      later(this::drop);
+    }
   }
 
   /// A client that does not read may send more only while its budget has room.
@@ -286,13 +296,15 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
             + " memory for. This command and all later ones were not run.");
   }
 
-  /// An idle client has all the time. One that owes a token, the rest of a command, or the end of
-  /// its connection has not.
+  /// An idle client has all the time. A client has a deadline if the node waits for its token, for
+  /// the rest of a command, for it to read replies, or for it to close the connection.
   private void watchTime() {
     boolean isWaiting = pipeline.isEmpty() || !channel.isWritable();
     boolean isOwed =
         phase == Phase.OPEN
-            ? session.isUnauthenticated() || inbox.hasHalfCommand() && inbox.bytes() == 0
+            ? session.isUnauthenticated()
+                || !channel.isWritable()
+                || inbox.hasHalfCommand() && inbox.bytes() == 0
             : isWaiting;
     if (!isOwed) {
       cancelDeadline();
@@ -302,7 +314,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void timedOut() {
-    if (phase == Phase.OPEN) {
+    if (phase == Phase.OPEN && channel.isWritable()) {
       end(
           "%s did not arrive within %d s."
               .formatted(

@@ -148,7 +148,8 @@ public class RespPort {
         .config()
         .setWriteBufferWaterMark(BEHIND)
         .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-    var session = new Session(services, ids.incrementAndGet(), socket.remoteAddress());
+    var session =
+        new Session(services, ids.incrementAndGet(), socket.remoteAddress(), channel.eventLoop());
     var connection = new RespConnection(channel, context.duplicate(), session, table);
     channel.pipeline().addBefore(last.name(), "resp", connection);
     connections.add(connection);

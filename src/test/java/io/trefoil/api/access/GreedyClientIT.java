@@ -50,7 +50,7 @@ class GreedyClientIT {
 
   private static final int MIB = 1 << 20;
 
-  /// With a MiB for each, this is three times the largest budget.
+  /// With a MiB for each, this is twice the largest budget.
   private static final int CONNECTIONS = 100;
 
   @TempDir private static Path folder;
@@ -99,11 +99,11 @@ class GreedyClientIT {
   /// kernel takes the first megabytes.
   @ParameterizedTest
   @CsvSource({
-    "/q/swagger-ui/swagger-ui-bundle.js, '',   10,  false, static-files",
-    "/q/swagger-ui/swagger-ui-bundle.js, '',   30,  false, static-files",
-    "/q/swagger-ui/swagger-ui-bundle.js, '',   150, false, static-files",
-    "/q/swagger-ui/swagger-ui-bundle.js, '',   33,  true,  static-files",
-    "/v1/kv/orders/large,                shop, 60,  false, unread-answers"
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   10,  false, unauthenticated-memory",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   30,  false, unauthenticated-memory",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   150, false, unauthenticated-memory",
+    "/q/swagger-ui/swagger-ui-bundle.js, '',   33,  true,  unauthenticated-memory",
+    "/v1/kv/orders/large,                shop, 60,  false, answer-memory"
   })
   void unreadAnswersHarmNobodyElse(
       String path, String token, int perSecond, boolean tls, String limit) throws Exception {
@@ -114,15 +114,15 @@ class GreedyClientIT {
   @CsvSource({"POST, /v1/kv:batch", "PUT, /v1/kv/orders/stalled"})
   void stalledUploadsHarmNobodyElse(String method, String path) throws Exception {
     String head = head(method, path, "shop") + "Content-Length: " + MIB + "\r\n\r\n";
-    attack(head + " ".repeat(MIB - 1), 60, false, "uploads");
+    attack(head + " ".repeat(MIB - 1), 60, false, "request-memory");
   }
 
   @Test
   void theSameHoldsForTheRedisProtocol() throws Exception {
     String reads = RawResp.encode("AUTH shop" + "; GET orders/large".repeat(40));
-    attack(reads, 60, trustingTheNode(), cluster.respPort(1), "unread-answers");
+    attack(reads, 60, trustingTheNode(), cluster.respPort(1), "answer-memory");
     String write = RawResp.encode("AUTH shop; SET orders/stalled " + "x".repeat(MIB));
-    attack(write.substring(0, MIB), 60, trustingTheNode(), cluster.respPort(1), "uploads");
+    attack(write.substring(0, MIB), 60, trustingTheNode(), cluster.respPort(1), "request-memory");
   }
 
   /// The limit is 100 a second. A busy machine only makes it take longer.

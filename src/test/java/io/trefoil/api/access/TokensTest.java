@@ -96,6 +96,20 @@ class TokensTest extends ApiTest {
     assertEquals(-1, as("writer").get(path).asString().indexOf("ann"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "PUT /v1/kv/k,        Content-Length: 100000",
+    "PUT /v1/kv/k,        Transfer-Encoding: chunked",
+    "POST /v1/kv/k?add=1, Content-Length: 100000"
+  })
+  void aLargeBodyIsRefusedBeforeItIsSent(String line, String framing) throws IOException {
+    try (var http = new RawHttp()) {
+      http.send(line + " HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer reader\r\n");
+      http.send(framing + "\r\n\r\n");
+      assertEquals(403, http.receive().status());
+    }
+  }
+
   @Test
   void idempotencyKeysBelongToTheNameOfTheToken() throws IOException {
     as("writer").header("Idempotency-Key", "a").put("/v1/kv/once");

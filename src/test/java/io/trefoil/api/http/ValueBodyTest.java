@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,8 +31,7 @@ class ValueBodyTest {
   private static final int MEMORY = 4 * MIB;
 
   private final Vertx vertx = Vertx.vertx();
-  private final AtomicLong nanos = new AtomicLong();
-  private final Budget memory = Budget.ofBytes("uploads", MEMORY / 3 * 4 + 4, nanos::get);
+  private final Budget memory = Budget.ofBytes("uploads", 2 * MEMORY);
   private final List<Socket> clients = new ArrayList<>();
   private HttpServer server;
   private Duration time = Duration.ofMinutes(5);
@@ -91,21 +89,10 @@ class ValueBodyTest {
     }
     Awaitility.await().until(() -> memory.used() == MEMORY);
     assertEquals("429", status(send(MIB, MIB)));
+    assertEquals("200", status(send(100, 100)), "a small value of the same client");
     clients.getFirst().close();
     Awaitility.await().until(() -> memory.used() == MEMORY - MIB);
     assertEquals("200", status(send(MIB, MIB)));
-  }
-
-  @Test
-  void slowUploadsMakeRoomForNewOnes() throws IOException {
-
-    for (int client = 0; client < MEMORY / MIB; client++) {
-      send(MIB, MIB - 1);
-    }
-    Awaitility.await().until(() -> memory.used() == MEMORY);
-    nanos.addAndGet(Duration.ofSeconds(2).toNanos());
-    assertEquals("200", status(send(MIB, MIB)));
-    assertEquals("429", status(clients.getFirst()));
   }
 
   @Test

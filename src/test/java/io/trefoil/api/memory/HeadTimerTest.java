@@ -1,5 +1,6 @@
 package io.trefoil.api.memory;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,7 +74,7 @@ class HeadTimerTest {
     void eachHeadHasItsOwnTime() {
       channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
       receive("GET / HTTP/1.1\r\nContent-Length: 1\r\n\r\n");
-      RequestsAhead.install(channel, Budget.ofBytes("test", 1 << 20, () -> 0), "a");
+      RequestsAhead.install(channel, Budget.ofBytes("test", 1 << 20), "a");
       receive("x");
       for (int request = 0; request < 3; request++) {
         channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -83,6 +84,41 @@ class HeadTimerTest {
       }
       channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
       assertFalse(staysOpen(LIMIT, (byte) 'G'));
+    }
+
+    @Test
+    void requestsDoNotWaitForEverBehindAnAnswerWithoutAnEnd() {
+      Budget budget = Budget.ofBytes("test", 1 << 20);
+      int almost = (int) RequestsAhead.MAX_WAIT.toSeconds() - 1;
+      channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
+      RequestsAhead.install(channel, budget, "a");
+      receive("GET / HTTP/1.1\r\n\r\n".repeat(2));
+      assertTrue(staysOpen(almost));
+      channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
+      assertTrue(staysOpen(almost));
+      assertTrue(budget.used() > 0);
+
+      assertFalse(staysOpen(2));
+      assertEquals(0, budget.used());
+    }
+
+    @Test
+    void waitingRequestsCountForTheClientOnceItIsKnown() {
+      Budget unknown = Budget.ofBytes("test", 1 << 20);
+      Budget known = Budget.ofBytes("test", 1 << 20);
+      channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
+      RequestsAhead.install(channel, unknown, "address");
+      receive("GET / HTTP/1.1\r\n\r\n");
+      long each = unknown.used();
+
+      RequestsAhead.authenticated(channel, known, "token");
+      receive("GET / HTTP/1.1\r\n\r\n");
+
+      assertTrue(each > 0);
+      assertEquals(0, unknown.used());
+      assertEquals(2 * each, known.used());
+      channel.close();
+      assertEquals(0, known.used());
     }
 
     @Test

@@ -24,13 +24,13 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,21 +44,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UnreadAnswersTest {
 
   private static final int ANSWER = 8 << 20;
-  private static final int MAX_BYTES = 5 * ANSWER;
+  private static final int SHARE = 3 * ANSWER + ANSWER / 2;
   private static final int SMALL_BUFFER = 4096;
   private static final byte[] REQUEST =
       "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Vertx vertx = Vertx.vertx();
-  private final AtomicLong nanos = new AtomicLong();
-  private final ClientMemory memory = ClientMemory.of(8L * MAX_BYTES, nanos::get);
-  private final UnreadAnswers answers = new UnreadAnswers(memory);
+  private final ClientMemory memory = ClientMemory.of(8L * SHARE);
+  private volatile UnreadAnswers answers = new UnreadAnswers(memory, WaitLimit.MAX_WAIT);
+  private volatile boolean isRefusable = true;
   private final Buffer value = Buffer.buffer(new byte[ANSWER]);
 
   /// One for each answer; it ends when the client has everything, or cannot get it any more.
   private final List<Future<Void>> sent = new CopyOnWriteArrayList<>();
 
   private HttpServer server;
+
+  /// Vert.x closes a client that is no longer referenced.
+  private HttpClient client;
 
   @BeforeEach
   void start() throws Exception {
@@ -77,7 +80,7 @@ class UnreadAnswersTest {
         request,
         () -> {
           try {
-            memory.admitAnswer("a", ANSWER);
+            memory.admitAnswer("a", isRefusable ? ANSWER : 0);
             sent.add(request.response().end(value));
           } catch (ProblemException refusal) {
             request.response().setStatusCode(refusal.problem().kind().status()).end();
@@ -100,27 +103,66 @@ class UnreadAnswersTest {
 
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void theOldestAnswersAreGivenUpWhenThereAreTooMany(HttpVersion version) throws Exception {
-    HttpClient client =
-        vertx.createHttpClient(
-            new HttpClientOptions()
-                .setProtocolVersion(version)
-                .setHttp2ClearTextUpgrade(false)
-                .setReceiveBufferSize(SMALL_BUFFER)
-                .setMaxPoolSize(100));
+  void aClientThatLeavesItsShareUnreadIsRefused(HttpVersion version) throws Exception {
+    HttpClient client = slowClient(version);
     List<HttpClientResponse> unread = new ArrayList<>();
     while (statusOf(client, unread) == 200) {
       assertTrue(unread.size() < 20, "no request was refused");
     }
     assertEquals(3, unread.size(), "its share");
 
-    nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
-
-    assertEquals(200, statusOf(client, unread));
-    assertThrows(ExecutionException.class, () -> await(sent.getFirst()));
-
     unread.forEach(HttpClientResponse::resume);
+    await(Future.all(sent));
+    awaitAllMemory();
+    assertEquals(200, statusOf(client, unread));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+  void anAnswerThatIsNotReadInTimeIsGivenUp(HttpVersion version) throws Exception {
+    answers = new UnreadAnswers(memory, Duration.ofMillis(200));
+
+    ask(slowClient(version), 1);
+
+    assertThrows(ExecutionException.class, () -> await(sent.getFirst()));
+    awaitAllMemory();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+  void answersThatCannotBeRefusedAreBoundedToo(HttpVersion version) throws Exception {
+    isRefusable = false;
+
+    ask(slowClient(version), 12);
+
+    Awaitility.await()
+        .atMost(WaitLimit.MAX_WAIT)
+        .until(() -> sent.stream().filter(Future::failed).count() >= 7);
+    assertTrue(memory.answers().used() < 6 * ANSWER);
+  }
+
+  private void awaitAllMemory() {
     Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> memory.answers().used() == 0);
+  }
+
+  private HttpClient slowClient(HttpVersion version) {
+    return client =
+        vertx.createHttpClient(
+            new HttpClientOptions()
+                .setProtocolVersion(version)
+                .setHttp2ClearTextUpgrade(false)
+                .setReceiveBufferSize(SMALL_BUFFER)
+                .setMaxPoolSize(100));
+  }
+
+  /// Sends requests whose answers are not read, and waits until the server has written them.
+  private void ask(HttpClient client, int requests) {
+    for (int i = 0; i < requests; i++) {
+      client
+          .request(HttpMethod.GET, server.actualPort(), "127.0.0.1", "/")
+          .onSuccess(request -> request.send().onSuccess(HttpClientResponse::pause));
+    }
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> sent.size() == requests);
   }
 
   /// Metrics are answered like this.
@@ -142,7 +184,7 @@ class UnreadAnswersTest {
                 .listen(0, "127.0.0.1"));
     HttpClient client = vertx.createHttpClient(new HttpClientOptions().setMaxPoolSize(1));
 
-    for (int size : List.of(2 * ClientMemory.SMALL_ANSWER, 1)) {
+    for (int size : List.of(2 * ClientMemory.SMALL_BYTES, 1)) {
       var request = client.request(HttpMethod.GET, threaded.actualPort(), "127.0.0.1", "/?" + size);
       assertEquals(
           size,
@@ -187,7 +229,7 @@ class UnreadAnswersTest {
   @Test
   void aClientThatSendsTooManyRequestsAheadIsCutOff() throws Exception {
     UnreadAnswers small =
-        new UnreadAnswers(ClientMemory.of(800 * RequestsAhead.REQUEST_BYTES, nanos::get));
+        new UnreadAnswers(ClientMemory.of(24 * 200 * RequestsAhead.REQUEST_BYTES));
     HttpServer silent =
         await(
             vertx

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +19,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandDecoderTest {
 
-  private final AtomicLong clock = new AtomicLong();
-  private final Budget uploads = Budget.ofBytes("uploads", 200_000, clock::get);
+  private final Budget uploads = Budget.ofBytes("uploads", 200_000);
 
   private CommandDecoder decoder(boolean isUnauthenticated) {
     return new CommandDecoder(
         new CommandDecoder.Allowance(1 << 20, 2 << 20, isUnauthenticated),
-        () -> uploads.open("client"),
-        Runnable::run);
+        () -> uploads.open("client"));
   }
 
   /// A tilde stands for a line end.
@@ -92,12 +89,13 @@ class CommandDecoderTest {
   }
 
   @Test
-  void aCommandThatLosesItsMemoryIsSkipped() throws FramingException {
+  void aCommandThatFindsNoMemoryIsSkipped() throws FramingException {
     CommandDecoder decoder = decoder(false);
-    decoder.read(bytes("*2~$4~ECHO~$100001~" + "x".repeat(100_000)));
-    clock.addAndGet(2_000_000_000);
-    uploads.take("other", 150_000).close();
-    ReceivedCommand command = decoder.read(bytes("x~")).orElseThrow();
+    decoder.read(bytes("*2~$4~ECHO~$100000~" + "x".repeat(50_000)));
+    ReceivedCommand command;
+    try (var _ = uploads.take("other", 100_000)) {
+      command = decoder.read(bytes("x".repeat(50_000) + "~")).orElseThrow();
+    }
     assertEquals(ProblemKind.OVERLOADED, command.refusal().orElseThrow().problem().kind());
     assertEquals(0, uploads.used());
   }

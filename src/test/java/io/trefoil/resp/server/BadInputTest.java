@@ -146,14 +146,15 @@ class BadInputTest extends TestPort {
       client.expect("SET k" + i + " " + LARGE, "+OK");
       keys.append(" k" + i);
     }
-    client.expect("MGET" + keys + "; PING", "-TRYAGAIN *unread-answers*; +PONG");
+    client.expect("MGET" + keys + "; PING", "-TRYAGAIN *answer-memory*; +PONG");
   }
 
   @Test
   void theKeysOfACommandCountAsMemoryBeforeAnyIsUsed() throws IOException {
     RawResp client = start();
-    try (var _ = services.memory().answers().take("other", 30 * MIB)) {
-      client.expect("DEL a" + " b".repeat(20_000), "-TRYAGAIN *unread-answers*");
+    try (var _ = services.memory().answers().take("other", 30 * MIB);
+        var _ = services.memory().answers().take("third", 24 * MIB)) {
+      client.expect("DEL a" + " b".repeat(20_000), "-TRYAGAIN *answer-memory*");
     }
     client.expect("DEL" + " b".repeat(2_000) + " " + "k".repeat(513), "-ERR The key has 513*");
 
@@ -171,6 +172,47 @@ class BadInputTest extends TestPort {
         sendAndWait(channel, "H", 11));
     assertEquals("", sendAndWait(channel, "O\r\n$0\r\n\r\n", 31));
     assertFalse(channel.isOpen());
+  }
+
+  @Test
+  void aClientThatReadsNothingForThirtySecondsIsDropped() throws IOException {
+    start();
+    EmbeddedChannel channel = embedded();
+    for (int pause = 0; pause < 3; pause++) {
+      setReading(channel, false);
+      sendAndWait(channel, "PING\r\n", 20);
+      setReading(channel, true);
+      assertEquals("+PONG\r\n", sendAndWait(channel, "", 0));
+    }
+    setReading(channel, false);
+    sendAndWait(channel, "PING\r\n".repeat(5_000), 20);
+    assertTrue(services.memory().requests().used() > 0);
+
+    sendAndWait(channel, "PING\r\n", 11);
+
+    assertFalse(channel.isOpen());
+    assertEquals(0, services.memory().requests().used());
+  }
+
+  private static void setReading(EmbeddedChannel channel, boolean isReading) {
+    channel.unsafe().outboundBuffer().setUserDefinedWritability(1, isReading);
+    channel.runPendingTasks();
+  }
+
+  @Test
+  void aTransactionIsAbortedAfterFiveMinutes() throws IOException {
+    start();
+    EmbeddedChannel channel = embedded();
+    assertEquals("+OK\r\n+QUEUED\r\n", sendAndWait(channel, "MULTI\r\nSET a 1\r\n", 299));
+    assertTrue(services.memory().requests().used() > 0);
+
+    assertEquals("+QUEUED\r\n", sendAndWait(channel, "SET a 2\r\n", 2));
+
+    assertEquals(0, services.memory().requests().used());
+    assertEquals(
+        "-EXECABORT Transaction discarded because it was open for more than 5 minutes.\r\n",
+        sendAndWait(channel, "EXEC\r\n", 0));
+    assertEquals("", operations());
   }
 
   @Test
@@ -194,7 +236,9 @@ class BadInputTest extends TestPort {
   private EmbeddedChannel embedded() {
     var channel = new EmbeddedChannel();
     channel.freezeTime();
-    var session = new Session(services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"));
+    var session =
+        new Session(
+            services, 1, SocketAddress.inetSocketAddress(1, "127.0.0.1"), channel.eventLoop());
     channel
         .pipeline()
         .addLast(

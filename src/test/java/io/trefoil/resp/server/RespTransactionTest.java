@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.resp.RawResp;
-import io.trefoil.service.problem.ProblemException;
 import java.io.IOException;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,12 +124,13 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
-  void anOpenTransactionGivesWayToOtherClients() throws IOException {
+  void aTransactionWithoutMemoryDoesNothing() throws IOException {
     RawResp client = start();
-    client.expect("MULTI; SET a " + LARGE, "+OK; +QUEUED");
-    Awaitility.await()
-        .ignoreException(ProblemException.class)
-        .untilAsserted(() -> services.memory().uploads().take("other", 32 * MIB).close());
-    client.expect("EXEC; GET a", "-EXECABORT *memory.; nil");
+    try (var _ = services.memory().requests().take("other", 30 * MIB);
+        var _ = services.memory().requests().take("third", 12 * MIB)) {
+      client.expect(
+          "MULTI; INCR a; SET a " + LARGE + "; EXEC; GET a",
+          "+OK; +QUEUED; -TRYAGAIN *request-memory*; -EXECABORT *; nil");
+    }
   }
 }

@@ -84,8 +84,7 @@ abstract class TestPort {
         client.close();
       }
       ClientMemory memory = services.memory();
-      for (Budget budget :
-          List.of(memory.uploads(), memory.answers(), memory.files(), memory.pipelines())) {
+      for (Budget budget : List.of(memory.requests(), memory.answers(), memory.unauthenticated())) {
         await(() -> budget.used() == 0);
       }
     } finally {
