@@ -111,6 +111,13 @@
   annotations:
     summary: "The clock of {{ $labels.pod }} differs by {{ $value }} ms from most nodes."
     runbook_url: "@RUNBOOKS@/TrefoilClockOff.md"
+- alert: TrefoilOverloaded
+  expr: rate(trefoil_overloaded_total{job="@JOB@",namespace="@NAMESPACE@"}[5m]) > 1
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.pod }} refuses {{ $value | humanize }} requests per second for lack of capacity or memory."
+    runbook_url: "@RUNBOOKS@/TrefoilOverloaded.md"
 - alert: TrefoilOutcomesUnknown
   expr: sum(rate(trefoil_outcome_unknown_total{job="@JOB@",namespace="@NAMESPACE@"}[5m])) > 0.1
   for: 10m

@@ -456,7 +456,8 @@ paths:
       summary: Describe the cluster
       description: |
         The cluster map, and the state of each node according to membership. Two nodes may give different
-        answers until both have learned of a change.
+        answers until both have learned of a change. The first request after a pause waits until all live
+        members have reported their load, for three seconds at most.
       responses:
         '200':
           description: The cluster.
@@ -493,6 +494,7 @@ paths:
                 damaged: []
                 outdated: []
                 awaited: []
+                silent: []
                 members:
                   - name: node-1
                     id: 5f1c9e0a77b3d214
@@ -509,6 +511,15 @@ paths:
                     epoch: 1
                     clockOffsetMs: 0
                     release: 0.1.0
+                    load:
+                      seconds: 6.25
+                      served: 5200
+                      refused: 0
+                      failed: 0
+                      cpuCores: 0.21
+                      cpuLimitCores: 2.0
+                      memoryBytes: 314572800
+                      memoryLimitBytes: 536870912
                 activities: []
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1160,6 +1171,7 @@ components:
             epoch: 7
             clockOffsetMs: null
             release: 0.1.0
+            load: null
     NoSuchMember:
       description: No member has this name.
       content:
@@ -1564,7 +1576,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, partitions, members, activities]
+        damaged, outdated, awaited, silent, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1572,7 +1584,9 @@ components:
           required: [level, message, reason, advice]
           properties:
             level:
-              description: With `warning` all keys are served; with `critical` some are not.
+              description: |
+                `critical` if keys are unavailable, a disk is full, or half of the requests are refused or fail.
+                `warning` if anything else is amiss.
               type: string
               enum: [ok, warning, critical]
             message: {type: string, description: 'The state, and what it means for the keys.'}
@@ -1622,6 +1636,10 @@ components:
           description: |
             Names of the members that partitions went on without when most of their replicas were
             away. What only the disks of these members hold is brought in when they return.
+          type: array
+          items: {type: string}
+        silent:
+          description: Names of the live members that were asked for their load, and have not answered in time.
           type: array
           items: {type: string}
         partitions:
@@ -1714,7 +1732,7 @@ components:
       description: One node.
       type: object
       required: [name, id, status, state, http, peer, zone, protocolVersion, replicas, keys, bytes,
-        diskUsePercent, epoch, clockOffsetMs, release]
+        diskUsePercent, epoch, clockOffsetMs, release, load]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: 'Its identity, which dies with its data directory.'}
@@ -1751,9 +1769,39 @@ components:
         clockOffsetMs:
           description: |
             Its clock minus the time of most of its peers, in milliseconds; null if it has not
-            reported it in the last minute. Each request asks for new reports, but does not wait for them.
+            reported it in the last minute.
           type: [integer, 'null']
           format: int64
+        load:
+          description: |
+            The requests that entered at this member in the last few seconds, and what its process uses.
+            Null if it has not reported them lately.
+          type: [object, 'null']
+          required: [seconds, served, refused, failed, cpuCores, cpuLimitCores, memoryBytes, memoryLimitBytes]
+          properties:
+            seconds: {type: number, description: The length of the time that the counts and the CPU use are about.}
+            served:
+              description: Operations with a definite answer, also "not found" or a condition that did not hold.
+              type: integer
+              format: int64
+            refused:
+              description: Operations and whole requests that were refused for lack of capacity or memory.
+              type: integer
+              format: int64
+            failed:
+              description: Other operations that were not done, or have an unknown outcome.
+              type: integer
+              format: int64
+            cpuCores: {type: number, description: 'Its average CPU use, in processors.'}
+            cpuLimitCores: {type: number, description: 'What it may use: its CPU quota, or its processors.'}
+            memoryBytes:
+              description: Its resident memory; null on other systems than Linux.
+              type: [integer, 'null']
+              format: int64
+            memoryLimitBytes:
+              description: The total of its memory plan, by default the limit of its container.
+              type: integer
+              format: int64
     KeyPlace:
       description: The position of a key, and what its replicas hold.
       type: object

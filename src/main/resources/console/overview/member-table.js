@@ -1,13 +1,15 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import "../admin/member-commands.js";
-import { byName, bytes, count, millis } from "../shared/format.js";
+import { byName, bytes, compact, count, millis } from "../shared/format.js";
 import { badge, empty, memberName } from "../shared/parts.js";
 import { may } from "../shared/session.js";
 import { View } from "../shared/view.js";
 
 const PAGE = 20;
 const FILLING_PERCENT = 80;
+/** From this share of its CPU limit on, the summary also says that a member is short of CPU. */
+const BUSY_SHARE = 0.85;
 const LEVELS = { alive: "ok", restarting: "info", left: "info", dead: "critical" };
 
 /** Each column shows and sorts by a `field` of the members. */
@@ -19,6 +21,8 @@ const COLUMNS = [
   { title: "Keys", field: "keys", show: count, numeric: true },
   { title: "Data", field: "bytes", show: bytes, numeric: true },
   { title: "Disk", field: "diskUsePercent", show: disk, numeric: true },
+  { title: "CPU", field: "cpuShare", show: cpu, numeric: true },
+  { title: "Memory", field: "memoryShare", show: memory, numeric: true },
   { title: "Clock offset", field: "clockOffsetMs", show: millis, numeric: true },
 ];
 
@@ -66,9 +70,11 @@ class MemberTable extends View {
 
   #members() {
     const wanted = this.filter.trim().toLowerCase();
-    const members = this.status.members.filter(({ name, state, status, zone, release }) =>
-      [name, state, status, zone, release].join(" ").toLowerCase().includes(wanted),
-    );
+    const members = this.status.members
+      .filter(({ name, state, status, zone, release }) =>
+        [name, state, status, zone, release].join(" ").toLowerCase().includes(wanted),
+      )
+      .map(withShares);
     if (!this.sorted)
       return members.length > PAGE ? members.sort((a, b) => isWell(a) - isWell(b)) : members;
     const { field, numeric, descending } = this.sorted;
@@ -120,8 +126,20 @@ class MemberTable extends View {
   }
 }
 
-function isWell({ state, status, diskUsePercent }) {
-  return state === "alive" && status === "active" && diskUsePercent < FILLING_PERCENT;
+/** Adds the used shares of the member's limits; null where they are not known. */
+function withShares(member) {
+  const share = (used, limit) => (used == null || !limit ? null : used / limit);
+  const { cpuCores, cpuLimitCores, memoryBytes, memoryLimitBytes } = member.load ?? {};
+  return {
+    ...member,
+    cpuShare: share(cpuCores, cpuLimitCores),
+    memoryShare: share(memoryBytes, memoryLimitBytes),
+  };
+}
+
+function isWell({ state, status, diskUsePercent, cpuShare }) {
+  const hasRoom = diskUsePercent < FILLING_PERCENT && cpuShare < BUSY_SHARE;
+  return state === "alive" && status === "active" && hasRoom;
 }
 
 function name(text, { id }, { steward }) {
@@ -140,6 +158,22 @@ function disk(used) {
   if (used == null) return "–";
   if (used >= FILLING_PERCENT) return badge(used < 100 ? "warning" : "critical", `${used}% full`);
   return html`<progress aria-hidden="true" max="100" value=${used}></progress>${used}%`;
+}
+
+function cpu(share, { load }) {
+  if (share == null) return "–";
+  const used = `${count(100 * share)}%`;
+  const limit = `${compact(load.cpuLimitCores)} ${load.cpuLimitCores === 1 ? "core" : "cores"}`;
+  return usage(share < BUSY_SHARE ? used : badge("warning", used), limit);
+}
+
+/** Memory gets no warning, because the store's cache is meant to grow until it is full. */
+function memory(share, { load }) {
+  return share == null ? "–" : usage(`${count(100 * share)}%`, bytes(load.memoryLimitBytes));
+}
+
+function usage(used, limit) {
+  return html`${used} <small class="muted limit">of ${limit}</small>`;
 }
 
 customElements.define("member-table", MemberTable);

@@ -19,6 +19,9 @@ import java.util.function.LongFunction;
 /// instead.
 public sealed interface NodeCall {
 
+  /// Wait for fresh reports of the members; the answer is `true`.
+  record GatherReports() implements NodeCall {}
+
   /// Describe the cluster; the answer is a [ClusterView].
   record DescribeCluster() implements NodeCall {}
 

@@ -142,7 +142,13 @@ public class NodeFacade {
         .recoverWithItem(failure -> Collections.nCopies(requests.size(), outcomeOf(failure)));
   }
 
-  /// The cluster as this node sees it.
+  /// Asks the members for their load and their clocks, so that [#cluster] can show them. It waits
+  /// for a member that does not answer for three seconds at most.
+  public Uni<Void> gatherReports() {
+    return call(new NodeCall.GatherReports(), GRACE_MILLIS, Boolean.class).replaceWithVoid();
+  }
+
+  /// The cluster as this node sees it, with the reports of the members that it already has.
   public Uni<ClusterView> cluster() {
     return call(new NodeCall.DescribeCluster(), GRACE_MILLIS, ClusterView.class);
   }

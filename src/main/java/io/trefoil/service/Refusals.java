@@ -1,22 +1,38 @@
 package io.trefoil.service;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.runtime.observe.LogLimit;
+import io.trefoil.runtime.observe.NodeMetrics;
 import java.time.Duration;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /// Reports the refusals that one limit causes: each in the metric `trefoil.refusals`, and at most
 /// one every ten seconds in the log.
+///
+/// Unless the limit is a rate, a refusal also counts as overload, in the metric
+/// `trefoil.overloaded` and so in the summary of the cluster.
 final class Refusals {
 
   private static final Logger LOG = Logger.getLogger(Refusals.class);
 
+  /// A client that meets one of these limits asks faster than it may, however idle the node is.
+  private static final Set<String> RATES = Set.of("operations-per-second", "scrapes-per-second");
+
+  private final Counter overloaded;
   private final String limit;
   private final Counter counter;
   private final LogLimit lines = new LogLimit(Duration.ofSeconds(10));
 
   Refusals(String limit) {
+    this(limit, Metrics.globalRegistry);
+  }
+
+  /// @param meters takes the count of overload
+  Refusals(String limit, MeterRegistry meters) {
+    this.overloaded = NodeMetrics.overloaded(meters);
     this.limit = limit;
     this.counter = counter(limit);
   }
@@ -31,6 +47,9 @@ final class Refusals {
 
   void count(String client) {
     counter.increment();
+    if (!RATES.contains(limit)) {
+      overloaded.increment();
+    }
     lines
         .next()
         .ifPresent(

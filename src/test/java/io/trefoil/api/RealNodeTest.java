@@ -12,12 +12,15 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import io.trefoil.service.Budget;
+import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
@@ -155,6 +158,17 @@ class RealNodeTest {
     }
     assertTrue(successes > 0);
     assertEquals(String.valueOf(successes), request().get("/v1/kv/counter").asString());
+  }
+
+  @Test
+  void aRequestThatTheServiceRefusesForMemoryIsInTheNodesLoad() {
+    Budget budget = Budget.ofBytes("uploads", 1, System::nanoTime);
+    await()
+        .until(
+            () -> {
+              assertThrows(ProblemException.class, () -> budget.take("ann", 2));
+              return request().get("/v1/cluster").<Integer>path("members[0].load.refused") > 0;
+            });
   }
 
   @Test

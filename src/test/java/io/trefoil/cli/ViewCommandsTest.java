@@ -22,7 +22,8 @@ class ViewCommandsTest {
          {"name":"node-2","id":"b2","state":"dead","http":"127.0.0.1:8081","peer":"127.0.0.1:7410",
           "zone":"","replicas":70,"epoch":1,"clockOffsetMs":-3},
          {"name":"node-1","id":"a1","state":"alive","http":"127.0.0.1:8080","peer":"127.0.0.1:7400",
-          "zone":"","replicas":4096,"bytes":1572864,"epoch":1,"clockOffsetMs":null}]}
+          "zone":"","replicas":4096,"bytes":1572864,"epoch":1,"clockOffsetMs":null,
+          "load":{"cpuCores":0.095,"cpuLimitCores":0.1,"memoryBytes":256,"memoryLimitBytes":512}}]}
       """;
 
   private static final String EXPLAINED =
@@ -58,9 +59,9 @@ class ViewCommandsTest {
         Why:   It is silent.
         To do: Start it.
 
-        NAME    STATE  REPLICAS     SIZE  HTTP
-        node-1  alive      4096  1.5 MiB  127.0.0.1:8080
-        node-2  dead         70           127.0.0.1:8081
+        NAME    STATE  REPLICAS     SIZE   CPU  MEMORY  HTTP
+        node-1  alive      4096  1.5 MiB  95 %    50 %  127.0.0.1:8080
+        node-2  dead         70                         127.0.0.1:8081
 
         name        local
         id          00c0ffee00c0ffee

@@ -177,6 +177,11 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
+  public Uni<Void> gatherReports() {
+    return Uni.createFrom().voidItem();
+  }
+
+  @Override
   public Uni<ClusterView> cluster() {
     return unlessItFails(cluster);
   }

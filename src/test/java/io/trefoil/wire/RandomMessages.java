@@ -22,6 +22,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.table.HeldKey;
@@ -113,7 +114,8 @@ public final class RandomMessages {
         values.count(0),
         List.of(counts),
         List.of(entry),
-        values.count(0));
+        values.count(0),
+        new NodeLoad(6_000, 5, 4, 3, 95, 100, 300 << 20, 8L << 30));
   }
 
   /// The next message with a header of its own.

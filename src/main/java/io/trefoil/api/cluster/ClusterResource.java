@@ -59,7 +59,7 @@ public class ClusterResource {
   /// Describes the cluster.
   @GET
   public Uni<ClusterView> cluster() {
-    return node.cluster();
+    return node.gatherReports().chain(node::cluster);
   }
 
   /// Returns the replicas and the health of each partition, as a [RingView].

@@ -59,6 +59,10 @@ final class ClusterText {
       if (member.hasNonNull("diskUsePercent")) {
         ((ObjectNode) member).put("disk", member.get("diskUsePercent").asInt() + " %");
       }
+      JsonNode load = member.path("load");
+      ((ObjectNode) member)
+          .put("cpu", percent(load.path("cpuCores"), load.path("cpuLimitCores")))
+          .put("memory", percent(load.path("memoryBytes"), load.path("memoryLimitBytes")));
     }
     List<String> columns =
         new ArrayList<>(
@@ -71,6 +75,8 @@ final class ClusterText {
                 "keys",
                 "size",
                 "disk",
+                "cpu",
+                "memory",
                 "http",
                 "release"));
     Stream.of("protocolVersion", "epoch")
@@ -84,6 +90,13 @@ final class ClusterText {
 
   private static long kinds(JsonNode members, String field) {
     return members.valueStream().map(member -> member.path(field)).distinct().count();
+  }
+
+  /// Empty if one of the numbers is unknown.
+  private static String percent(JsonNode used, JsonNode limit) {
+    return used.isNumber() && limit.asDouble() > 0
+        ? Math.round(100 * used.asDouble() / limit.asDouble()) + " %"
+        : "";
   }
 
   private static String size(long bytes) {

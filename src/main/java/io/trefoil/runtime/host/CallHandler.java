@@ -133,8 +133,8 @@ final class CallHandler {
   void handle(Message<NodeCall> call) {
     Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
     switch (call.body()) {
+      case NodeCall.GatherReports() -> reports.gather(() -> answer.accept(true));
       case NodeCall.DescribeCluster() -> {
-        reports.look();
         viewers.add(answer);
         if (viewers.size() == 1) {
           survey(-1, this::tellViewers);

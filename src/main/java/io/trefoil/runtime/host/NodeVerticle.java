@@ -182,7 +182,12 @@ public final class NodeVerticle extends AbstractVerticle {
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport.stats());
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
     watches = new WatchHub(notice -> host.deliver(notice));
-    reports = new ClusterReports(vertx, node, this::sendReport);
+    reports =
+        new ClusterReports(
+            node,
+            this::sendReport,
+            NodeMetrics.overloaded(services.meters()),
+            configuration.memory().total());
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = this::fail;
     host =

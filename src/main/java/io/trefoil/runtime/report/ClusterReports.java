@@ -1,5 +1,6 @@
 package io.trefoil.runtime.report;
 
+import io.micrometer.core.instrument.Counter;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
@@ -16,11 +17,13 @@ import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.observe.NodeListener;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterViewBuilder;
+import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
-import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -29,30 +32,38 @@ import java.util.function.Predicate;
 /// Connects the parts of this package to a node, and answers what people ask about the cluster.
 public final class ClusterReports implements NodeListener {
 
-  /// How long the first look after a pause waits for reports.
-  private static final long GATHER_NANOS = 300_000_000;
-
   private static final long UPDATE_NANOS = 1_000_000_000;
 
-  private final Vertx vertx;
   private final Node node;
   private final ReportExchange exchange;
+  private final LoadMeter meter;
   private final NodeChronicle own;
   private final ClusterChronicle common;
   private final MoveProgress progress = new MoveProgress();
   private final long origin = System.nanoTime();
+
+  /// The requests that wait for reports.
+  private final List<Runnable> waiting = new ArrayList<>();
+
+  private long deadlineNanos;
   private long updateNanos;
-  private long gatheredNanos;
   private long epoch;
 
   /// Reports for a node that has just started. The ids of its timeline begin at the time in
   /// microseconds, so that they are above those of its earlier runs.
-  public ClusterReports(Vertx vertx, Node node, BiConsumer<Peer, ReportMessage> network) {
-    this.vertx = vertx;
+  ///
+  /// @param overloaded the metric that counts what this node refuses for overload
+  /// @param memoryBytes the total of the node's memory plan
+  public ClusterReports(
+      Node node, BiConsumer<Peer, ReportMessage> network, Counter overloaded, long memoryBytes) {
     this.node = node;
+    meter =
+        new LoadMeter(
+            overloaded, ProcessUsage::cpuNanos, new ProcessUsage(Path.of("/")), memoryBytes);
     String name = node.membership().self().metadata().name();
     exchange =
-        new ReportExchange(node.id(), network, new SecureRandom()::nextLong, millis() * 1_000);
+        new ReportExchange(
+            node.id(), network, new SecureRandom()::nextLong, meter::load, millis() * 1_000);
     Consumer<TimelineEntry> shown = entry -> exchange.timeline().add(name, entry);
     common = new ClusterChronicle(this::millis, shown);
     own =
@@ -64,12 +75,16 @@ public final class ClusterReports implements NodeListener {
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
     long interval = millis() / IntervalCounts.MILLIS;
     exchange.ownOperations().count(interval, request.operation().kind(), outcome, nanos);
+    meter.count(outcome);
   }
 
   @Override
   public void announced(Event event) {
     switch (event) {
-      case Event.ReportHeard(NodeId from, var message) -> exchange.heard(from, message, now());
+      case Event.ReportHeard(NodeId from, var message) -> {
+        exchange.heard(from, message, now());
+        answerIfGathered();
+      }
       case Event.MemberChanged change -> common.memberChanged(change);
       case Event.MapAdopted _ -> node.map().ifPresent(this::follow);
       case Event.DiskOutdated(NodeId id) ->
@@ -83,7 +98,13 @@ public final class ClusterReports implements NodeListener {
     long nanos = now().nanos();
     if (nanos >= updateNanos) {
       updateNanos = nanos + UPDATE_NANOS;
+      meter.sample(nanos);
       exchange.update(node.membership().members(), node.clock().skewMillis());
+    }
+    if (!waiting.isEmpty()) {
+      // A question or its answer may have been lost.
+      exchange.look(now());
+      answerIfGathered();
     }
     node.map().ifPresent(this::follow);
     boolean isAnyAway =
@@ -99,30 +120,37 @@ public final class ClusterReports implements NodeListener {
     own.adminCommand(command, result);
   }
 
-  /// Asks the members for their reports, if that is due. It does not wait for them.
-  public void look() {
-    Now now = now();
-    if (exchange.look(now)) {
-      gatheredNanos = now.nanos() + GATHER_NANOS;
+  /// Asks the members for their reports, if that is due. Runs `then` as soon as there is a fresh
+  /// report of each live member, which is at once while somebody keeps looking. It waits for three
+  /// seconds at most.
+  public void gather(Runnable then) {
+    exchange.look(now());
+    if (waiting.isEmpty()) {
+      deadlineNanos = now().nanos() + ReportExchange.PATIENCE_NANOS;
     }
+    waiting.add(then);
+    answerIfGathered();
   }
 
   /// Adds to a view what is known now.
   public ClusterViewBuilder addTo(ClusterViewBuilder view) {
     Now now = now();
     return view.reports(
-        exchange::releaseOf,
-        peer -> exchange.clockOffsetOf(peer, now),
-        progress.activities(now.nanos()));
+            exchange::releaseOf,
+            peer -> exchange.clockOffsetOf(peer, now),
+            progress.activities(now.nanos()))
+        .loads(
+            member -> exchange.loadOf(member, now).map(MemberLoad::of),
+            member -> exchange.isSilent(member, now));
   }
 
-  /// Answers with the operations of all members, within 300 ms.
+  /// Answers with the operations of all members, after [#gather].
   public void stats(Consumer<? super StatsView> answer) {
     int seconds = IntervalCounts.MILLIS / 1_000;
     gather(() -> answer.accept(new StatsView(seconds, exchange.samples(), missing())));
   }
 
-  /// Answers with the lines that have a higher id, within 300 ms. An id that was not given yet is
+  /// Answers with the lines that have a higher id, after [#gather]. An id that was not given yet is
   /// of another node, and gets all lines.
   public void timeline(long after, Consumer<? super TimelineView> answer) {
     Timeline all = exchange.timeline();
@@ -138,13 +166,11 @@ public final class ClusterReports implements NodeListener {
                     missing())));
   }
 
-  private void gather(Runnable then) {
-    look();
-    long waitMillis = (gatheredNanos - now().nanos()) / 1_000_000;
-    if (waitMillis > 0) {
-      vertx.setTimer(waitMillis, _ -> then.run());
-    } else {
-      then.run();
+  private void answerIfGathered() {
+    if (!waiting.isEmpty() && (now().nanos() >= deadlineNanos || !exchange.isAnyAwaited(now()))) {
+      List<Runnable> answers = List.copyOf(waiting);
+      waiting.clear();
+      answers.forEach(Runnable::run);
     }
   }
 

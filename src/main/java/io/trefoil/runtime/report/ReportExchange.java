@@ -6,6 +6,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
@@ -15,13 +16,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/// Exchanges statistics and timeline entries between nodes. While somebody is viewing them on this
-/// node, it asks the members for their reports and sums them up. It also answers the requests of
-/// other nodes.
+/// Exchanges statistics, timeline entries and load between nodes. While somebody is viewing them on
+/// this node, it asks the members for their reports and sums them up. It also answers the requests
+/// of other nodes.
 ///
 /// A report goes only to the address that membership has for the requester, and at most twice a
 /// second, so a forged request cannot direct traffic at a third party. A report is accepted only
@@ -36,9 +39,21 @@ final class ReportExchange {
   /// How often a new process is asked for its release, if it does not answer.
   private static final int GREETINGS = 3;
 
+  /// A report that is at most this much older than one round is fresh, so nobody waits for the
+  /// next.
+  private static final long FRESH_NANOS = 3 * SECOND;
+
+  /// How long a member has to answer before it counts as silent. An overloaded member needs
+  /// hundreds of milliseconds. This must stay below the five seconds for which the facade waits.
+  static final long PATIENCE_NANOS = 3 * SECOND;
+
+  /// A member's load is shown until it is this much older than one round.
+  private static final long LOAD_NANOS = 10 * SECOND;
+
   private final NodeId self;
   private final BiConsumer<Peer, ReportMessage> network;
   private final LongSupplier nonces;
+  private final LongFunction<NodeLoad> ownLoad;
   private final OperationHistory ownOperations = new OperationHistory();
   private final Timeline ownEntries = new Timeline(NodeReport.MAX_ENTRIES, 0);
   private final Timeline timeline;
@@ -53,6 +68,11 @@ final class ReportExchange {
     Claim claim;
     Optional<ReportWanted> question = Optional.empty();
     Optional<String> release = Optional.empty();
+    Optional<NodeLoad> load = Optional.empty();
+
+    /// Since when this node has been asking, round after round, without an answer.
+    OptionalLong askedNanos = OptionalLong.empty();
+
     long clockOffsetMillis;
     long until;
     long last;
@@ -67,9 +87,15 @@ final class ReportExchange {
 
   /// The wall time of each [Now] that is given to an exchange is the cluster's time.
   ///
+  /// @param ownLoad gives the load of this node at a monotonic time
   /// @param lastId the number before that of the first line of the timeline
   ReportExchange(
-      NodeId self, BiConsumer<Peer, ReportMessage> network, LongSupplier nonces, long lastId) {
+      NodeId self,
+      BiConsumer<Peer, ReportMessage> network,
+      LongSupplier nonces,
+      LongFunction<NodeLoad> ownLoad,
+      long lastId) {
+    this.ownLoad = ownLoad;
     this.self = self;
     this.network = network;
     this.nonces = nonces;
@@ -112,12 +138,13 @@ final class ReportExchange {
   }
 
   /// Asks all members, unless they were asked a moment ago. It does not wait.
-  ///
-  /// @return whether nobody has looked for a while, so that what is known is out of date
-  boolean look(Now now) {
-    long pause = now.nanos() - roundNanos;
-    if (pause < periodNanos()) {
-      return false;
+  void look(Now now) {
+    if (now.nanos() - roundNanos < periodNanos()) {
+      return;
+    }
+    if (!isRecent(roundNanos, FRESH_NANOS, now)) {
+      // A question that was lost before the pause says nothing about a member.
+      sources.values().forEach(source -> source.askedNanos = OptionalLong.empty());
     }
     if (intervalOf(now) < roundInterval) {
       forgetOperations();
@@ -130,10 +157,39 @@ final class ReportExchange {
         ownOperations.counts(from, roundInterval).forEach(operations::add);
         source.until = roundInterval;
       } else if (source.isAlive()) {
+        source.askedNanos = OptionalLong.of(source.askedNanos.orElse(now.nanos()));
         ask(source, from, roundInterval);
+      } else {
+        source.askedNanos = OptionalLong.empty();
       }
     }
-    return pause > periodNanos() + 3 * SECOND;
+  }
+
+  /// Whether a live member has no fresh report, and has not used up its time to answer.
+  boolean isAnyAwaited(Now now) {
+    return sources.values().stream()
+        .filter(source -> source.isAlive() && !isRecent(source.heardNanos, FRESH_NANOS, now))
+        .flatMapToLong(source -> source.askedNanos.stream())
+        .anyMatch(asked -> now.nanos() - asked < PATIENCE_NANOS);
+  }
+
+  /// Whether a live member has had its time to answer, and its load is still unknown.
+  boolean isSilent(NodeId member, Now now) {
+    Source source = sources.get(member);
+    return source != null
+        && source.isAlive()
+        && isRecent(roundNanos, FRESH_NANOS, now)
+        && now.nanos() - source.askedNanos.orElse(now.nanos()) >= PATIENCE_NANOS
+        && loadOf(member, now).isEmpty();
+  }
+
+  /// The load of a live member, if it has told it lately.
+  Optional<NodeLoad> loadOf(NodeId member, Now now) {
+    return member.equals(self)
+        ? Optional.of(ownLoad.apply(now.nanos()))
+        : Optional.ofNullable(sources.get(member))
+            .filter(source -> source.isAlive() && isRecent(source.heardNanos, LOAD_NANOS, now))
+            .flatMap(source -> source.load);
   }
 
   /// Handles a message, whoever has sent it.
@@ -224,7 +280,8 @@ final class ReportExchange {
             until,
             intervals,
             entries,
-            ownEntries.last()));
+            ownEntries.last(),
+            ownLoad.apply(now.nanos())));
   }
 
   private void take(Source source, ReportWanted wanted, NodeReport report, Now now) {
@@ -235,6 +292,8 @@ final class ReportExchange {
         .forEach(operations::add);
     report.entries().forEach(entry -> timeline.add(source.claim.metadata().name(), entry));
     source.question = Optional.empty();
+    source.askedNanos = OptionalLong.empty();
+    source.load = Optional.of(report.load());
     source.release = Optional.of(report.release());
     source.clockOffsetMillis = report.clockOffsetMillis();
     source.until = Math.max(source.until, until);
@@ -244,6 +303,10 @@ final class ReportExchange {
 
   private void send(Source to, ReportMessage message) {
     network.accept(new Peer(to.claim.subject(), to.claim.metadata().address()), message);
+  }
+
+  private boolean isRecent(long nanos, long slackNanos, Now now) {
+    return now.nanos() - nanos <= periodNanos() + slackNanos;
   }
 
   private long periodNanos() {

@@ -1,5 +1,7 @@
 package io.trefoil.runtime.view;
 
+import static io.trefoil.runtime.view.MemberNames.are;
+
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.runtime.view.ClusterView.Member;
@@ -10,14 +12,14 @@ import java.util.stream.Stream;
 
 /// The state of the cluster in words: the worst thing that the answering node knows.
 ///
-/// @param level `ok`; `warning` if all keys are served, but something is amiss; else `critical`
+/// @param level `critical` if keys are unavailable, a disk is full, or half of the requests are not
+///   served; `warning` if anything else is amiss; else `ok`
 /// @param message the state, and what it means for the keys
 /// @param reason why it is so; null if all is well
 /// @param advice what to do; null if all is well
 @RegisterForReflection
 public record ClusterSummary(String level, String message, String reason, String advice) {
 
-  private static final int MAX_NAMES = 3;
   private static final int FULL_PERCENT = 100;
   private static final String WAIT =
       "No action is needed. To wait until the cluster is stable, run 'trefoil await-stable'.";
@@ -33,10 +35,14 @@ public record ClusterSummary(String level, String message, String reason, String
                         .filter(Set.of(MemberStatus.ACTIVE, MemberStatus.LEAVING)::contains)
                         .isPresent())
             .toList();
+    Optional<UnservedRequests> unserved = UnservedRequests.ifMany(view.members());
     return unavailable(view)
         .or(() -> full(members))
+        .map(cause -> unserved.map(cause::withNumbers).orElse(cause))
+        .or(() -> unserved.map(requests -> unserved(requests, members)))
         .or(() -> away(members))
         .or(() -> badDisks(view))
+        .or(() -> silent(view))
         .or(() -> tooFew(view, members))
         .or(() -> unstable(view))
         .orElseGet(
@@ -93,9 +99,44 @@ public record ClusterSummary(String level, String message, String reason, String
             "Delete keys, enlarge the disks, or add nodes.");
   }
 
+  /// An outage or a full disk explains why requests fail, so it stays the headline.
+  private ClusterSummary withNumbers(UnservedRequests requests) {
+    return new ClusterSummary(level, message, reason + " " + requests.numbers(), advice);
+  }
+
+  /// A member that is away is named too: the others do its work, and requests may have waited for
+  /// it.
+  private static ClusterSummary unserved(UnservedRequests requests, List<Member> members) {
+    List<String> away = notAlive(members).stream().map(Member::name).toList();
+    String cause = away.isEmpty() ? "" : are(away) + " away. ";
+    String cure =
+        away.isEmpty()
+            ? ""
+            : "Start the nodes that have stopped, or fix the network. If that does not help: ";
+    return new ClusterSummary(
+        requests.level(), requests.message(), cause + requests.reason(), cure + requests.advice());
+  }
+
+  /// Nothing is known of a silent member's requests, so the summary must not say that all is well.
+  private static Optional<ClusterSummary> silent(ClusterView view) {
+    return view.silent().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ClusterSummary(
+                "warning",
+                are(view.silent()) + " slow to answer; requests there may be refused or fail.",
+                "A member that does not report its load within three seconds is overloaded, or has just stopped or lost its network.",
+                "Ask again in a few seconds. If it stays so, check the CPU use and the log of "
+                    + MemberNames.of(view.silent())
+                    + "."));
+  }
+
+  private static List<Member> notAlive(List<Member> members) {
+    return members.stream().filter(member -> !member.stateLabel().equals("alive")).toList();
+  }
+
   private static Optional<ClusterSummary> away(List<Member> members) {
-    List<Member> away =
-        members.stream().filter(member -> !member.stateLabel().equals("alive")).toList();
+    List<Member> away = notAlive(members);
     if (away.isEmpty()) {
       return Optional.empty();
     }
@@ -169,14 +210,5 @@ public record ClusterSummary(String level, String message, String reason, String
 
   private static Optional<ClusterSummary> critical(String message, String reason, String advice) {
     return Optional.of(new ClusterSummary("critical", message, reason, advice));
-  }
-
-  /// The members as the subject of a sentence, with its verb.
-  private static String are(List<String> names) {
-    String subject =
-        names.size() > MAX_NAMES
-            ? names.size() + " members"
-            : String.join(" and ", names.stream().sorted().toList());
-    return subject + (names.size() == 1 ? " is" : " are");
   }
 }

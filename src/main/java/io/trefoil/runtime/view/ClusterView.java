@@ -34,6 +34,8 @@ import java.util.function.Predicate;
 ///   do not vote
 /// @param awaited the names of the members that forced partitions went on without. What only their
 ///   disks hold is brought in when they return
+/// @param silent the names of the live members that were asked for their load, and have not
+///   answered in time
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
 @JsonPropertyOrder("summary")
@@ -52,6 +54,7 @@ public record ClusterView(
     List<Integer> damaged,
     List<String> outdated,
     List<String> awaited,
+    List<String> silent,
     List<Member> members,
     List<Activity> activities) {
 
@@ -146,6 +149,7 @@ public record ClusterView(
   /// @param epoch its latest known map epoch; 0 if it had none
   /// @param clockOffsetMs its wall clock minus that of most of its peers; empty while unknown
   /// @param release the release of its program; empty while unknown
+  /// @param load its requests, CPU and memory; empty if it has not reported them lately
   @JsonPropertyOrder({"name", "id", "status", "state"})
   public record Member(
       String name,
@@ -162,7 +166,8 @@ public record ClusterView(
       Optional<Integer> diskUsePercent,
       long epoch,
       Optional<Long> clockOffsetMs,
-      Optional<String> release) {
+      Optional<String> release,
+      Optional<MemberLoad> load) {
 
     /// The state as the API shows it: in lower case, or `unknown`.
     @JsonProperty("state")

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Builds a [ClusterView] from what one node knows: its cluster map, its membership, and what the
@@ -37,6 +38,8 @@ public final class ClusterViewBuilder {
   private Function<NodeId, Duration> awayFor = _ -> Duration.ZERO;
   private Function<NodeId, Optional<String>> releases = _ -> Optional.empty();
   private Function<NodeId, Optional<Long>> clockOffsets = _ -> Optional.empty();
+  private Function<NodeId, Optional<MemberLoad>> loads = _ -> Optional.empty();
+  private Predicate<NodeId> isSilent = _ -> false;
   private List<Activity> moves = List.of();
 
   /// A builder that knows nothing from the council.
@@ -89,6 +92,16 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds the load that members have reported.
+  ///
+  /// @param isSilent whether a member was asked for its load, and has not answered in time
+  public ClusterViewBuilder loads(
+      Function<NodeId, Optional<MemberLoad>> loads, Predicate<NodeId> isSilent) {
+    this.loads = loads;
+    this.isSilent = isSilent;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -113,6 +126,7 @@ public final class ClusterViewBuilder {
         List.copyOf(damaged),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
+        silent(),
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
             .toList());
@@ -128,6 +142,14 @@ public final class ClusterViewBuilder {
         .flatMap(set -> set.absent().stream())
         .map(absent -> nameOf(absent.node()))
         .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private List<String> silent() {
+    return claims.values().stream()
+        .filter(claim -> isSilent.test(claim.subject()))
+        .map(claim -> claim.metadata().name())
         .sorted()
         .toList();
   }
@@ -192,7 +214,8 @@ public final class ClusterViewBuilder {
         claim.map(known -> known.metadata().diskUse()),
         metadata.epoch(),
         offset,
-        releases.apply(id));
+        releases.apply(id),
+        loads.apply(id));
   }
 
   private Optional<MapMember> mapMember(NodeId node) {

@@ -4,6 +4,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
@@ -12,6 +13,7 @@ import io.trefoil.core.model.report.TimelineEntry.Severity;
 import io.trefoil.wire.proto.ReportProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// Encodes and decodes the reports of nodes, and limits their size.
 public final class NodeReportCodec {
@@ -56,6 +58,20 @@ public final class NodeReportCodec {
         .addAllIntervals(report.intervals().stream().map(NodeReportCodec::encode).toList())
         .addAllEntries(report.entries().stream().map(NodeReportCodec::encode).toList())
         .setLast(report.last())
+        .setLoad(encode(report.load()))
+        .build();
+  }
+
+  private static ReportProto.NodeLoad encode(NodeLoad load) {
+    return ReportProto.NodeLoad.newBuilder()
+        .setMillis(load.millis())
+        .setServed(load.served())
+        .setRefused(load.refused())
+        .setFailed(load.failed())
+        .setCpuMillicores(load.cpuMillicores())
+        .setCpuLimitMillicores(load.cpuLimitMillicores())
+        .setMemoryBytes(load.memoryBytes())
+        .setMemoryLimitBytes(load.memoryLimitBytes())
         .build();
   }
 
@@ -102,7 +118,31 @@ public final class NodeReportCodec {
         wire.getUntil(),
         intervals,
         entries,
-        wire.getLast());
+        wire.getLast(),
+        decode(wire.getLoad()));
+  }
+
+  private static NodeLoad decode(ReportProto.NodeLoad wire) throws UndecodableException {
+    LongStream numbers =
+        LongStream.of(
+            wire.getMillis(),
+            wire.getServed(),
+            wire.getRefused(),
+            wire.getFailed(),
+            wire.getCpuMillicores(),
+            wire.getCpuLimitMillicores(),
+            wire.getMemoryBytes(),
+            wire.getMemoryLimitBytes());
+    unless(numbers.allMatch(number -> number >= 0), "load");
+    return new NodeLoad(
+        wire.getMillis(),
+        wire.getServed(),
+        wire.getRefused(),
+        wire.getFailed(),
+        wire.getCpuMillicores(),
+        wire.getCpuLimitMillicores(),
+        wire.getMemoryBytes(),
+        wire.getMemoryLimitBytes());
   }
 
   private static IntervalCounts decode(ReportProto.IntervalCounts wire)

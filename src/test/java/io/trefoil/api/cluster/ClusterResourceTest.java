@@ -82,6 +82,11 @@ class ClusterResourceTest extends ApiTest {
         .body("damaged", contains(3))
         .body("outdated", contains("node-c"))
         .body("awaited", contains("node-b"))
+        .body("silent", contains("node-d"))
+        .body("members[0].load.refused", equalTo(2))
+        .body("members[0].load.cpuCores", equalTo(0.25f))
+        .body("members[0].load.memoryBytes", equalTo(300))
+        .body("members[1].load", nullValue())
         .body("members.clockOffsetMs", contains(0, null));
   }
 

@@ -84,6 +84,7 @@ class OperatorResourceTest extends ApiTest {
         view.damaged(),
         view.outdated(),
         view.awaited(),
+        view.silent(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());
   }
@@ -104,7 +105,8 @@ class OperatorResourceTest extends ApiTest {
         member.diskUsePercent(),
         member.epoch(),
         member.clockOffsetMs(),
-        Optional.empty());
+        Optional.empty(),
+        member.load());
   }
 
   @Test

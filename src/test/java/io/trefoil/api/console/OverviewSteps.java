@@ -19,6 +19,8 @@ final class OverviewSteps {
     Locator ring = page.locator("ring-chart [role=img]");
     assertThat(message).containsText("All 4 members are alive");
     assertThat(member.locator("[data-title=Release]")).containsText(Pattern.compile("\\d"));
+    assertThat(member.locator("[data-title=CPU]"))
+        .containsText(Pattern.compile("\\d% of [\\d.]+ core"));
     console.put("charted", "text/plain", "1");
     assertThat(page.locator("time-chart:has-text('Latency') .plot"))
         .hasAccessibleName(Pattern.compile("at most [0.]*[1-9]"));

@@ -16,6 +16,7 @@ import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeyView.Replica;
+import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.StatsView;
@@ -54,6 +55,7 @@ public final class ExampleViews {
           List.of(3),
           List.of("node-c"),
           List.of("node-b"),
+          List.of("node-d"),
           List.of(
               new Member(
                   "node-a",
@@ -70,7 +72,8 @@ public final class ExampleViews {
                   Optional.of(63),
                   7,
                   Optional.of(0L),
-                  Optional.of("1.2.3")),
+                  Optional.of("1.2.3"),
+                  Optional.of(new MemberLoad(6.5, 900, 2, 0, 0.25, 0.5, Optional.of(300L), 512))),
               new Member(
                   "node-b",
                   FakeFacade.PEER,
@@ -85,6 +88,7 @@ public final class ExampleViews {
                   Optional.empty(),
                   Optional.empty(),
                   6,
+                  Optional.empty(),
                   Optional.empty(),
                   Optional.empty())),
           List.of(
@@ -136,6 +140,7 @@ public final class ExampleViews {
           List.of(),
           Optional.empty(),
           0,
+          List.of(),
           List.of(),
           List.of(),
           List.of(),

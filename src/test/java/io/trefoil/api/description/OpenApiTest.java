@@ -16,6 +16,7 @@ import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.KeyView;
+import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.RingView;
@@ -100,6 +101,7 @@ class OpenApiTest extends ApiTest {
     assertProperties("Cluster.properties.partitions", PartitionCounts.class);
     assertProperties("Cluster.properties.outage", Outage.class);
     assertProperties("Member", ClusterView.Member.class);
+    assertProperties("Member.properties.load", MemberLoad.class);
     assertProperties("Activity", Activity.class);
     assertProperties("Stats", StatsView.class);
     assertProperties("Sample", StatsView.Sample.class);

@@ -29,6 +29,7 @@ import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.TestCluster;
+import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.settings.FixedSettings;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.runtime.view.ClusterEvent;
@@ -101,6 +102,24 @@ class NodeVerticleTest {
 
       Found found = assertInstanceOf(Found.class, cluster.insist("c", get()));
       assertEquals(Optional.of(Value.of(bytes)), found.record().orElseThrow().value());
+    }
+  }
+
+  @Test
+  void whatOneMemberRefusesIsInTheSummaryOfAnother() throws Exception {
+    try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a", "b", "c")) {
+      cluster.startAll();
+      var asked = cluster.facade("a");
+      await()
+          .atMost(WaitLimit.MAX_WAIT)
+          .until(
+              () -> {
+                NodeMetrics.overloaded(cluster.meters.get("b")).increment(100);
+                return cluster.get(asked.gatherReports().chain(asked::cluster)).summary();
+              },
+              summary ->
+                  summary.message().startsWith("The cluster is overloaded")
+                      && summary.reason().contains("429 or TRYAGAIN at b"));
     }
   }
 

@@ -14,6 +14,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
@@ -37,6 +38,7 @@ class ReportExchangeTest {
 
   private final Deque<Sent> network = new ArrayDeque<>();
   private long nonce;
+  private NodeLoad load = new NodeLoad(6_000, 1, 0, 0, 1, 100, 1, 2);
   private final ReportExchange a = exchange(A);
   private ReportExchange b = exchange(B);
   private Now now = new Now(0, INTERVAL * IntervalCounts.MILLIS);
@@ -145,6 +147,55 @@ class ReportExchangeTest {
   }
 
   @Test
+  void theFirstLookAfterAPauseWaitsForASlowReportAndLaterLooksDoNot() {
+    pass(60);
+    load = new NodeLoad(6_000, 1, 500, 0, 100, 100, 1, 2);
+    a.look(now);
+    pass(2);
+    assertTrue(a.isAnyAwaited(now));
+    assertEquals(Optional.empty(), a.loadOf(B, now));
+    deliver();
+    assertFalse(a.isAnyAwaited(now));
+    assertEquals(Optional.of(load), a.loadOf(B, now));
+    reportOfB();
+    assertFalse(a.isAnyAwaited(now));
+  }
+
+  @Test
+  void aMemberThatDoesNotAnswerIsSilentAndIsNotWaitedForAgain() {
+    pass(60);
+    reportOfB();
+    reportOfB();
+    assertFalse(a.isSilent(B, now));
+    reportOfB();
+    assertTrue(a.isSilent(B, now));
+    assertFalse(a.isAnyAwaited(now));
+    round();
+    assertFalse(a.isSilent(B, now));
+  }
+
+  @Test
+  void aQuestionThatWasLostBeforeAPauseMakesNobodySilent() {
+    reportOfB();
+    pass(60);
+    assertFalse(a.isSilent(B, now));
+    a.look(now);
+    assertFalse(a.isSilent(B, now));
+    assertTrue(a.isAnyAwaited(now));
+  }
+
+  @Test
+  void aDeadMemberIsNotWaitedForAndHasNoLoad() {
+    pass(5);
+    a.look(now);
+    assertTrue(a.isAnyAwaited(now));
+    Claim dead = Claim.own(B, 1, 0, MemberState.DEAD, claim(B, 1).metadata());
+    a.update(List.of(claim(A, 1), dead), 0);
+    assertFalse(a.isAnyAwaited(now));
+    assertEquals(Optional.empty(), a.loadOf(B, now));
+  }
+
+  @Test
   void manyLookersCostOneQuestion() {
     for (int i = 0; i < 100; i++) {
       a.look(now);
@@ -172,14 +223,15 @@ class ReportExchangeTest {
     read(a, 2, 1);
     reportOfB();
     var future = new IntervalCounts(INTERVAL + IntervalCounts.KEPT + 1, 9, 9, 9, List.of());
-    a.heard(B, new NodeReport(nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0), now);
+    a.heard(
+        B, new NodeReport(nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0, load), now);
     assertEquals(Optional.of("x"), a.releaseOf(B));
     assertEquals(1, sample().reads());
   }
 
   private ReportExchange exchange(NodeId id) {
     return new ReportExchange(
-        id, (to, message) -> network.add(new Sent(id, to, message)), () -> ++nonce, 0);
+        id, (to, message) -> network.add(new Sent(id, to, message)), () -> ++nonce, _ -> load, 0);
   }
 
   private void meet(long runOfB) {

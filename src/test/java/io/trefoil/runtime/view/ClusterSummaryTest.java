@@ -9,6 +9,7 @@ import io.trefoil.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,48 +31,134 @@ class ClusterSummaryTest {
       String states, int disk, int moving, int unavailable, String level, String beginning) {
     List<ClusterView.Member> members = new ArrayList<>();
     for (String state : states.split(" ")) {
-      int n = members.size() + 1;
-      members.add(
-          new ClusterView.Member(
-              "n" + n,
-              new NodeId(n),
-              Optional.of(MemberStatus.ACTIVE),
-              Optional.of(MemberState.valueOf(state)),
-              "",
-              "",
-              "",
-              1,
-              0,
-              Optional.empty(),
-              Optional.empty(),
-              Optional.of(disk),
-              1,
-              Optional.empty(),
-              Optional.empty()));
+      members.add(member(members.size() + 1, MemberState.valueOf(state), disk, Optional.empty()));
     }
-    var partitions =
-        new ClusterView.PartitionCounts(10, 10 - unavailable, 0, moving, 0, unavailable, 0);
-    var summary =
-        ClusterSummary.of(
-            new ClusterView(
-                "c",
-                Optional.of("1"),
-                1,
-                moving == 0,
-                3,
-                List.of(),
-                Optional.empty(),
-                partitions,
-                List.of(),
-                Optional.empty(),
-                0,
-                List.of(),
-                List.of(),
-                List.of(),
-                members,
-                List.of()));
+    var summary = summary(members, moving, unavailable);
     assertEquals(level, summary.level());
     assertTrue(summary.message().startsWith(beginning), summary.message());
     assertEquals(level.equals("ok"), summary.advice() == null);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      0     | 0   | 0  | ok       | All 3 members are alive;
+      0     | 1   | 1  | ok       | All 3 members are alive;
+      9000  | 20  | 9  | ok       | All 3 members are alive;
+      9000  | 30  | 0  | warning  | The cluster is overloaded; less than 1 % of the requests are refused.
+      90    | 10  | 0  | warning  | The cluster is overloaded; 10 % of the requests are refused.
+      40    | 50  | 10 | critical | The cluster is overloaded; 60 % of the requests are refused or fail.
+      80    | 5   | 15 | warning  | Requests are failing; 20 % of them fail or are refused.
+      0     | 0   | 3  | critical | Requests are failing; 100 % of them fail.
+      """)
+  void manyRequestsThatAreRefusedOrFailAreSaidFirst(
+      int served, int refused, int failed, String level, String beginning) {
+    var summary =
+        summary(List.of(idle(1), loaded(2, served, refused, failed, 0.01), idle(3)), 0, 0);
+    assertEquals(level, summary.level());
+    assertTrue(summary.message().startsWith(beginning), summary.message());
+  }
+
+  @Test
+  void overloadComesBeforeMovingDataAndNamesWhoRefusesAndWhoLacksCpu() {
+    var members = List.of(loaded(1, 1_000, 3_000, 0, 0.02), loaded(2, 1_000, 0, 0, 0.099), idle(3));
+    assertEquals(
+        new ClusterSummary(
+            "critical",
+            "The cluster is overloaded; 60 % of the requests are refused.",
+            "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or TRYAGAIN at n1. n2 is short of CPU.",
+            "Lower the load, give n2 more CPU, or add nodes. Spread the clients over all members. Refused requests did nothing, so clients can send them again."),
+        summary(members, 5, 0));
+  }
+
+  @Test
+  void ofManyMembersTheWorstIsNamed() {
+    var members =
+        List.of(
+            loaded(1, 0, 5, 0, 0),
+            loaded(2, 0, 5, 1, 0),
+            loaded(3, 0, 9, 1, 0),
+            loaded(4, 0, 5, 1, 0));
+    assertEquals(
+        "Of 27 requests in the last 6 seconds, 24 got 429 or TRYAGAIN at 4 members, most at n3; 3 ended with a timeout, an unknown outcome or another failure at n2, n3 and n4.",
+        summary(members, 0, 0).reason());
+  }
+
+  @Test
+  void failuresNameAMemberThatIsAway() {
+    var summary = summary(List.of(loaded(1, 90, 0, 10, 0), idle(2), dead(3)), 0, 0);
+    assertEquals("Requests are failing; 10 % of them fail.", summary.message());
+    assertTrue(summary.reason().startsWith("n3 is away. Of 100 requests"), summary.reason());
+    assertTrue(summary.advice().startsWith("Start the nodes"), summary.advice());
+  }
+
+  @Test
+  void anOutageStaysTheCauseAndGetsTheNumbers() {
+    var summary = summary(List.of(loaded(1, 70, 0, 30, 0), dead(2), dead(3)), 0, 3);
+    assertEquals("30 % of the keys are unavailable.", summary.message());
+    assertTrue(summary.reason().contains("do not answer. Of 100 requests"), summary.reason());
+    assertTrue(summary.advice().startsWith("Start the members"), summary.advice());
+  }
+
+  private static ClusterView.Member idle(int n) {
+    return loaded(n, 0, 0, 0, 0);
+  }
+
+  private static ClusterView.Member dead(int n) {
+    return member(n, MemberState.DEAD, 9, Optional.empty());
+  }
+
+  /// A member that may use a tenth of a processor.
+  private static ClusterView.Member loaded(int n, int served, int refused, int failed, double cpu) {
+    var load = new MemberLoad(6, served, refused, failed, cpu, 0.1, Optional.empty(), 512);
+    return member(n, MemberState.ALIVE, 9, Optional.of(load));
+  }
+
+  private static ClusterView.Member member(
+      int n, MemberState state, int disk, Optional<MemberLoad> load) {
+    return new ClusterView.Member(
+        "n" + n,
+        new NodeId(n),
+        Optional.of(MemberStatus.ACTIVE),
+        Optional.of(state),
+        "",
+        "",
+        "",
+        1,
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(disk),
+        1,
+        Optional.empty(),
+        Optional.empty(),
+        load);
+  }
+
+  private static ClusterSummary summary(
+      List<ClusterView.Member> members, int moving, int unavailable) {
+    var partitions =
+        new ClusterView.PartitionCounts(10, 10 - unavailable, 0, moving, 0, unavailable, 0);
+    return ClusterSummary.of(
+        new ClusterView(
+            "c",
+            Optional.of("1"),
+            1,
+            moving == 0,
+            3,
+            List.of(),
+            Optional.empty(),
+            partitions,
+            List.of(),
+            Optional.empty(),
+            0,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            members,
+            List.of()));
   }
 }

@@ -61,6 +61,7 @@ class ClusterViewTest {
             List.of(7),
             List.of(),
             List.of(),
+            List.of(),
             List.of(
                 new Member(
                     "n1",
@@ -77,6 +78,7 @@ class ClusterViewTest {
                     Optional.of(41),
                     5,
                     Optional.of(3L),
+                    Optional.empty(),
                     Optional.empty())),
             List.of()),
         view);
@@ -90,6 +92,20 @@ class ClusterViewTest {
     assertFalse(view.stable());
     assertEquals(new PartitionCounts(2, 0, 2, 0, 0, 0, 0), view.partitions());
     assertEquals("00000000000000ff", view.id().orElseThrow());
+  }
+
+  @Test
+  void aSilentMemberIsNamed() {
+    var claims = claims(MemberState.ALIVE, MemberState.ALIVE, MemberState.ALIVE);
+    ClusterView view =
+        new ClusterViewBuilder(Optional.of(map(stable())), claims)
+            .loads(_ -> Optional.empty(), B::equals)
+            .build("orchard", A, 0, List.of());
+
+    assertEquals(List.of("n2"), view.silent());
+    assertEquals("warning", view.summary().level());
+    assertEquals(
+        "n2 is slow to answer; requests there may be refused or fail.", view.summary().message());
   }
 
   @Test

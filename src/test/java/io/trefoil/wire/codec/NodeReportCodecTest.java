@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.TimelineEntry;
 import java.util.Collections;
@@ -12,6 +13,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NodeReportCodecTest {
+
+  private static final NodeLoad LOAD = new NodeLoad(1, 2, 3, 4, 5, 6, 7, 8);
+
+  @Test
+  void aNegativeLoadIsRejected() {
+    var load = new NodeLoad(1, 2, -3, 4, 5, 6, 7, 8);
+    var wire = NodeReportCodec.encode(new NodeReport(1, "", 0, 2, List.of(), List.of(), 0, load));
+    assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
+  }
 
   @Test
   void reportsBeyondTheLimitsAreRejected() {
@@ -37,7 +47,8 @@ class NodeReportCodecTest {
 
   private static void assertRejected(
       String release, List<IntervalCounts> intervals, List<TimelineEntry> entries) {
-    var wire = NodeReportCodec.encode(new NodeReport(1, release, 0, 2, intervals, entries, 0));
+    var wire =
+        NodeReportCodec.encode(new NodeReport(1, release, 0, 2, intervals, entries, 0, LOAD));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
   }
 }

@@ -2,7 +2,7 @@ package io.trefoil.core.model.report;
 
 import java.util.List;
 
-/// A request for a node's statistics and timeline, or the answer to it (decision 0070).
+/// A request for a node's statistics, timeline and load, or the answer to it (decision 0070).
 public sealed interface ReportMessage {
 
   /// Asks a node for the part of its report that the sender does not have yet.
@@ -20,6 +20,7 @@ public sealed interface ReportMessage {
   /// @param intervals the reported intervals that had operations, oldest first
   /// @param entries the node's timeline entries, oldest first
   /// @param last the number of the node's latest entry in this run
+  /// @param load the node's last few seconds, whichever intervals were wanted
   record NodeReport(
       long nonce,
       String release,
@@ -27,7 +28,8 @@ public sealed interface ReportMessage {
       long until,
       List<IntervalCounts> intervals,
       List<TimelineEntry> entries,
-      long last)
+      long last,
+      NodeLoad load)
       implements ReportMessage {
 
     /// The maximum number of timeline entries in one report.
