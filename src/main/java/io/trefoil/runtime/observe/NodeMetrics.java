@@ -97,7 +97,6 @@ public final class NodeMetrics implements NodeListener {
   private final AtomicLong clockOffset = new AtomicLong();
   private final AtomicLong clockError = new AtomicLong();
   private final Counter unknown;
-  private final Counter overloaded;
   private final Counter suspicions;
   private final Counter outdatedDisks;
   private final Timer commits;
@@ -110,7 +109,6 @@ public final class NodeMetrics implements NodeListener {
     this.registry = registry;
     this.stats = stats;
     this.unknown = counter("trefoil.outcome.unknown", "Operations with an unknown outcome");
-    this.overloaded = overloaded(registry);
     this.suspicions = counter("trefoil.suspicions", "Members that became suspect");
     this.outdatedDisks =
         counter(
@@ -178,8 +176,8 @@ public final class NodeMetrics implements NodeListener {
     }
   }
 
-  /// The counter of what a node refuses for lack of capacity or memory. This class counts the
-  /// operations, and the service counts the requests that it refuses as a whole.
+  /// The counter of the operations and whole requests that are refused for lack of capacity or
+  /// memory. The service counts them, because every refusal passes through it.
   public static Counter overloaded(MeterRegistry registry) {
     return Counter.builder("trefoil.overloaded")
         .description(
@@ -242,8 +240,6 @@ public final class NodeMetrics implements NodeListener {
         .record(nanos, TimeUnit.NANOSECONDS);
     if (outcome instanceof Outcome.Unknown) {
       unknown.increment();
-    } else if (outcome instanceof Outcome.NotDone(Outcome.Reason.Overloaded _)) {
-      overloaded.increment();
     }
   }
 

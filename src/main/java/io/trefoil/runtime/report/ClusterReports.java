@@ -85,7 +85,10 @@ public final class ClusterReports implements NodeListener {
         exchange.heard(from, message, now());
         answerIfGathered();
       }
-      case Event.MemberChanged change -> common.memberChanged(change);
+      case Event.MemberChanged change -> {
+        common.memberChanged(change);
+        updateNanos = 0;
+      }
       case Event.MapAdopted _ -> node.map().ifPresent(this::follow);
       case Event.DiskOutdated(NodeId id) ->
           node.map().flatMap(map -> map.member(id)).ifPresent(common::diskOutdated);
@@ -96,11 +99,7 @@ public final class ClusterReports implements NodeListener {
   /// Follows the state of the node. To be called a few times a second.
   public void tick(Stability stability) {
     long nanos = now().nanos();
-    if (nanos >= updateNanos) {
-      updateNanos = nanos + UPDATE_NANOS;
-      meter.sample(nanos);
-      exchange.update(node.membership().members(), node.clock().skewMillis());
-    }
+    updateIfDue();
     if (!waiting.isEmpty()) {
       // A question or its answer may have been lost.
       exchange.look(now());
@@ -124,6 +123,7 @@ public final class ClusterReports implements NodeListener {
   /// report of each live member, which is at once while somebody keeps looking. It waits for three
   /// seconds at most.
   public void gather(Runnable then) {
+    updateIfDue();
     exchange.look(now());
     if (waiting.isEmpty()) {
       deadlineNanos = now().nanos() + ReportExchange.PATIENCE_NANOS;
@@ -164,6 +164,16 @@ public final class ClusterReports implements NodeListener {
                         .toList(),
                     all.last(),
                     missing())));
+  }
+
+  /// An update is due once a second, and after a member has changed its state.
+  private void updateIfDue() {
+    long nanos = now().nanos();
+    if (nanos >= updateNanos) {
+      updateNanos = nanos + UPDATE_NANOS;
+      meter.sample(nanos);
+      exchange.update(node.membership().members(), node.clock().skewMillis());
+    }
   }
 
   private void answerIfGathered() {

@@ -48,7 +48,7 @@ final class LoadMeter {
   void count(Outcome outcome) {
     switch (outcome) {
       case Outcome.NotDone(Outcome.Reason.Overloaded _) -> {
-        // The metric has counted it.
+        // The service counts it in the metric.
       }
       case Outcome.NotDone _, Outcome.Unknown _ -> failed++;
       case Outcome _ -> served++;

@@ -83,6 +83,15 @@ final class ReportExchange {
     boolean isAlive() {
       return claim.state() == MemberState.ALIVE;
     }
+
+    long unansweredNanos(Now now) {
+      return now.nanos() - askedNanos.orElse(now.nanos());
+    }
+
+    /// An overloaded member can be suspect, and its report then explains why.
+    boolean mayAnswer() {
+      return isAlive() || claim.state() == MemberState.SUSPECT;
+    }
   }
 
   /// The wall time of each [Now] that is given to an exchange is the cluster's time.
@@ -156,7 +165,7 @@ final class ReportExchange {
       if (source.claim.subject().equals(self)) {
         ownOperations.counts(from, roundInterval).forEach(operations::add);
         source.until = roundInterval;
-      } else if (source.isAlive()) {
+      } else if (source.mayAnswer()) {
         source.askedNanos = OptionalLong.of(source.askedNanos.orElse(now.nanos()));
         ask(source, from, roundInterval);
       } else {
@@ -165,12 +174,13 @@ final class ReportExchange {
     }
   }
 
-  /// Whether a live member has no fresh report, and has not used up its time to answer.
+  /// Whether a live member has no fresh report, and has not used up its time to answer. A member
+  /// that has come back since the last round has not been asked yet, so it has all of that time.
   boolean isAnyAwaited(Now now) {
     return sources.values().stream()
-        .filter(source -> source.isAlive() && !isRecent(source.heardNanos, FRESH_NANOS, now))
-        .flatMapToLong(source -> source.askedNanos.stream())
-        .anyMatch(asked -> now.nanos() - asked < PATIENCE_NANOS);
+        .filter(source -> source.isAlive() && !source.claim.subject().equals(self))
+        .filter(source -> !isRecent(source.heardNanos, FRESH_NANOS, now))
+        .anyMatch(source -> source.unansweredNanos(now) < PATIENCE_NANOS);
   }
 
   /// Whether a live member has had its time to answer, and its load is still unknown.
@@ -179,16 +189,16 @@ final class ReportExchange {
     return source != null
         && source.isAlive()
         && isRecent(roundNanos, FRESH_NANOS, now)
-        && now.nanos() - source.askedNanos.orElse(now.nanos()) >= PATIENCE_NANOS
+        && source.unansweredNanos(now) >= PATIENCE_NANOS
         && loadOf(member, now).isEmpty();
   }
 
-  /// The load of a live member, if it has told it lately.
+  /// The load of a member that is alive or suspect, if it has told it lately.
   Optional<NodeLoad> loadOf(NodeId member, Now now) {
     return member.equals(self)
         ? Optional.of(ownLoad.apply(now.nanos()))
         : Optional.ofNullable(sources.get(member))
-            .filter(source -> source.isAlive() && isRecent(source.heardNanos, LOAD_NANOS, now))
+            .filter(source -> source.mayAnswer() && isRecent(source.heardNanos, LOAD_NANOS, now))
             .flatMap(source -> source.load);
   }
 

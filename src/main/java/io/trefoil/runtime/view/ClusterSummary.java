@@ -104,10 +104,14 @@ public record ClusterSummary(String level, String message, String reason, String
     return new ClusterSummary(level, message, reason + " " + requests.numbers(), advice);
   }
 
-  /// A member that is away is named too: the others do its work, and requests may have waited for
-  /// it.
+  /// A member that is away is named too, because requests may have waited for it. A suspect that
+  /// still reports its load is only slow.
   private static ClusterSummary unserved(UnservedRequests requests, List<Member> members) {
-    List<String> away = notAlive(members).stream().map(Member::name).toList();
+    List<String> away =
+        notAlive(members).stream()
+            .filter(member -> member.load().isEmpty())
+            .map(Member::name)
+            .toList();
     String cause = away.isEmpty() ? "" : are(away) + " away. ";
     String cure =
         away.isEmpty()

@@ -58,8 +58,7 @@ final class UnservedRequests {
     return isOverload()
         ? "The cluster is overloaded; %s of the requests are refused%s."
             .formatted(part, failed > 0 ? " or fail" : "")
-        : "Requests are failing; %s of them fail%s."
-            .formatted(part, refused > 0 ? " or are refused" : "");
+        : "Requests are failing; %s of them are not served.".formatted(part);
   }
 
   /// One sentence with the counts, and the members at which these requests entered.

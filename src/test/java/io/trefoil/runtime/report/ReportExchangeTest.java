@@ -189,10 +189,30 @@ class ReportExchangeTest {
     pass(5);
     a.look(now);
     assertTrue(a.isAnyAwaited(now));
-    Claim dead = Claim.own(B, 1, 0, MemberState.DEAD, claim(B, 1).metadata());
-    a.update(List.of(claim(A, 1), dead), 0);
+    see(MemberState.DEAD);
     assertFalse(a.isAnyAwaited(now));
     assertEquals(Optional.empty(), a.loadOf(B, now));
+  }
+
+  @Test
+  void aSuspectIsAskedButNotWaitedFor() {
+    pass(60);
+    see(MemberState.SUSPECT);
+    a.look(now);
+    assertFalse(a.isAnyAwaited(now));
+    deliver();
+    assertEquals(Optional.of(load), a.loadOf(B, now));
+  }
+
+  @Test
+  void aMemberThatCameBackAfterTheLastRoundIsWaitedFor() {
+    pass(60);
+    see(MemberState.DEAD);
+    a.look(now);
+    see(MemberState.ALIVE);
+    assertTrue(a.isAnyAwaited(now));
+    round();
+    assertFalse(a.isAnyAwaited(now));
   }
 
   @Test
@@ -238,6 +258,10 @@ class ReportExchangeTest {
     List<Claim> members = List.of(claim(A, 1), claim(B, runOfB));
     a.update(members, 0);
     b.update(members, -40);
+  }
+
+  private void see(MemberState stateOfB) {
+    a.update(List.of(claim(A, 1), Claim.own(B, 1, 0, stateOfB, claim(B, 1).metadata())), 0);
   }
 
   private static Claim claim(NodeId id, long run) {

@@ -50,8 +50,8 @@ class ClusterSummaryTest {
       9000  | 30  | 0  | warning  | The cluster is overloaded; less than 1 % of the requests are refused.
       90    | 10  | 0  | warning  | The cluster is overloaded; 10 % of the requests are refused.
       40    | 50  | 10 | critical | The cluster is overloaded; 60 % of the requests are refused or fail.
-      80    | 5   | 15 | warning  | Requests are failing; 20 % of them fail or are refused.
-      0     | 0   | 3  | critical | Requests are failing; 100 % of them fail.
+      80    | 5   | 15 | warning  | Requests are failing; 20 % of them are not served.
+      0     | 0   | 3  | critical | Requests are failing; 100 % of them are not served.
       """)
   void manyRequestsThatAreRefusedOrFailAreSaidFirst(
       int served, int refused, int failed, String level, String beginning) {
@@ -89,9 +89,16 @@ class ClusterSummaryTest {
   @Test
   void failuresNameAMemberThatIsAway() {
     var summary = summary(List.of(loaded(1, 90, 0, 10, 0), idle(2), dead(3)), 0, 0);
-    assertEquals("Requests are failing; 10 % of them fail.", summary.message());
+    assertEquals("Requests are failing; 10 % of them are not served.", summary.message());
     assertTrue(summary.reason().startsWith("n3 is away. Of 100 requests"), summary.reason());
     assertTrue(summary.advice().startsWith("Start the nodes"), summary.advice());
+  }
+
+  @Test
+  void aSuspectThatReportsItsLoadIsNotSaidToBeAway() {
+    var suspect = member(1, MemberState.SUSPECT, 9, loaded(1, 90, 0, 10, 0.1).load());
+    var summary = summary(List.of(suspect, idle(2), idle(3)), 0, 0);
+    assertTrue(summary.advice().startsWith("Lower the load, give n1 more CPU"), summary.advice());
   }
 
   @Test
