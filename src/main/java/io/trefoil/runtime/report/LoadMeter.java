@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// Measures the [NodeLoad] of this node over the last six or seven seconds.
+/// Measures the [NodeLoad] of this node over the last six to eight seconds.
 ///
 /// It notes its counters and the CPU time once a second, and the load is the difference from the
 /// oldest note. Everything else is read only when somebody asks, and at most once a second.
