@@ -162,7 +162,7 @@ class RealNodeTest {
 
   @Test
   void aRequestThatTheServiceRefusesForMemoryIsInTheNodesLoad() {
-    Budget budget = Budget.ofBytes("uploads", 1, System::nanoTime);
+    Budget budget = Budget.ofBytes("uploads", 1);
     await()
         .until(
             () -> {
