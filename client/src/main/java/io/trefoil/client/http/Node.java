@@ -43,6 +43,7 @@ final class Node {
   private CompletableFuture<Sign> probe = CompletableFuture.completedFuture(Sign.READY);
   private long probedAt = System.nanoTime() - QUIET;
   private volatile long heardAt = probedAt;
+  private volatile long timedOutAt = probedAt;
   private volatile boolean isSuspect;
   private long pausedAt = probedAt;
   private long pauseNanos;
@@ -119,12 +120,23 @@ final class Node {
     }
   }
 
-  /** The probe that is under way or recent, else a new one. */
+  /**
+   * The probe that is under way or recent, else a new one. A probe that has timed out is recent for
+   * {@link #QUIET} after its end, so that a request which waits for it in steps sees the result.
+   */
   synchronized CompletableFuture<Sign> probe() {
-    if (probe.isDone() && System.nanoTime() - probedAt >= QUIET) {
-      probedAt = System.nanoTime();
-      probe = prober.apply(this);
+    long now = System.nanoTime();
+    if (probe.isDone() && now - probedAt >= QUIET && now - timedOutAt >= QUIET) {
+      probedAt = now;
+      probe = prober.apply(this).thenApply(this::noteTimeout);
     }
     return probe;
+  }
+
+  private Sign noteTimeout(Sign sign) {
+    if (sign == Sign.NONE) {
+      timedOutAt = System.nanoTime();
+    }
+    return sign;
   }
 }

@@ -17,6 +17,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.client.UnknownOutcomeException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -169,6 +170,24 @@ class FailoverTest extends StandIns {
     assertTrue(
         new Node(address, node -> CompletableFuture.completedFuture(Node.Sign.DOWN))
             .isSilent(longAgo));
+  }
+
+  /** A request that looks at a probe only now and then once missed the end of every probe. */
+  @Test
+  void aProbeThatHasJustTimedOutIsNotReplacedAtOnce() throws InterruptedException {
+    List<CompletableFuture<Node.Sign>> probes = new ArrayList<>();
+    Node node =
+        new Node(
+            URI.create("http://a"),
+            same -> {
+              probes.add(new CompletableFuture<>());
+              return probes.get(probes.size() - 1);
+            });
+    node.probe();
+    TimeUnit.NANOSECONDS.sleep(2 * Node.QUIET);
+    long endedAt = System.nanoTime();
+    probes.get(0).complete(Node.Sign.NONE);
+    assertTrue(node.probe().isDone() || System.nanoTime() - endedAt >= Node.QUIET);
   }
 
   @Test
