@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.client.StandIn.Reply;
@@ -37,6 +38,24 @@ class HeldLockTest extends StandIns {
   }
 
   @Test
+  void aRefusedRenewalWaitsAsTheNodeAsks() {
+    StandIn node = node(NO_QUORUM.with("Retry-After", "1"));
+    acquire(withoutRetries(node));
+    long begun = System.nanoTime();
+    suspend(TTL.dividedBy(2));
+    StandIn.await(() -> node.seen.size() >= 2);
+    assertTrue(System.nanoTime() - begun >= TimeUnit.SECONDS.toNanos(1));
+  }
+
+  @Test
+  void aRefusedWaiterWaitsAsTheNodeAsks() {
+    StandIn node = node(NO_QUORUM.with("Retry-After", "1000"));
+    Lock lock = withoutRetries(node).lock("a");
+    assertThrows(NotDoneException.class, () -> lock.tryAcquire(Duration.ofSeconds(4)));
+    assertTrue(node.seen.size() <= 2, "one read at the start, and one when the time is over");
+  }
+
+  @Test
   void aRenewalThatFindsItExpiredBlamesNobodyElse() throws Exception {
     Reply refused = Reply.problem(412, "precondition-failed", "refused");
     HeldLock held = acquire(node(after(TTL.multipliedBy(2), refused), ABSENT));
@@ -60,7 +79,11 @@ class HeldLockTest extends StandIns {
 
   /** Takes a lock whose renewals go to this node. */
   private HeldLock acquire(StandIn node) {
-    Lock lock = open(builder(node).timeout(TTL)).lock("a").ttl(TTL);
+    return acquire(open(builder(node).timeout(TTL)));
+  }
+
+  private HeldLock acquire(Trefoil store) {
+    Lock lock = store.lock("a").ttl(TTL);
     var claim = new LockClaim(lock);
     assertTrue(claim.take(client(node(ABSENT, WRITTEN))).isPresent());
     return HeldLock.keep(lock, claim, 1);

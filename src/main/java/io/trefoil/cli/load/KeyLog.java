@@ -1,5 +1,10 @@
 package io.trefoil.cli.load;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
@@ -20,12 +25,17 @@ public final class KeyLog implements AutoCloseable {
     this.writer = writer;
   }
 
-  /// Creates a log. An existing file is replaced.
+  /// Opens a log.
   ///
   /// @param path empty to keep nothing
+  /// @param isContinued whether to add to an existing file. Otherwise that is replaced
   /// @throws IOException if it cannot be written
-  public static KeyLog create(Optional<Path> path) throws IOException {
-    return new KeyLog(path.isPresent() ? Files.newBufferedWriter(path.get()) : Writer.nullWriter());
+  public static KeyLog open(Optional<Path> path, boolean isContinued) throws IOException {
+    return new KeyLog(
+        path.isPresent()
+            ? Files.newBufferedWriter(
+                path.get(), CREATE, WRITE, isContinued ? APPEND : TRUNCATE_EXISTING)
+            : Writer.nullWriter());
   }
 
   /// Adds the key of a record, if a node has acknowledged it.

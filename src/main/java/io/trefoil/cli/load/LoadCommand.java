@@ -11,6 +11,8 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
@@ -28,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +48,8 @@ import picocli.CommandLine.Parameters;
             + " The file may be compressed with gzip."
             + " Each request has many records; the requests are spread over the given nodes. A"
             + " record that was not written is tried again at the next node. Malformed lines are"
-            + " skipped, and reported with their numbers.",
+            + " skipped, and reported with their numbers. The rate adapts to the cluster. To"
+            + " continue an interrupted load of a file, run the command again.",
     footer = {
       "  trefoil load packages.tsv",
       "  trefoil load packages.tsv.gz -e localhost:8080,localhost:8081 --clients 16 --verify",
@@ -143,15 +148,21 @@ public final class LoadCommand extends ResultCommand {
       description = "Use only records whose keys are in this file, one per line.")
   private Path only;
 
+  /// Whether the cluster is lost: a record has failed, and no other has succeeded for too long.
+  private volatile boolean isStalled;
+
   @Override
   protected void run() throws InterruptedException {
     check();
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds))) {
-      boolean isPipe = file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
-      setExitCode((isPipe ? runOnCopy(client) : run(file, client)).code());
+      setExitCode((isPipe() ? runOnCopy(client) : run(file, client)).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(e));
     }
+  }
+
+  private boolean isPipe() {
+    return file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
   }
 
   private void check() {
@@ -245,21 +256,21 @@ public final class LoadCommand extends ResultCommand {
     }
     Set<String> unused = new TreeSet<>(listed);
     Throttle throttle = new Throttle(clients, batch);
-    var settings =
-        new RecordPipeline.Settings(
-            throttle, entry -> isSelected(entry.key(), listed, unused), lossy);
+    Predicate<RecordLine.Entry> selected = entry -> isSelected(entry.key(), listed, unused);
+    var settings = new RecordPipeline.Settings(throttle, selected, lossy);
     RecordSteps steps = new RecordSteps(client.transport(), throttle, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
-      Pass writing =
-          new Pass(
-              "Writing",
-              steps.overwriting(Optional.ofNullable(ttl)),
-              Optional.ofNullable(acknowledged));
-      reports.put("written", run(writing, records, settings));
+      RecordStep step = steps.overwriting(Optional.ofNullable(ttl));
+      reports.put("written", write(step, records, settings, openState(client)));
     }
-    if (verify || verifyOnly) {
-      Pass verifying = new Pass("Verifying", steps.comparingWithExpiry(), Optional.empty());
+    if ((verify || verifyOnly) && !isStalled) {
+      Pass verifying =
+          new Pass(
+              "Verifying",
+              steps.comparingWithExpiry(),
+              Optional.empty(),
+              LoadState.unsaved(console));
       reports.put("equal", run(verifying, records, settings));
     }
     print(reports);
@@ -274,26 +285,99 @@ public final class LoadCommand extends ResultCommand {
     return worst;
   }
 
+  /// A pipe has no place for a state, and need not give the same records again. The state of a file
+  /// belongs to one cluster: another cluster at the same addresses has none of the records.
+  private LoadState openState(Trefoil client) throws IOException {
+    if (isPipe()) {
+      return LoadState.unsaved(console);
+    }
+    String options =
+        "format=%s ttl=%s text=%s lossy=%s acknowledged=%s only=%s"
+            .formatted(
+                format,
+                ttl,
+                text,
+                lossy,
+                acknowledged,
+                only == null ? null : LoadState.checksum(only));
+    if (client.transport().send(HttpCall.get("/v1/cluster")) instanceof Answer.Done view
+        && view.json().path("id").asText("").matches("[\\w-]+")) {
+      return LoadState.open(console, file, view.json().path("id").asText(), options);
+    }
+    console.message("no node has told the cluster's id, so the progress of this load is not saved");
+    return LoadState.unsaved(console);
+  }
+
+  /// Writes the records that the state does not have yet. The state is kept if another run could
+  /// write more.
+  private LoadReport write(
+      RecordStep step, Path records, RecordPipeline.Settings settings, LoadState state)
+      throws IOException, InterruptedException {
+    LoadReport report;
+    try (state) {
+      report =
+          run(
+              new Pass("Writing", step, Optional.ofNullable(acknowledged), state),
+              records,
+              settings);
+      if (report.count(RecordOutcome.NONE) + report.count(RecordOutcome.UNKNOWN) == 0) {
+        state.finish();
+        return report;
+      }
+    }
+    console.message(
+        state.isSaved()
+            ? "not all records were written; to continue, run the command again"
+            : "not all records were written; another run starts from the beginning");
+    return report;
+  }
+
   /// One pass over the file.
   ///
   /// @param task its name in the progress bar
   /// @param keyLog the file for the keys of the records that were done
-  private record Pass(String task, RecordStep step, Optional<Path> keyLog) {}
+  /// @param state which records an earlier run has done
+  private record Pass(String task, RecordStep step, Optional<Path> keyLog, LoadState state) {}
 
   /// The key log is created last, so that the log of an earlier load survives if the records cannot
-  /// be read.
+  /// be read. It gets a key before the state does, because a continued load would not add the key.
   private LoadReport run(Pass pass, Path records, RecordPipeline.Settings settings)
       throws IOException, InterruptedException {
+    LoadReport report;
     try (Progress progress = Progress.ofBytes(console, pass.task(), Files.size(records));
         RecordSource source = RecordFile.open(records, format, text, progress::step);
-        KeyLog log = KeyLog.create(pass.keyLog())) {
-      RecordPipeline pipeline = new RecordPipeline(settings, pass.step(), progress, log::addIfDone);
-      pipeline.process(source);
-      LoadReport report = pipeline.report();
+        KeyLog log = KeyLog.open(pass.keyLog(), pass.state().isContinued())) {
+      Consumer<RecordResult> listener =
+          result -> {
+            log.addIfDone(result);
+            pass.state().add(result);
+            noticeStall(result, settings.throttle());
+          };
+      var pipeline =
+          new RecordPipeline(
+              settings.narrowed(pass.state()::take), pass.step(), progress, listener);
+      pipeline.process(source, () -> isStalled);
+      report = pipeline.report();
       report.carriageReturns(source.carriageReturns());
       report.finish();
-      return report;
     }
+    if (isStalled) {
+      console.message(
+          "stopped, because no record has succeeded for " + stallTime().toSeconds() + " s");
+    }
+    return report;
+  }
+
+  private void noticeStall(RecordResult result, Throttle throttle) {
+    boolean isRetryOver =
+        result.outcome() == RecordOutcome.NONE || result.outcome() == RecordOutcome.UNKNOWN;
+    if (isRetryOver && throttle.sinceProgress().compareTo(stallTime()) >= 0) {
+      isStalled = true;
+    }
+  }
+
+  private Duration stallTime() {
+    return Duration.ofSeconds(Math.max(retryTimeoutSeconds, nodes.timeout().toSeconds()));
   }
 
   private boolean isSelected(Key key, Set<String> listed, Set<String> unused) {

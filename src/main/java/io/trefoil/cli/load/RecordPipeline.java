@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -35,8 +36,13 @@ public final class RecordPipeline {
   /// @param throttle sets the size and the number of the groups. The step reports to the same one
   /// @param selected selects records, on the calling thread
   /// @param isLossy whether to accept a record with fields that this store has no place for
-  public record Settings(
-      Throttle throttle, Predicate<RecordLine.Entry> selected, boolean isLossy) {}
+  public record Settings(Throttle throttle, Predicate<RecordLine.Entry> selected, boolean isLossy) {
+
+    /// The same settings for only those selected records that also pass this test.
+    Settings narrowed(Predicate<RecordLine.Entry> test) {
+      return new Settings(throttle, selected.and(test), isLossy);
+    }
+  }
 
   /// Begins a pass. The time in its report is measured from now on.
   ///
@@ -61,9 +67,15 @@ public final class RecordPipeline {
   ///
   /// @throws IOException if not even the first record can be read
   public void process(RecordSource source) throws IOException, InterruptedException {
+    process(source, () -> false);
+  }
+
+  /// The same, but it reads no further once `isStopped` is true.
+  void process(RecordSource source, BooleanSupplier isStopped)
+      throws IOException, InterruptedException {
     Batcher<RecordLine.Entry> groups = new Batcher<>(settings.throttle(), this::send);
     try {
-      submitAll(source, groups);
+      submitAll(source, groups, isStopped);
     } finally {
       groups.finish();
     }
@@ -74,10 +86,11 @@ public final class RecordPipeline {
     return report;
   }
 
-  private void submitAll(RecordSource source, Batcher<RecordLine.Entry> groups)
+  private void submitAll(
+      RecordSource source, Batcher<RecordLine.Entry> groups, BooleanSupplier isStopped)
       throws IOException, InterruptedException {
     for (Optional<RecordLine> line = source.next();
-        line.isPresent() && !groups.hasFailed();
+        line.isPresent() && !groups.hasFailed() && !isStopped.getAsBoolean();
         line = next(source, line.get().number() + 1)) {
       switch (line.get()) {
         case RecordLine.Malformed malformed -> deliver(RecordResult.of(malformed));

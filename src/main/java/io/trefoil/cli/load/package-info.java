@@ -4,8 +4,9 @@
 /// ```text
 /// RecordSource ──> RecordPipeline ──────────> RecordStep ──> RecordResult ──> LoadReport,
 /// text, export     selects, forms groups,     one request    one for each     progress bar,
-/// or backup        runs the workers           for a group    record           the command
+/// or backup        adapts the rate            for a group    record           the command
 /// ```
 ///
-/// Begin with [RecordPipeline]. [LoadCommand] feeds it the records of a file.
+/// Begin with [RecordPipeline]. [LoadCommand] feeds it the records of a file, and [LoadState] lets
+/// it continue after an interruption.
 package io.trefoil.cli.load;

@@ -2,6 +2,7 @@ package io.trefoil.cli.load;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,6 +222,84 @@ class LoadCommandTest {
     assertEquals(new TreeSet<>(expected), new TreeSet<>(Files.readAllLines(keys)));
     assertEquals(0, run(file, "--verify-only", "--only", keys.toString()));
     assertTrue(captured.out().startsWith("9 records equal in "), captured.out());
+  }
+
+  @Test
+  void anInterruptedLoadContinuesAndAFinishedOneStartsOver() throws IOException {
+    Path file = records(10);
+    Path keys = folder.resolve("acknowledged");
+    interrupt(file, "--acknowledged=" + keys);
+    assertTrue(captured.err().contains("to continue, run the command again"), captured.err());
+    assertEquals(0, run(file, "--acknowledged=" + keys), captured.err());
+    assertTrue(captured.err().contains("9 records are not written again"), captured.err());
+    assertEquals(Set.of("/v1/kv/key%204"), store.values().keySet());
+    assertEquals(10, Files.readAllLines(keys).size());
+    assertFalse(Files.exists(folder.resolve("records.load-one.json")));
+    assertEquals(0, run(file, "--acknowledged=" + keys));
+    assertEquals(10, store.values().size());
+    assertEquals(10, Files.readAllLines(keys).size());
+  }
+
+  @Test
+  void aContinuedLoadVerifiesAllRecords() throws IOException {
+    Path file = records(10);
+    interrupt(file);
+    assertEquals(1, run(file, "--verify"));
+    assertTrue(captured.out().contains("9 missing"), captured.out());
+  }
+
+  @Test
+  void aChangedFileIsNoticedDespiteTheSameSizeAndTime() throws IOException {
+    Path file = records(10);
+    interrupt(file);
+    FileTime time = Files.getLastModifiedTime(file);
+    Files.writeString(file, Files.readString(file).replace("value 0", "other 0"));
+    Files.setLastModifiedTime(file, time);
+    assertEquals(0, run(file));
+    assertTrue(captured.err().contains("starting from the beginning"), captured.err());
+    assertEquals(10, store.values().size());
+  }
+
+  @Test
+  void otherOptionsOrAnotherClusterGetAllRecords() throws IOException {
+    Path file = records(10);
+    interrupt(file);
+    assertEquals(0, run(file, "--ttl=1h"));
+    assertEquals(10, store.values().size());
+    interrupt(file);
+    store.clusterId("another");
+    assertEquals(0, run(file));
+    assertEquals(10, store.values().size());
+  }
+
+  @Test
+  void aLoadOfStandardInputSaysThatItStartsOver() {
+    store.next(Reply.problem(503, "quorum-unavailable", "none", "No quorum."));
+    TestConsole piped = new TestConsole(bytes("a\t1\n"));
+    assertEquals(3, piped.run("load", "-", "--retry-timeout=0", "-e", store.endpoint()));
+    assertTrue(piped.err().contains("another run starts from the beginning"), piped.err());
+  }
+
+  @Test
+  void aLoadStopsWhenTheClusterIsLost() throws IOException {
+    String file = records(5_000).toString();
+    String away = FakeStore.unusedEndpoint();
+    captured.run(
+        "load", file, "--retry-timeout=1", "--timeout=1", "--batch=1", "--json", "-e", away);
+    assertTrue(captured.err().contains("no record has succeeded for 1 s"), captured.err());
+    assertTrue(json().path("written").path("none").asInt() < 5_000, captured.out());
+  }
+
+  /// Loads a file without its fifth record, and empties the store to show what the next run writes.
+  private void interrupt(Path file, String... options) {
+    store
+        .failingOperations()
+        .put("PUT key 4", Reply.problem(503, "quorum-unavailable", "none", "No quorum."));
+    String[] all =
+        Stream.concat(Stream.of(options), Stream.of("--retry-timeout=0")).toArray(String[]::new);
+    assertEquals(3, run(file, all));
+    store.failingOperations().clear();
+    store.values().clear();
   }
 
   /// A list with a byte order mark, or with an empty file, would select nothing and succeed.
