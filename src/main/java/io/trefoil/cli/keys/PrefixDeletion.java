@@ -1,7 +1,7 @@
 package io.trefoil.cli.keys;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.trefoil.cli.client.Batcher;
+import io.trefoil.cli.client.BulkJob;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
@@ -105,7 +105,7 @@ final class PrefixDeletion {
   private void deleteAll(Iterator<String> keys) throws InterruptedException {
     try (Progress progress = Progress.of(console, "Deleting", -1)) {
       progress.note(() -> Failures.note(throttle, problems.size()) + keys(count.get()) + " gone");
-      Batcher<String> batches = new Batcher<>(throttle, batch -> delete(batch, progress));
+      BulkJob<String> batches = new BulkJob<>(throttle, batch -> delete(batch, progress));
       try {
         while (!batches.hasFailed() && keys.hasNext()) {
           batches.add(keys.next(), 0);

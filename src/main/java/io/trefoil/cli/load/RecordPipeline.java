@@ -1,6 +1,6 @@
 package io.trefoil.cli.load;
 
-import io.trefoil.cli.client.Batcher;
+import io.trefoil.cli.client.BulkJob;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.TimeLeft;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /// One pass over many records, such as writing them or verifying them.
 ///
-/// The calling thread reads the records, and a [Batcher] applies the [RecordStep] to groups of
+/// The calling thread reads the records, and a [BulkJob] applies the [RecordStep] to groups of
 /// them, as fast as the cluster allows. Reading waits while the cluster is behind, so only the
 /// groups in flight and the next group are in memory, however large the source is.
 ///
@@ -73,7 +73,7 @@ public final class RecordPipeline {
   /// The same, but it reads no further once `isStopped` is true.
   void process(RecordSource source, BooleanSupplier isStopped)
       throws IOException, InterruptedException {
-    Batcher<RecordLine.Entry> groups = new Batcher<>(settings.throttle(), this::send);
+    BulkJob<RecordLine.Entry> groups = new BulkJob<>(settings.throttle(), this::send);
     try {
       submitAll(source, groups, isStopped);
     } finally {
@@ -87,7 +87,7 @@ public final class RecordPipeline {
   }
 
   private void submitAll(
-      RecordSource source, Batcher<RecordLine.Entry> groups, BooleanSupplier isStopped)
+      RecordSource source, BulkJob<RecordLine.Entry> groups, BooleanSupplier isStopped)
       throws IOException, InterruptedException {
     for (Optional<RecordLine> line = source.next();
         line.isPresent() && !groups.hasFailed() && !isStopped.getAsBoolean();

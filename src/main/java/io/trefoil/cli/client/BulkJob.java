@@ -11,7 +11,7 @@ import java.util.List;
 /// items, and waits while the cluster is behind.
 ///
 /// @param <T> what becomes one operation, such as a record or a key
-public final class Batcher<T> {
+public final class BulkJob<T> {
 
   private final Throttle throttle;
   private final Sender<T> sender;
@@ -29,10 +29,10 @@ public final class Batcher<T> {
     void send(List<T> batch) throws InterruptedException;
   }
 
-  /// A batcher without items.
+  /// A job without items.
   ///
   /// @param throttle the sender must pass it to [Transport#batch], or the rate never changes
-  public Batcher(Throttle throttle, Sender<T> sender) {
+  public BulkJob(Throttle throttle, Sender<T> sender) {
     this.throttle = throttle;
     this.sender = sender;
     this.workers = new Workers(throttle.maxRequests());
