@@ -34,13 +34,13 @@ public final class Throttle {
   private static final int BATCHES = 4;
 
   /**
-   * An answer that takes longer is slow. A node lets the operations of a batch wait for twice as
-   * long before it refuses them, so the job usually slows down before anything is refused.
+   * An answer that takes longer is slow. This is half of a batch's timeout. A starved node stalls
+   * for a second or two however small the load is, and that must not count as congestion.
    */
-  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /** After an answer within this time, twice the load is still far from slow. */
-  private static final long QUICK_NANOS = SLOW_NANOS / 4;
+  private static final long QUICK_NANOS = SLOW_NANOS / 8;
 
   /** For how long after a refusal the cluster counts as overloaded. */
   private static final long OVERLOAD_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -22,12 +22,12 @@ class ThrottleTest {
 
   @Test
   void answersThatAreNeitherQuickNorSlowAddLittle() throws InterruptedException {
-    assertEquals(List.of(8, 10, 12, 14), sizesOfRoundTrips(4, 1_000));
+    assertEquals(List.of(8, 10, 12, 14), sizesOfRoundTrips(4, 3_000));
   }
 
   @Test
   void slowAnswersHalveTheBatchesDownToOneOperation() throws InterruptedException {
-    assertEquals(List.of(8, 4, 2, 1, 1), sizesOfRoundTrips(5, 3_000));
+    assertEquals(List.of(8, 4, 2, 1, 1), sizesOfRoundTrips(5, 5_000));
     assertEquals(List.of(1, 2, 4), sizesOfRoundTrips(3, 10));
   }
 
