@@ -54,7 +54,7 @@ public final class KeyCursor implements AutoCloseable {
   private final Level level;
   private final Budget.Hold place;
 
-  /// Keys whose values are not read yet.
+  /// Keys that are listed, but not in the answer yet.
   private final Queue<ListedKey> listed = new ArrayDeque<>();
 
   private Optional<Key> behindListed;
@@ -170,7 +170,7 @@ public final class KeyCursor implements AutoCloseable {
     if (isLate()) {
       return Uni.createFrom().failure(TotalCount.late());
     }
-    return part(KEYS)
+    return part()
         .map(keys -> before + keys.size())
         .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
   }
@@ -192,31 +192,32 @@ public final class KeyCursor implements AutoCloseable {
             });
   }
 
-  /// Without a reservation, only the first few keys are listed. A longer listing then waits.
+  /// Without a reservation, one short page of keys is listed first. If that shows that the listing
+  /// is not small, it waits for memory, and then continues with those keys.
   private Uni<Void> next(ReadMemory.Share share, ToIntFunction<Entry> sink) {
+    mayBeSmall &= !share.hasReservation();
     if (!mayBeSmall && !share.hasReservation()) {
       return share.await().chain(() -> next(share, sink));
     }
-    int most = !share.hasReservation() ? ReadMemory.FEW : query.values() ? KEYS_WITH_VALUES : KEYS;
-    Uni<?> done;
-    if (!query.values()) {
-      done =
-          part(most)
-              .invoke(
-                  keys ->
-                      keys.forEach(
-                          key -> share.add(sink.applyAsInt(entry(key, Optional.empty())))));
-    } else if (listed.isEmpty()) {
-      done = page(most).invoke(listed::addAll).chain(() -> read(share, sink));
-    } else {
-      done = read(share, sink);
-    }
-    return done.invoke(() -> mayBeSmall &= !share.hasReservation() && !listed.isEmpty())
-        .replaceWithVoid();
+    Uni<?> keys =
+        listed.isEmpty()
+            ? page(query.values() || mayBeSmall ? KEYS_WITH_VALUES : KEYS).invoke(listed::addAll)
+            : Uni.createFrom().voidItem();
+    return keys.call(
+            () -> listed.size() > ReadMemory.FEW ? share.await() : Uni.createFrom().voidItem())
+        .chain(() -> query.values() ? read(share, sink) : addListed(share, sink))
+        .invoke(() -> mayBeSmall &= !listed.isEmpty());
   }
 
-  private Uni<List<ListedKey>> part(int most) {
-    return page(most).invoke(keys -> advance(keys.size(), behindListed));
+  private Uni<Void> addListed(ReadMemory.Share share, ToIntFunction<Entry> sink) {
+    listed.forEach(key -> share.add(sink.applyAsInt(entry(key, Optional.empty()))));
+    advance(listed.size(), behindListed);
+    listed.clear();
+    return Uni.createFrom().voidItem();
+  }
+
+  private Uni<List<ListedKey>> part() {
+    return page(KEYS).invoke(keys -> advance(keys.size(), behindListed));
   }
 
   /// Lists keys behind the last listed one.

@@ -90,11 +90,12 @@ class FullMemoryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "31, 100,  true,  false",
-    "31, 5000, false, false",
+    "32, 100,  true,  false",
+    "32, 5000, false, false",
     "5,  5000, true,  true",
-    "99, 100,  true,  true",
-    "99, 100,  false, true"
+    "33, 100,  true,  true",
+    "33, 100,  false, true",
+    "600, 100, false, true"
   })
   void onlyALargeListingWaits(int keys, int bytes, boolean values, boolean waits) {
     store(keys, bytes);
