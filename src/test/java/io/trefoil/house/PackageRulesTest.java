@@ -40,6 +40,7 @@ class PackageRulesTest {
       """
       files              :
       core.model         :
+      core.admission     :
       core.operation     : core.model
       core.machine       : core.model core.operation
       core.clock         : core.model core.machine
@@ -48,7 +49,7 @@ class PackageRulesTest {
       core.membership    : core.model core.machine core.clock core.ring
       core.map           : core.model core.machine core.clock core.ring
       core.register      : core.model core.operation core.machine core.clock core.ring core.map \
-      core.pacing
+      core.pacing core.admission
       core.stabilization : core.model core.machine core.clock core.ring core.register core.map \
       core.pacing
       core.listing       : core.model core.operation core.machine core.clock core.ring core.register
@@ -61,7 +62,7 @@ class PackageRulesTest {
       transport          : core.model core.node wire
       simulation         : core wire redis
       runtime            : files core wire lua redis storage transport
-      service            : core.model core.operation runtime
+      service            : core.model core.operation core.admission runtime
       api                : core.model core.operation runtime service
       resp               : core.model core.operation redis runtime service
       client             :
