@@ -35,6 +35,9 @@ final class NodeTicker {
   /// Reasons that last for less than this are not logged.
   private static final long LOG_DELAY_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
 
+  private static final int SURVEY_REST_FACTOR = 50;
+  private static final Duration MAX_SURVEY_REST = Duration.ofSeconds(2);
+
   private final Vertx vertx;
   private final Node node;
   private final NodeHost host;
@@ -46,6 +49,7 @@ final class NodeTicker {
   private final ClusterReports reports;
   private long timer = -1;
   private long ticks;
+  private long surveyDueNanos = System.nanoTime();
   private Optional<SeedResolver.Resolved> seeds = Optional.empty();
   private Stability stability = Stability.UNKNOWN;
   private boolean loggedReady;
@@ -93,11 +97,22 @@ final class NodeTicker {
     ticks++;
     status.heartbeat();
     disk.measure();
+    if (System.nanoTime() - surveyDueNanos >= 0) {
+      survey();
+    }
+    reports.tick(stability);
+  }
+
+  /// Updates readiness and metrics. While replicas are being compared, that looks at thousands of
+  /// them, which could take a fifth of a slow node's time. So it rests in proportion to its cost.
+  private void survey() {
+    long began = System.nanoTime();
     report();
     Stability now = stability();
     metrics.observe(node, now);
-    reports.tick(now);
     publish(now);
+    long rest = SURVEY_REST_FACTOR * (System.nanoTime() - began);
+    surveyDueNanos = began + Math.min(rest, MAX_SURVEY_REST.toNanos());
   }
 
   /// Updates the node's epoch and readiness. To be called whenever they may have changed.
