@@ -126,6 +126,9 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
               + " another one (trefoil.node.name), or stop the other one for good."
           : "The node waits to be added to the cluster map.";
     }
+    if (!node.maps().isConfirmed()) {
+      return "The node waits for a majority of the council to confirm it.";
+    }
     if (!node.mayVote()) {
       return "The node has no lease: it has not heard from a majority of the council recently.";
     }
