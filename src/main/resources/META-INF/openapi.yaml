@@ -1007,7 +1007,7 @@ components:
     Timeout:
       name: Trefoil-Timeout
       in: header
-      description: The deadline for the answer; 1ms to 60s. Without it, 2s, and 8s for a batch.
+      description: The deadline for the answer; 1ms to 60s. Without it, 2s, and 8s for a batch or at an overloaded node.
       schema: {type: string, pattern: '^[0-9]{1,5}(ms|s)$'}
       x-sample: 500ms
   requestBodies:
@@ -1357,7 +1357,7 @@ components:
               The Content-Encoding 'gzip' would not be stored with the value; send the bytes without it.
             outcome: none
     Overloaded:
-      description: This node is at its limit of simultaneous operations, or the client asks too fast. Nothing was done.
+      description: This node is overloaded, or the client asks too fast. Nothing was done.
       headers:
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content:
@@ -1367,7 +1367,7 @@ components:
             type: urn:trefoil:problem:overloaded
             title: This node has too many operations under way
             status: 429
-            detail: This node is at its limit of simultaneous operations. Nothing was done.
+            detail: This node is overloaded, and could not begin the operation in time. Nothing was done.
             outcome: none
     Unavailable:
       description: |

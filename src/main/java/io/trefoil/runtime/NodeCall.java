@@ -6,6 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.PreviewView.Change;
@@ -47,7 +48,7 @@ public sealed interface NodeCall {
   /// same order.
   ///
   /// @param parent the trace that they belong to
-  record ExecuteAll(List<Request> requests, Context parent) implements NodeCall {}
+  record ExecuteAll(List<Request> requests, Source source, Context parent) implements NodeCall {}
 
   /// Tell a watcher of changes until [Unwatch]; the answer is the watch's number, a `Long`.
   ///

@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Unknown;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.runtime.view.AdminCommand;
@@ -103,17 +104,20 @@ public class NodeFacade {
 
   /// Executes an operation with this node as its coordinator. Never fails: every problem is an
   /// outcome.
-  public Uni<Outcome> execute(Request request) {
+  public Uni<Outcome> execute(Request request, Source source) {
     Context parent = Context.current();
-    return Uni.createFrom().emitter(client -> send(request, parent, client));
+    return Uni.createFrom().emitter(client -> send(request, source, parent, client));
   }
 
   /// The outcome is handed to the caller's event loop. A reply over the event bus would register an
   /// address and a timer for each operation, in tables that all threads share.
-  private void send(Request request, Context parent, UniEmitter<? super Outcome> client) {
+  private void send(
+      Request request, Source source, Context parent, UniEmitter<? super Outcome> client) {
     var loop = (ContextInternal) vertx.getOrCreateContext();
     Runnable giveUp = () -> loop.emit(FORGOTTEN, client::complete);
-    long millis = request.timeoutMillis() + GRACE_MILLIS;
+    long millis =
+        request.timeoutMillis() * (source.acceptsLongerTimeout() ? Source.EXTENSION : 1)
+            + GRACE_MILLIS;
     var timer = loop.nettyEventLoop().schedule(giveUp, millis, TimeUnit.MILLISECONDS);
     Consumer<Outcome> answer =
         outcome ->
@@ -123,7 +127,7 @@ public class NodeFacade {
                   client.complete(outcome);
                 });
     operations
-        .write(new OperationCall(request, parent, answer))
+        .write(new OperationCall(request, source, parent, answer))
         .onFailure(_ -> answer.accept(NOT_RUNNING));
   }
 
@@ -131,10 +135,10 @@ public class NodeFacade {
   /// [#execute].
   ///
   /// @return the outcomes in the order of the requests
-  public Uni<List<Outcome>> executeAll(List<Request> requests) {
+  public Uni<List<Outcome>> executeAll(List<Request> requests, Source source) {
     long longest = requests.stream().mapToLong(Request::timeoutMillis).max().orElse(0);
     return call(
-            new NodeCall.ExecuteAll(requests, Context.current()),
+            new NodeCall.ExecuteAll(requests, source, Context.current()),
             longest + GRACE_MILLIS,
             Outcome[].class)
         .map(List::of)
@@ -247,7 +251,7 @@ public class NodeFacade {
         keys.stream()
             .map(key -> Request.of(new Get(key, Consistency.LINEARIZABLE)).within(left))
             .toList();
-    return executeAll(reads)
+    return executeAll(reads, Source.HOST)
         .map(
             outcomes -> {
               Map<Key, Outcome> byKey = new HashMap<>();

@@ -3,6 +3,7 @@ package io.trefoil.runtime;
 import io.opentelemetry.context.Context;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import java.util.function.Consumer;
 
 /// A client's operation, on the event bus from the facade to the node's host. Everything else that
@@ -10,7 +11,8 @@ import java.util.function.Consumer;
 ///
 /// @param parent the trace that it belongs to
 /// @param client takes the outcome, on the node's event loop
-public record OperationCall(Request request, Context parent, Consumer<Outcome> client) {
+public record OperationCall(
+    Request request, Source source, Context parent, Consumer<Outcome> client) {
 
   /// The event-bus address for the operations of the node that answers [NodeCall]s at `address`.
   public static String addressOf(String address) {

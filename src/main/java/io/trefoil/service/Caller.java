@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -23,6 +24,9 @@ public final class Caller {
   private final String client;
   private final Realm realm;
   private final Optional<Instant> expires;
+
+  /// How many of its operations wait in the node's queue.
+  final AtomicInteger waitingOperations = new AtomicInteger();
 
   /// Who gave a caller its name. The same name in two realms is two callers.
   enum Realm {
@@ -111,6 +115,11 @@ public final class Caller {
         request.ttlMillis(),
         request.timeoutMillis(),
         request.namesCondition());
+  }
+
+  /// Identifies the caller's connection, by its address and port.
+  Object connection() {
+    return origin.address();
   }
 
   Origin origin() {

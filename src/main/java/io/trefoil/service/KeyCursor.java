@@ -49,7 +49,6 @@ public final class KeyCursor implements AutoCloseable {
 
   private final KeyService service;
   private final Caller caller;
-  private final Admission.Client client;
   private final Query query;
   private final Level level;
   private final Budget.Hold place;
@@ -110,7 +109,6 @@ public final class KeyCursor implements AutoCloseable {
   KeyCursor(KeyService service, Caller caller, Query query, Budget.Hold place) {
     this.service = service;
     this.caller = caller;
-    this.client = service.admission.client(caller.client());
     this.place = place;
     this.query = query;
     this.level = query.level();
@@ -157,8 +155,10 @@ public final class KeyCursor implements AutoCloseable {
   public Uni<Long> count() {
     boolean isOfAll =
         level.equals(new Level("", "")) && after.isEmpty() && left == Integer.MAX_VALUE;
-    return service.admission.atRate(
-        client, 1, _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(0));
+    return service.rates.await(
+        caller.client(),
+        1,
+        _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(0));
   }
 
   @Override
@@ -178,14 +178,14 @@ public final class KeyCursor implements AutoCloseable {
   /// Waits for the rate first, so that a client that is too fast holds no memory meanwhile.
   private Uni<Void> admitted(Function<ReadMemory.Share, Uni<Void>> work) {
     valuesRead = 0;
-    return service.admission.atRate(client, 1, _ -> service.withMemory(caller, work));
+    return service.rates.await(caller.client(), 1, _ -> service.withMemory(caller, work));
   }
 
   private Uni<Void> fill(ReadMemory.Share share, ToIntFunction<Entry> sink) {
     return next(share, sink)
         .chain(
             () -> {
-              boolean goesOn = isWanted() && !isLate() && valuesRead < service.admission.burst();
+              boolean goesOn = isWanted() && !isLate() && valuesRead < service.rates.burst();
               return goesOn && share.bytes() < service.answerBytes && share.reserve(1) > 0
                   ? fill(share, sink)
                   : Uni.createFrom().voidItem();
@@ -287,13 +287,13 @@ public final class KeyCursor implements AutoCloseable {
   /// Reads the values of as many listed keys as there is memory for. A key that was deleted
   /// meanwhile is left out.
   private Uni<Void> read(ReadMemory.Share share, ToIntFunction<Entry> sink) {
-    int wanted = Math.min(listed.size(), service.admission.burst() - valuesRead);
+    int wanted = Math.min(listed.size(), service.rates.burst() - valuesRead);
     int most = wanted == 0 ? 0 : share.reserve(wanted);
     if (most == 0 && !listed.isEmpty()) {
       return Uni.createFrom().voidItem();
     }
-    service.admission.count(
-        client, valuesRead == 0 && most > 0 ? most - 1 : most, System.nanoTime());
+    service.rates.count(
+        caller.client(), valuesRead == 0 && most > 0 ? most - 1 : most, System.nanoTime());
     List<Key> keys = listed.stream().limit(most).map(ListedKey::key).toList();
     List<Request> reads =
         keys.stream()
@@ -302,7 +302,7 @@ public final class KeyCursor implements AutoCloseable {
             .map(read -> Request.of(read).within(query.timeoutMillis()))
             .toList();
     return service
-        .executeAll(client, reads, 0)
+        .executeAll(caller, reads, 0)
         .chain(
             outcomes -> {
               if (!share.fits(outcomes.stream().mapToLong(Outcome::foundBytes).sum())) {

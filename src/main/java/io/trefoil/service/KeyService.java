@@ -11,6 +11,7 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
@@ -36,26 +37,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /// The single entrance from the client protocols, HTTP and Redis, to the keys (decision 0058).
 /// Rights and limits are enforced here, so that no protocol has to repeat them or can forget them.
 ///
-/// A request passes these steps:
+/// A batch or a large value first waits unread for its turn ([Intake]). Then every request passes
+/// these steps:
 /// 1. **Rights.** The [Caller] must have the role for the parsed key or prefix.
-/// 2. **Rate.** [Admission] delays or refuses a client that sends too fast.
+/// 2. **Rate.** [RateLimit] delays or refuses a client that sends too fast.
 /// 3. **Memory.** A batch or listing waits for memory for the values that it will read
 ///    ([ReadMemory]). Uploads, watches and listings also count against a [Budget].
-/// 4. **Slots.** [Admission] queues operations on keys fairly while the node is busy.
-/// 5. **Execution.** [NodeFacade] passes the operations to the node, with what is left of their
-///    timeout.
+/// 4. **Execution.** [NodeFacade] passes the operations to the node, with what is left of their
+///    timeout. While the node is busy, it queues them fairly by client and connection.
 ///
 /// Call the methods on the event loop of the client's connection, and subscribe to the result at
-/// once, because slots and memory may already be taken when a method returns. A refusal is a
-/// [ProblemException], either thrown or as the failure of the result. An operation that gets no
-/// slot in time ends as [Outcome.NotDone] instead.
+/// once, because memory may already be taken when a method returns. A refusal is a
+/// [ProblemException], either thrown or as the failure of the result. An operation that the node
+/// cannot begin in time ends as [Outcome.NotDone] instead. If the result is cancelled, operations
+/// that still wait are not begun.
 @Singleton
 public class KeyService {
 
@@ -71,7 +72,7 @@ public class KeyService {
 
   final NodeFacade node;
   final Vertx vertx;
-  final Admission admission;
+  final RateLimit rates;
   final ClientMemory memory;
   final ReadMemory readMemory;
 
@@ -80,6 +81,9 @@ public class KeyService {
 
   private final int valueBytes;
 
+  private final Refusals overloads = new Refusals("operations-at-once");
+  private final Duration idempotencyTime;
+  private final Intake intake;
   private final Budget watches;
   private final Budget listings = Budget.ofCount("listings", NodeFacade.MAX_LISTINGS);
   private final Budget explanations = Budget.ofCount("explanations", MAX_EXPLAINED);
@@ -91,9 +95,16 @@ public class KeyService {
     this.vertx = vertx;
 
     this.memory = memory;
+    this.idempotencyTime = settings.idempotencyTime();
+    this.intake = new Intake(vertx);
     this.answerBytes = limits.batchBytes();
     this.valueBytes = limits.valueBytes();
-    this.admission = new Admission(vertx, limits.operationsAtOnce(), limits.operationsPerSecond());
+    this.rates =
+        new RateLimit(
+            vertx,
+            limits.operationsPerSecond(),
+            "operations-per-second",
+            "trefoil.limits.operations-per-second");
     this.readMemory = new ReadMemory(vertx, memory.answers(), valueBytes, MEMORY_TIMEOUT);
     this.watches = Budget.ofCount("watches", limits.watchers());
     Gauge.builder("trefoil.watchers", watches, Budget::used)
@@ -114,6 +125,12 @@ public class KeyService {
     return work.apply(hold).onTermination().invoke(hold::close);
   }
 
+  /// The same for a batch or a large value, which first waits unread for its turn ([Intake]).
+  public <T> Uni<T> upload(
+      Caller caller, BulkyRequest request, Function<Budget.Hold, Uni<T>> work) {
+    return upload(caller, hold -> intake.admit(caller, request, hold, () -> work.apply(hold)));
+  }
+
   /// Refuses a caller that may not write a key. [#execute] checks this too, but a client should
   /// learn it before it uploads a large value.
   public void requireWriter(Caller caller, Key key) {
@@ -124,23 +141,33 @@ public class KeyService {
   /// for anything else.
   public Uni<Outcome> execute(Caller caller, Request request) {
     caller.require(needOf(request));
-    return admit(caller, request, 1);
+    return admit(caller, request, 1, false);
+  }
+
+  /// Like [#execute], for a client that has named no timeout. While the node is slow, the operation
+  /// may take four times the timeout of the request, unless a retry could then outlive the record
+  /// of its Idempotency-Key.
+  public Uni<Outcome> executeWithDefaultTimeout(Caller caller, Request request) {
+    caller.require(needOf(request));
+    long longestMillis = Source.EXTENSION * request.timeoutMillis();
+    return admit(caller, request, 1, longestMillis <= idempotencyTime.toMillis());
   }
 
   /// Executes one operation that carries several Redis commands. Each command counts against the
-  /// caller's rate.
+  /// caller's rate. Redis clients cannot name a timeout, so a slow node may take four times as
+  /// long.
   ///
   /// @param writes whether any of the commands may write, which needs the role `writer`
   public Uni<Outcome> executeCommands(
       Caller caller, Request request, int commands, boolean writes) {
     caller.require(Need.of(writes ? Role.WRITER : Role.READER, visible(request.operation().key())));
-    return admit(caller, request, commands);
+    return admit(caller, request, commands, true);
   }
 
   /// The maximum number of commands to combine in one operation. With more, the rate limit would
   /// delay or refuse the client's next request.
   public int burst() {
-    return admission.burst();
+    return rates.burst();
   }
 
   /// Executes an operation on one of the [HiddenKeys] on behalf of a caller, whatever its role and
@@ -152,28 +179,33 @@ public class KeyService {
       throw new IllegalArgumentException(request.operation().key() + " is not hidden");
     }
     caller.require(Need.of(Role.READER));
-    return admit(caller, request, 1);
+    return admit(caller, request, 1, false);
   }
 
-  private Uni<Outcome> admit(Caller caller, Request request, int count) {
-    Admission.Client client = admission.client(caller.client());
-    var demand = new Demand(1, valueBytes(client, request));
-    LongFunction<Uni<Outcome>> start =
-        left ->
-            node.execute(caller.scoped(request).within(left))
-                .invoke(
-                    outcome -> {
-                      observe(client, outcome);
-                      if (isRead(request)) {
-                        memory.admitAnswer(caller.client(), outcome.foundBytes());
-                      }
-                    });
-    return admission.atRate(
-        client,
+  private Uni<Outcome> admit(
+      Caller caller, Request request, int count, boolean acceptsLongerTimeout) {
+    var source = new CallerSource(caller, acceptsLongerTimeout);
+    return rates.await(
+        caller.client(),
         count,
         waited ->
-            admission.withSlot(
-                client, demand, request.timeoutMillis() - waited, start, OVERLOADED));
+            waited < request.timeoutMillis()
+                ? send(
+                    caller, source, caller.scoped(request).within(request.timeoutMillis() - waited))
+                : rates.refuse(caller.client()));
+  }
+
+  private Uni<Outcome> send(Caller caller, CallerSource source, Request request) {
+    return node.execute(request, source)
+        .onCancellation()
+        .invoke(source::leave)
+        .invoke(
+            outcome -> {
+              countRefusal(caller, outcome);
+              if (isRead(request)) {
+                memory.admitAnswer(caller.client(), outcome.foundBytes());
+              }
+            });
   }
 
   /// One operation of a batch. Exactly one of its consumers is called.
@@ -197,18 +229,17 @@ public class KeyService {
       }
     }
     long reads = allowed.stream().filter(item -> isRead(item.request)).count();
-    Admission.Client client = admission.client(caller.client());
-    return admission.atRate(
-        client,
+    return rates.await(
+        caller.client(),
         Math.max(1, items.size()),
         waited ->
             reads == 0
-                ? run(client, allowed, waited).chain(answer::get)
+                ? run(caller, allowed, waited).chain(answer::get)
                 : withMemory(
                     caller,
                     share ->
                         (reads > ReadMemory.FEW ? share.await() : Uni.createFrom().voidItem())
-                            .chain(() -> runInStages(client, allowed, waited, share))
+                            .chain(() -> runInStages(caller, allowed, waited, share))
                             .chain(answer::get)));
   }
 
@@ -236,8 +267,7 @@ public class KeyService {
   }
 
   /// Runs the stages in order. Each gets what the earlier stages have left of the timeout.
-  private Uni<?> runInStages(
-      Admission.Client client, List<Item> items, long waited, ReadMemory.Share share) {
+  private Uni<?> runInStages(Caller caller, List<Item> items, long waited, ReadMemory.Share share) {
     List<List<Item>> stages = stages(items);
     long sinceNanos = System.nanoTime();
     return Multi.createFrom()
@@ -246,14 +276,13 @@ public class KeyService {
         .transformToUniAndConcatenate(
             stage -> {
               long used = stage == 0 ? 0 : (System.nanoTime() - sinceNanos) / 1_000_000;
-              return runStage(client, stages.get(stage), waited + used, share);
+              return runStage(caller, stages.get(stage), waited + used, share);
             })
         .onItem()
         .ignoreAsUni();
   }
 
-  private Uni<?> runStage(
-      Admission.Client client, List<Item> stage, long waited, ReadMemory.Share share) {
+  private Uni<?> runStage(Caller caller, List<Item> stage, long waited, ReadMemory.Share share) {
     List<Item> reads = new ArrayList<>();
     List<Item> changes = new ArrayList<>();
     for (Item item : stage) {
@@ -264,7 +293,7 @@ public class KeyService {
       }
     }
     return Uni.join()
-        .all(run(client, changes, waited), read(client, reads, waited, false, share))
+        .all(run(caller, changes, waited), read(caller, reads, waited, false, share))
         .andFailFast();
   }
 
@@ -280,11 +309,7 @@ public class KeyService {
   /// @param waited the milliseconds of the timeout that are used up
   /// @param isOutage whether an earlier key had no quorum
   private Uni<List<Outcome>> read(
-      Admission.Client client,
-      List<Item> left,
-      long waited,
-      boolean isOutage,
-      ReadMemory.Share share) {
+      Caller caller, List<Item> left, long waited, boolean isOutage, ReadMemory.Share share) {
     int size = !left.isEmpty() && share.bytes() < answerBytes ? share.reserve(left.size()) : 0;
     if (size == 0) {
       left.forEach(item -> item.refused.accept(answerIsFull(share)));
@@ -299,7 +324,7 @@ public class KeyService {
     long part = Math.max(Math.ceilDiv(millis * size, left.size()), isOutage ? 0 : millis / 2);
     long sinceNanos = System.nanoTime();
     List<Item> group = left.subList(0, size);
-    return executeAll(client, group.stream().map(Item::request).toList(), timeout - part)
+    return executeAll(caller, group.stream().map(Item::request).toList(), timeout - part)
         .chain(
             outcomes -> {
               long used = waited + (System.nanoTime() - sinceNanos) / 1_000_000;
@@ -309,12 +334,12 @@ public class KeyService {
                     .await()
                     .onFailure()
                     .recoverWithNull()
-                    .chain(() -> read(client, left, used, isOutage, share));
+                    .chain(() -> read(caller, left, used, isOutage, share));
               }
               share.add(bytes);
               deliver(group, outcomes);
               List<Item> later = left.subList(size, left.size());
-              return read(client, later, used, isOutage || lackQuorum(outcomes), share);
+              return read(caller, later, used, isOutage || lackQuorum(outcomes), share);
             });
   }
 
@@ -332,8 +357,8 @@ public class KeyService {
     return Problem.of(ProblemKind.OVERLOADED, cause + " Read this key in another request.");
   }
 
-  private Uni<List<Outcome>> run(Admission.Client client, List<Item> items, long waited) {
-    return executeAll(client, items.stream().map(Item::request).toList(), waited)
+  private Uni<List<Outcome>> run(Caller caller, List<Item> items, long waited) {
+    return executeAll(caller, items.stream().map(Item::request).toList(), waited)
         .invoke(outcomes -> deliver(items, outcomes));
   }
 
@@ -386,7 +411,7 @@ public class KeyService {
 
   /// Begins work that counts as one operation against the caller's rate.
   <T> Uni<T> atRate(Caller caller, Supplier<Uni<T>> work) {
-    return admission.atRate(admission.client(caller.client()), 1, _ -> work.get());
+    return rates.await(caller.client(), 1, _ -> work.get());
   }
 
   /// Runs work that builds an answer of unknown size; see [ReadMemory].
@@ -399,27 +424,30 @@ public class KeyService {
         });
   }
 
-  /// Executes operations as one request to [Admission]. They are not counted against the rate here.
+  /// Passes operations to the node together. They are not counted against the rate here.
   ///
   /// @param waited the milliseconds of their timeout that are used up
   /// @return one outcome for each request, in the same order
-  Uni<List<Outcome>> executeAll(Admission.Client client, List<Request> requests, long waited) {
-    if (requests.isEmpty()) {
-      return Uni.createFrom().item(List.of());
+  Uni<List<Outcome>> executeAll(Caller caller, List<Request> requests, long waited) {
+    long left = requests.stream().mapToLong(Request::timeoutMillis).max().orElse(0) - waited;
+    if (left <= 0) {
+      return Uni.createFrom().item(Collections.nCopies(requests.size(), OVERLOADED));
     }
-    long millis = requests.stream().mapToLong(Request::timeoutMillis).max().orElseThrow();
-    long bytes = requests.stream().mapToLong(each -> valueBytes(client, each)).sum();
-    return admission.withSlot(
-        client,
-        new Demand(requests.size(), bytes),
-        millis - waited,
-        left ->
-            node.executeAll(
-                    requests.stream()
-                        .map(each -> each.within(Math.min(left, each.timeoutMillis())))
-                        .toList())
-                .invoke(outcomes -> outcomes.forEach(each -> observe(client, each))),
-        Collections.nCopies(requests.size(), OVERLOADED));
+    var source = new CallerSource(caller, false);
+    return node.executeAll(
+            requests.stream()
+                .map(each -> each.within(Math.min(left, each.timeoutMillis())))
+                .toList(),
+            source)
+        .onCancellation()
+        .invoke(source::leave)
+        .invoke(outcomes -> outcomes.forEach(each -> countRefusal(caller, each)));
+  }
+
+  private void countRefusal(Caller caller, Outcome outcome) {
+    if (outcome.equals(OVERLOADED)) {
+      overloads.count(caller.client());
+    }
   }
 
   private static Need needOf(Request request) {
@@ -436,19 +464,5 @@ public class KeyService {
 
   private static boolean isRead(Request request) {
     return request.operation() instanceof Operation.Get;
-  }
-
-  /// The bytes that an operation writes, plus an estimate of those that it returns.
-  private static int valueBytes(Admission.Client client, Request request) {
-    boolean bringsValue = isRead(request) || request.operation() instanceof Operation.Call;
-    return request.operation().valueBytes() + (bringsValue ? client.readBytes() : 0);
-  }
-
-  private static void observe(Admission.Client client, Outcome outcome) {
-    if (outcome instanceof Outcome.Found) {
-      client.hasRead(outcome.foundBytes());
-    } else if (outcome.replyBytes() > 0) {
-      client.hasRead(outcome.replyBytes());
-    }
   }
 }

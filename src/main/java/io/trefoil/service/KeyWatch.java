@@ -119,8 +119,7 @@ public final class KeyWatch implements AutoCloseable {
     if (!isCaughtUp && event instanceof WatchEvent.Changed changed) {
       replayed += changed.records().size();
       if (replayed > counted) {
-        Admission admission = service.admission;
-        admission.count(admission.client(caller.client()), replayed - counted, System.nanoTime());
+        service.rates.count(caller.client(), replayed - counted, System.nanoTime());
         counted = replayed;
       }
     }

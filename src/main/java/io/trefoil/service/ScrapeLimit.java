@@ -14,14 +14,13 @@ public final class ScrapeLimit {
 
   private static final int PER_SECOND = 20;
 
-  private final Admission admission;
+  private final RateLimit rates;
 
   @Inject
   ScrapeLimit(Vertx vertx) {
-    this.admission =
-        new Admission(
+    this.rates =
+        new RateLimit(
             vertx,
-            OptionalInt.empty(),
             OptionalInt.of(PER_SECOND),
             "scrapes-per-second",
             "metrics can be read %d times a second".formatted(PER_SECOND));
@@ -30,6 +29,6 @@ public final class ScrapeLimit {
   /// Completes when a [ClientNetwork] may read the metrics, or fails with a `ProblemException` if
   /// it asks too often.
   public Uni<Void> admit(String network) {
-    return admission.atRate(admission.client(network), 1, _ -> Uni.createFrom().voidItem());
+    return rates.await(network, 1, _ -> Uni.createFrom().voidItem());
   }
 }

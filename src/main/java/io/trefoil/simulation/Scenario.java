@@ -1,6 +1,7 @@
 package io.trefoil.simulation;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.workload.Bulk;
 import io.trefoil.simulation.workload.BusyKeys;
@@ -8,6 +9,7 @@ import io.trefoil.simulation.workload.Counter;
 import io.trefoil.simulation.workload.ForkedSets;
 import io.trefoil.simulation.workload.GrowingSet;
 import io.trefoil.simulation.workload.Locks;
+import io.trefoil.simulation.workload.Overload;
 import io.trefoil.simulation.workload.RegisterMix;
 import io.trefoil.simulation.workload.Workload;
 import io.trefoil.simulation.world.RandomStreams;
@@ -103,7 +105,10 @@ public enum Scenario {
   /// A crowd of up to 64 clients shares one key, without faults.
   BUSY_KEYS(FaultMix.CALM, random -> busyKeys(random, Scenario.LARGE_CROWD)),
   /// The same, with a smaller crowd and all faults that leave the map as it is.
-  BUSY_KEYS_UNDER_FIRE(FaultMix.EVERYTHING, random -> busyKeys(random, Scenario.SMALL_CROWD));
+  BUSY_KEYS_UNDER_FIRE(FaultMix.EVERYTHING, random -> busyKeys(random, Scenario.SMALL_CROWD)),
+  /// Nodes are slow, and hundreds of clients ask for more than they can do. There are no other
+  /// faults, and the throughput must not fall.
+  OVERLOAD(FaultMix.CALM, Overload::draw);
 
   private static final int MAX_CLIENTS = 9;
   private static final int SMALL_CROWD = 12;
@@ -155,6 +160,12 @@ public enum Scenario {
     return mix;
   }
 
+  /// The timeout of each operation, in milliseconds. It is shorter than the default, so that more
+  /// operations time out, except where none may.
+  long timeoutMillis() {
+    return Request.DEFAULT_TIMEOUT_MILLIS / (this == OVERLOAD ? 1 : 2);
+  }
+
   /// Whether clients watch the store.
   boolean isWatched() {
     return this == WATCHES || this == WATCHES_UNDER_FIRE || this == REUNIONS || this == MAYHEM;
@@ -164,6 +175,9 @@ public enum Scenario {
   WorldSettings world(WorldSettings quiet, RandomStreams streams) {
     var world =
         quiet.with(mix.links(streams.stream("links"))).with(mix.sync(streams.stream("sync")));
+    if (this == OVERLOAD) {
+      return world.inProduction(); // With the tiny memory of some seeds, repairs would dominate.
+    }
     if (!mix.changesMaps()) {
       return world;
     }

@@ -35,7 +35,6 @@ import java.util.stream.IntStream;
 /// are healed. After that every operation must succeed, and every history must be linearizable.
 public final class Simulation {
 
-  private static final long OPERATION_MILLIS = 1_000;
   private static final Duration SLICE = Duration.ofMillis(50);
   private static final Duration READY_WITHIN = Duration.ofSeconds(60);
   private static final Duration STABLE_WITHIN = Duration.ofSeconds(60);
@@ -90,7 +89,7 @@ public final class Simulation {
     this.ready = ready;
     this.world = new World(worldSettings(settings), nodes);
     this.trace = new Trace();
-    this.clients = new Clients(world, history, OPERATION_MILLIS);
+    this.clients = new Clients(world, history, settings.scenario().timeoutMillis());
     this.workload = settings.scenario().workload(world.streams().stream("workload"));
     world.observe(trace);
     world.observe(forcedPartitions);

@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import io.trefoil.wire.codec.WireLimits;
@@ -159,7 +160,7 @@ class EncryptedClusterTest {
       CompletableFuture<?> write = CompletableFuture.completedFuture(null);
       while (System.nanoTime() - end < 0) {
         if (write.isDone()) {
-          write = cluster.facade("a").execute(request).subscribeAsCompletionStage();
+          write = cluster.facade("a").execute(request, Source.HOST).subscribeAsCompletionStage();
         }
         var packet =
             new DatagramPacket(new byte[WireLimits.DATAGRAM_BYTES], WireLimits.DATAGRAM_BYTES);

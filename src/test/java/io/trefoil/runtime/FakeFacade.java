@@ -20,6 +20,7 @@ import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.view.ClusterView;
@@ -167,12 +168,12 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
-  public Uni<Outcome> execute(Request request) {
+  public Uni<Outcome> execute(Request request, Source source) {
     return Uni.createFrom().item(() -> answer(request));
   }
 
   @Override
-  public Uni<List<Outcome>> executeAll(List<Request> all) {
+  public Uni<List<Outcome>> executeAll(List<Request> all, Source source) {
     return Uni.createFrom().item(() -> all.stream().map(this::answer).toList());
   }
 

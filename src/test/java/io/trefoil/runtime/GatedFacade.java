@@ -3,6 +3,7 @@ package io.trefoil.runtime;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,7 +23,7 @@ public final class GatedFacade extends FakeFacade {
   }
 
   @Override
-  public Uni<Outcome> execute(Request request) {
+  public Uni<Outcome> execute(Request request, Source source) {
     var loop = Vertx.currentContext();
     Uni<Void> ready = Uni.createFrom().voidItem();
     if (request.operation().key().text().equals("slow")) {
@@ -31,6 +32,6 @@ public final class GatedFacade extends FakeFacade {
     }
     return ready
         .emitOn(task -> loop.runOnContext(_ -> task.run()))
-        .chain(() -> super.execute(request));
+        .chain(() -> super.execute(request, source));
   }
 }

@@ -10,6 +10,7 @@ import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -68,7 +69,7 @@ class NodeFacadeTest {
 
   private Outcome execute() {
     Request request = Request.of(new Operation.Inspect(new Key("a"))).within(1);
-    return facade.execute(request).await().atMost(WaitLimit.MAX_WAIT);
+    return facade.execute(request, Source.HOST).await().atMost(WaitLimit.MAX_WAIT);
   }
 
   private void answer(Message<NodeCall> call) {
@@ -77,7 +78,7 @@ class NodeFacadeTest {
           call.reply(
               new KeysView(1, Optional.empty(), disputed(list.most()), Optional.empty()),
               ReferenceCodec.options());
-      case NodeCall.ExecuteAll(List<Request> reads, var _) -> {
+      case NodeCall.ExecuteAll(List<Request> reads, _, _) -> {
         timeouts.add(reads.getFirst().timeoutMillis());
         Outcome[] absent =
             reads.stream().map(_ -> new Outcome.Found(Optional.empty())).toArray(Outcome[]::new);

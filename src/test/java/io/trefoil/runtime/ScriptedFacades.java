@@ -6,6 +6,7 @@ import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class ScriptedFacades {
       Vertx vertx, Function<List<Request>, Uni<List<Outcome>>> script) {
     return new NodeFacade(vertx, null) {
       @Override
-      public Uni<List<Outcome>> executeAll(List<Request> requests) {
+      public Uni<List<Outcome>> executeAll(List<Request> requests, Source source) {
         return script.apply(requests);
       }
     };
@@ -39,12 +40,12 @@ public final class ScriptedFacades {
       }
 
       @Override
-      public Uni<Outcome> execute(Request request) {
+      public Uni<Outcome> execute(Request request, Source source) {
         return Uni.createFrom().item(script.apply(request));
       }
 
       @Override
-      public Uni<List<Outcome>> executeAll(List<Request> requests) {
+      public Uni<List<Outcome>> executeAll(List<Request> requests, Source source) {
         return Uni.createFrom().item(requests.stream().map(script).toList());
       }
     };

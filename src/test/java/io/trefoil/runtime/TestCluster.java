@@ -16,6 +16,8 @@ import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
@@ -141,12 +143,12 @@ public final class TestCluster implements AutoCloseable {
 
   /// Executes an operation with the longest timeout that a client can have.
   public Outcome ask(String name, Operation operation) {
-    return get(facade(name).execute(Request.of(operation).within(60_000)));
+    return get(facade(name).execute(Request.of(operation).within(60_000), Source.HOST));
   }
 
   /// The same for a write that waits for all voters, also for one that is suspected.
   public Outcome writeToAll(String name, Operation write) {
-    return get(facade(name).execute(new Request(write, Request.Ack.ALL, 0, 60_000)));
+    return get(facade(name).execute(new Request(write, Request.Ack.ALL, 0, 60_000), Source.HOST));
   }
 
   /// The same as [#ask], and again while it is not done: a node that has stalled may have no lease.
@@ -179,7 +181,7 @@ public final class TestCluster implements AutoCloseable {
             new Partitions(64),
             ClusterMap.DEFAULT_REPLICATION,
             32,
-            1_000,
+            AdmissionSettings.DEFAULT,
             Duration.ofMinutes(1),
             RegisterMemory.DEFAULT,
             MembershipSettings.DEFAULT,

@@ -250,7 +250,7 @@ public final class RandomMessages {
       case RegisterMessage.Recalled _ -> submit();
       case RegisterMessage.Submit _ -> applied();
       case RegisterMessage.Applied _ ->
-          new RegisterMessage.Delayed(values.bits(), values.below(1 << 20));
+          new RegisterMessage.Delayed(values.bits(), values.below(1 << 20), values.below(2) == 0);
       case RegisterMessage.Delayed _ ->
           new RegisterMessage.Declined(values.bits(), values.millis(0), values.millis(0));
       case RegisterMessage.Declined _ -> new RegisterMessage.Accepted(roundId());

@@ -83,6 +83,11 @@ public record RequestOptions(
         Conditions.isIn(headers));
   }
 
+  /// Whether a request has the header `Trefoil-Timeout`.
+  public static boolean namesTimeout(MultiMap headers) {
+    return headers.contains(TIMEOUT);
+  }
+
   /// A request for an operation with these options.
   public Request request(Operation operation) {
     return new Request(operation, ack, idempotency, ttlMillis, timeoutMillis, namesCondition);

@@ -5,6 +5,7 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
 import io.trefoil.service.Budget;
+import io.trefoil.service.BulkyRequest;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
@@ -34,6 +35,9 @@ public final class ValueBody {
   /// The memory of a value that has begun to arrive. It also stands for the memory of the request
   /// itself.
   private static final int FIRST_BYTES = ClientMemory.SMALL_BYTES;
+
+  /// The assumed size of a body without a Content-Length, until it is read.
+  private static final int UNANNOUNCED_BYTES = 100 << 10;
 
   private final HttpServerRequest request;
   private final int limit;
@@ -70,6 +74,39 @@ public final class ValueBody {
         memory -> read(http.request(), limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work));
   }
 
+  /// Like [#use], for a batch or a large value. While the node has a backlog of these, the request
+  /// waits unread for its turn, and may be refused as overloaded.
+  ///
+  /// @param timeoutMillis the timeout of the request's operations
+  public static <T> Uni<T> useInTurn(
+      RoutingContext http,
+      KeyService service,
+      int limit,
+      long timeoutMillis,
+      Function<Value, Uni<? extends T>> work) {
+    HttpServerRequest request = http.request();
+    checkHead(request.headers(), limit);
+    long length = contentLength(request.headers());
+    var bulky =
+        new BulkyRequest(
+            length < 0 ? UNANNOUNCED_BYTES : (int) length,
+            timeoutMillis,
+            () -> {
+              if (!request.isEnded()) {
+                request.handler(_ -> {}).resume();
+              }
+            });
+    return service.upload(
+        Callers.of(http),
+        bulky,
+        memory -> read(request, limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work));
+  }
+
+  /// Whether a request announces a large body. One without a Content-Length is usually small.
+  public static boolean isLarge(HttpServerRequest request) {
+    return contentLength(request.headers()) > ClientMemory.SMALL_BYTES;
+  }
+
   /// Whether a body is worth refusing before it is read: it may be large, or its client waits to be
   /// told to send it.
   public static boolean isCostly(HttpServerRequest request) {
@@ -85,14 +122,19 @@ public final class ValueBody {
   /// @throws ProblemException if the headers are wrong; the Uni fails with one if the body is too
   ///   large, ends early or takes too long, or if there is no memory for it
   static Uni<Value> read(HttpServerRequest request, int limit, Budget.Hold upload, Duration time) {
-    MultiMap headers = request.headers();
+    String contentType = checkHead(request.headers(), limit);
+    return Uni.createFrom()
+        .emitter(
+            emitter -> new ValueBody(request, limit, contentType, upload, emitter).start(time));
+  }
+
+  /// Refuses a request by its headers, and otherwise returns the media type of its value.
+  private static String checkHead(MultiMap headers, int limit) {
     String contentType = contentTypeOf(headers);
     if (contentLength(headers) > limit) {
       throw tooLarge(limit);
     }
-    return Uni.createFrom()
-        .emitter(
-            emitter -> new ValueBody(request, limit, contentType, upload, emitter).start(time));
+    return contentType;
   }
 
   /// Most values arrive in the same iteration of the event loop as the head of their request, and

@@ -81,10 +81,11 @@ public class BatchResource {
     }
     QueryParameters.parse(RequestTarget.of(context).query(), List.of());
     Caller caller = Callers.of(context);
-    return ValueBody.use(
+    return ValueBody.useInTurn(
         context,
         service,
         limits.batchBytes(),
+        options.timeoutMillis(),
         body ->
             isLines(body)
                 ? run(lines(body), options, caller, BatchResource::linesOf)

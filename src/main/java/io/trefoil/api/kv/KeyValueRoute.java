@@ -20,6 +20,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Delete;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.KeyService;
@@ -115,9 +116,7 @@ public class KeyValueRoute {
     Consistency consistency = consistencyOf(parameters);
     Optional<EntityTags> held = Conditions.ofRead(http.headers());
     Request request = RequestOptions.of(http.headers()).request(new Get(key, consistency));
-    return service
-        .execute(Callers.of(context), request)
-        .map(new ReadAnswers(http, consistency, held)::of);
+    return execute(context, request).map(new ReadAnswers(http, consistency, held)::of);
   }
 
   /// Creates a key, adds to its number, or changes its expiry.
@@ -193,13 +192,22 @@ public class KeyValueRoute {
     if (ValueBody.isCostly(http.request())) {
       service.requireWriter(Callers.of(http), key);
     }
-    return ValueBody.use(http, service, valueBytes, work);
+    if (!ValueBody.isLarge(http.request())) {
+      return ValueBody.use(http, service, valueBytes, work);
+    }
+    long timeoutMillis = RequestOptions.ofWrite(http.request().headers(), mostTtl).timeoutMillis();
+    return ValueBody.useInTurn(http, service, valueBytes, timeoutMillis, work);
   }
 
   private Uni<Buffer> change(RoutingContext http, Request request) {
-    return service
-        .execute(Callers.of(http), request)
+    return execute(http, request)
         .map(outcome -> new WriteAnswers(request).of(outcome, http.response()));
+  }
+
+  private Uni<Outcome> execute(RoutingContext http, Request request) {
+    return RequestOptions.namesTimeout(http.request().headers())
+        ? service.execute(Callers.of(http), request)
+        : service.executeWithDefaultTimeout(Callers.of(http), request);
   }
 
   private static Consistency consistencyOf(QueryParameters parameters) {

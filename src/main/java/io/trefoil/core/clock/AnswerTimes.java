@@ -7,7 +7,7 @@ import java.util.Map;
 
 /// Estimates how long each peer takes to answer, and from that the timeout after which a request to
 /// it is sent again. The formula is that of TCP (RFC 6298): the smoothed round-trip time plus four
-/// times its variation, here kept between 20 and 500 ms. With a fixed timeout, a slow peer would
+/// times its variation, here kept between 20 ms and 2 s. With a fixed timeout, a slow peer would
 /// get every request several times, and become slower still.
 public final class AnswerTimes {
 
@@ -17,7 +17,11 @@ public final class AnswerTimes {
   /// The timeout of a peer that has not answered yet.
   static final long FIRST_NANOS = 100_000_000;
 
-  private static final long MAX_NANOS = 500_000_000;
+  private static final long MAX_NANOS = 2_000_000_000;
+
+  /// The longest timeout that lost requests alone can cause.
+  private static final long MAX_BACKOFF_NANOS = 500_000_000;
+
   private static final int MAX_PEERS = 10_000;
 
   /// By peer. When the map is full, the oldest entry is dropped.
@@ -48,7 +52,7 @@ public final class AnswerTimes {
   public void lost(NodeId peer) {
     Estimate estimate = estimates.get(peer);
     if (estimate != null) {
-      estimate.leastNanos = Math.min(2 * estimate.timeoutNanos(), MAX_NANOS);
+      estimate.leastNanos = Math.min(2 * estimate.timeoutNanos(), MAX_BACKOFF_NANOS);
     }
   }
 

@@ -57,12 +57,12 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
           server.scanned(requestId, registers, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           server.unreadable(requestId, partition, turn);
-      case Input.Asked(long number, ListRequest request) -> lister.begin(number, request, turn);
+      case Input.Asked(long number, ListRequest request, _) -> lister.begin(number, request, turn);
       case Input.Told(Notice.MapAdopted _) -> lister.mapAdopted(turn);
       case Input.Told(Notice _) -> {
         // Listings depend on the map alone.
       }
-      case Input.Persisted<?, ?> _, Input.Fetched<?, ?> _, Input.Asked(_, Request _) ->
+      case Input.Persisted<?, ?> _, Input.Fetched<?, ?> _, Input.Asked(_, Request _, _) ->
           Check.that(false, "listings only scan the disk, and serve no single keys");
     }
   }

@@ -4,6 +4,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.operation.ClientRequest;
+import io.trefoil.core.operation.Source;
 import java.util.List;
 
 /// Everything that can happen to a machine. A machine has no clock, socket or disk of its own: the
@@ -50,7 +51,13 @@ public sealed interface Input<M, A> {
   record Unreadable<M, A>(long requestId, int partition) implements Input<M, A> {}
 
   /// A client's request. Exactly one [Effect.Reply] with the same number follows.
-  record Asked<M, A>(long number, ClientRequest request) implements Input<M, A> {}
+  record Asked<M, A>(long number, ClientRequest request, Source source) implements Input<M, A> {
+
+    /// A request of the node's own host.
+    public Asked(long number, ClientRequest request) {
+      this(number, request, Source.HOST);
+    }
+  }
 
   /// A notice from the host or from another machine of the node.
   record Told<M, A>(Notice notice) implements Input<M, A> {}

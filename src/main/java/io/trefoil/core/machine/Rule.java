@@ -3,7 +3,7 @@ package io.trefoil.core.machine;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The safety rules of the protocols that tests can switch off, to prove that each is needed.
+/// The rules of the protocols that tests can switch off, to prove that each is needed.
 ///
 /// Code that enforces a rule checks whether it is in the node's set of rules, so a search for the
 /// constant finds that code. For each rule, a test fails without it. The pages in
@@ -52,6 +52,18 @@ public enum Rule {
   /// A coordinator sends no message for an operation whose deadline has passed. Otherwise a node
   /// that was frozen could begin a write after its client has given up.
   STOP_AT_DEADLINE,
+  /// A node begins only as many operations at once as the cluster finishes in time. Otherwise all
+  /// operations would time out under overload, and writes would have unknown outcomes.
+  LIMIT_CONCURRENCY,
+
+  /// A voter that cannot keep up is left out while the others are a quorum. Otherwise messages
+  /// would pile up in its sockets, and its own clients would get no answers.
+  SPARE_SLOW_VOTERS,
+
+  /// A member that answers questions about keys is not suspected or declared dead, even if its
+  /// pings are late. Otherwise overload would look like a failure.
+  COUNT_ANSWERS_AS_LIFE,
+
   /// A replica answers only after its state is on disk.
   PERSIST_BEFORE_ANSWER,
   /// A replica keeps its promises after a restart.

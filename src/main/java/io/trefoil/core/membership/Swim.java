@@ -31,6 +31,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.MembershipTurn;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.membership.state.ClaimRules;
 import io.trefoil.core.membership.state.ClaimSource;
@@ -73,6 +74,7 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
   /// @param self its identity
   /// @param run its boot counter, higher than in every earlier run
   /// @param metadata name, address and other data that it publishes about itself
+  /// @param signs what the node's other protocols have heard from members
   /// @param rules the rules in force: all of them, except in simulator runs that show what breaks
   /// @param random its own stream of random numbers
   public Swim(
@@ -80,9 +82,10 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
       long run,
       NodeMetadata metadata,
       MembershipSettings settings,
+      SignsOfLife signs,
       Set<Rule> rules,
       RandomGenerator random) {
-    context = new SwimContext(new OwnClaim(self, run, metadata), settings, rules, random);
+    context = new SwimContext(new OwnClaim(self, run, metadata), settings, signs, rules, random);
     claimRules = new ClaimRules(context);
     antiEntropy = new AntiEntropy(context, claimRules);
     handshake = new JoinHandshake(context, claimRules, antiEntropy);

@@ -115,6 +115,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             recoveredState.run(),
             settings.metadata(),
             settings.membership(),
+            (member, nanos) -> registers().showsLife(member, nanos),
             rules,
             chance.of("swim"));
     this.maps =
@@ -292,10 +293,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           scanned(requestId, stored, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           unreadable(requestId, partition, turn);
-      case Input.Asked(long number, ListRequest request) ->
+      case Input.Asked(long number, ListRequest request, _) ->
           toListings(new Input.Asked<>(number, request), turn);
-      case Input.Asked(long number, Request request) ->
-          toRegisters(new Input.Asked<>(number, request), turn);
+      case Input.Asked(long number, Request request, var source) ->
+          toRegisters(new Input.Asked<>(number, request, source), turn);
       case Input.Told(Notice notice) -> told(notice, turn);
     }
   }

@@ -9,6 +9,7 @@ import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Interpreter;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
@@ -29,7 +30,7 @@ import java.util.Set;
 /// @param partitions how the ring is divided, if this node founds the cluster
 /// @param replication replicas of each key, if this node founds the cluster
 /// @param virtualNodes number of virtual nodes per unit of weight, if this node founds the cluster
-/// @param maxOpenOperations more client operations at once are refused
+/// @param admission how many operations of clients may be under way
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memory how much is kept in memory for the registers
 /// @param membership settings of the membership protocol
@@ -46,7 +47,7 @@ public record NodeSettings(
     Partitions partitions,
     int replication,
     int virtualNodes,
-    int maxOpenOperations,
+    AdmissionSettings admission,
     Duration idempotency,
     RegisterMemory memory,
     MembershipSettings membership,
@@ -67,7 +68,7 @@ public record NodeSettings(
   RegisterSettings registers(
       RecoveredState recoveredState, Interpreter interpreter, Set<Rule> rules) {
     return new RegisterSettings(
-        maxOpenOperations,
+        admission,
         RegisterSettings.DEFAULT_COLLECT_AFTER,
         idempotency,
         memory,

@@ -19,12 +19,15 @@ import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
+import io.trefoil.core.register.coordinator.Admission;
 import io.trefoil.core.register.coordinator.Batcher;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.proposer.ProposerContext;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -71,8 +74,8 @@ import java.util.random.RandomGenerator;
 /// the parts of the protocol and passes each input to the part that handles it.
 ///
 /// Every node has three roles:
-/// - The [Coordinator] takes the operations of this node's clients. It reads from a quorum, and
-///   sends changes to the key's proposer through the [Batcher].
+/// - The [Coordinator] takes the operations of this node's clients from [Admission]. It reads from
+///   a quorum, and sends changes to the key's proposer through the [Batcher].
 /// - The [Proposer] applies batches of changes to a key, and runs Paxos to get the result accepted.
 /// - The [Replica] is the Paxos acceptor for the partitions that this node votes for.
 ///
@@ -90,6 +93,7 @@ import java.util.random.RandomGenerator;
 public final class RegisterMachine
     implements Machine<RegisterMessage, RegisterAlarm, RegisterWrite>, LocalReplicas {
 
+  private final Admission admission;
   private final Coordinator coordinator;
   private final Batcher batcher;
   private final Proposer proposer;
@@ -166,7 +170,13 @@ public final class RegisterMachine
             rules);
     this.proposer = new Proposer(context, memory.bytes() / 2);
     this.batcher = new Batcher(self, directory, clock, trips, proposer);
-    this.coordinator = new Coordinator(directory, trips, batcher, settings.maxOpenOperations());
+    this.coordinator = new Coordinator(directory, trips, batcher, settings.admission().maxOpen());
+    this.admission =
+        new Admission(
+            coordinator,
+            rules.contains(Rule.LIMIT_CONCURRENCY)
+                ? settings.admission()
+                : AdmissionSettings.fixed(Integer.MAX_VALUE, Integer.MAX_VALUE));
     this.partitionReplicas =
         new PartitionReplicas(
             self,
@@ -188,6 +198,22 @@ public final class RegisterMachine
   /// The number of operations that this node coordinates and has not answered yet.
   public int openOperations() {
     return coordinator.openOperations();
+  }
+
+  /// The number of operations of clients that wait for their turn.
+  public int waitingOperations() {
+    return admission.waiting();
+  }
+
+  /// How many small operations of clients this node would work on at once now.
+  public int concurrencyLimit() {
+    return admission.limit();
+  }
+
+  /// Whether a node has answered a question of this one at or after a time on the monotonic clock,
+  /// or has been so slow that its silence since then means nothing.
+  public boolean showsLife(NodeId voter, long sinceNanos) {
+    return trips.showsLife(voter, sinceNanos, turn.now());
   }
 
   /// Reports how much background work on single keys is left. Each amount is in the
@@ -366,10 +392,12 @@ public final class RegisterMachine
       case Input.Scanned(_, var registers, boolean last) ->
           expirySweeper.scanned(registers, last, turn);
       case Input.Unreadable(long requestId, int partition) -> unreadable(requestId, partition);
-      case Input.Asked(long number, Request request) -> asked(number, request);
-      case Input.Asked(_, ListRequest _) -> Check.that(false, "listings have their own machine");
+      case Input.Asked(long number, Request request, Source source) ->
+          asked(number, request, source);
+      case Input.Asked(_, ListRequest _, _) -> Check.that(false, "listings have their own machine");
       case Input.Told(Notice notice) -> told(notice);
     }
+    admission.proceed(turn);
     otherVersions.keep(turn);
   }
 
@@ -377,13 +405,13 @@ public final class RegisterMachine
   /// have given up by now. Starting the change then could overwrite what the client has written
   /// since through another node. So the length of the freeze is subtracted from the timeout, and a
   /// request with no time left is refused (`Rule.STOP_AT_DEADLINE`).
-  private void asked(long number, Request request) {
+  private void asked(long number, Request request, Source source) {
     pacer.clientServed(turn.now());
     long left = request.timeoutMillis() - freezeDetector.waitedMillis();
     if (!rules.contains(Rule.STOP_AT_DEADLINE)) {
-      coordinator.asked(number, request, turn);
+      admission.asked(number, request, source, turn);
     } else if (left > 0) {
-      coordinator.asked(number, request.within(left), turn);
+      admission.asked(number, request.within(left), source, turn);
     } else {
       turn.reply(number, new Outcome.NotDone(new Outcome.Reason.Late()));
     }
@@ -427,6 +455,7 @@ public final class RegisterMachine
   private void fired(RegisterAlarm alarm, long lateNanos) {
     switch (alarm) {
       case RegisterAlarm.RepeatDue(RoundId id) -> trips.due(id, turn);
+      case RegisterAlarm.AdmissionDue _ -> admission.due(turn);
       case RegisterAlarm.BatchDue(long batch) -> batcher.due(batch, turn);
       case RegisterAlarm.PauseEnded(Key key) -> proposer.pauseEnded(key, turn);
       case RegisterAlarm.SlowLaneDue _ -> proposer.slowLaneDue(turn);
@@ -438,6 +467,7 @@ public final class RegisterMachine
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
       case RegisterAlarm.PulseDue due -> {
         freezeDetector.pulsed(lateNanos);
+        trips.pulsed(turn.now());
         retention.observe(turn.now());
         turn.wake(due, FreezeDetector.PULSE);
       }
@@ -464,7 +494,10 @@ public final class RegisterMachine
         trips.mapAdopted(turn);
       }
       case Notice.DiskMeasured(_, boolean isExhausted) -> replica.refuseValues(isExhausted);
-      case Notice.Stopped _ -> collector.suspectAll(pending, turn.nanos());
+      case Notice.Stopped _ -> {
+        admission.stopped(turn);
+        collector.suspectAll(pending, turn.nanos());
+      }
       case Notice.SeedsResolved _, Notice.Commanded _, Notice.Leaving _, Notice.Restarting _ -> {
         // Nothing changes about the registers.
       }

@@ -147,8 +147,8 @@ final class CallHandler {
           reports.adminCommand(command, result);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
-      case NodeCall.ExecuteAll(List<Request> requests, Context parent) ->
-          host.executeAll(requests, parent, answer::accept);
+      case NodeCall.ExecuteAll(List<Request> requests, var source, Context parent) ->
+          host.executeAll(requests, source, parent, answer::accept);
       case NodeCall.Watch watch -> answer.accept(watches.add(watch));
       case NodeCall.Unwatch(long number) -> {
         watches.remove(number);

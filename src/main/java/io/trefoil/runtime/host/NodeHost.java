@@ -19,6 +19,7 @@ import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.OperationCall;
 import io.trefoil.storage.commit.CommitLoop;
 import io.trefoil.storage.commit.StoreListener;
@@ -81,33 +82,26 @@ final class NodeHost
 
   /// Gives the node an operation from the event bus.
   void execute(Message<OperationCall> call) {
-    execute(call.body().request(), call.body().parent(), call.body().client());
+    OperationCall operation = call.body();
+    ask(operation.request(), operation.source(), operation.parent(), operation.client());
   }
 
   /// Gives the node a request that belongs to no trace.
   ///
   /// @param client takes the outcome, once; an unknown one if the node ends first
   void execute(Request request, Consumer<Outcome> client) {
-    execute(request, Context.root(), client);
-  }
-
-  /// Gives the node a client's request.
-  ///
-  /// @param parent the trace that it belongs to
-  /// @param client takes the outcome, once; an unknown one if the node ends first
-  void execute(Request request, Context parent, Consumer<Outcome> client) {
-    ask(request, parent, client);
+    ask(request, Source.HOST, Context.root(), client);
   }
 
   /// Gives the node a request for a page of keys.
   ///
   /// @param client takes the outcome, once; an unknown one if the node ends first
   void list(ListRequest request, Consumer<Outcome> client) {
-    ask(request, Context.root(), client);
+    ask(request, Source.HOST, Context.root(), client);
   }
 
   /// The listener hears only of operations on one key: its log, metrics and traces are by key.
-  private void ask(ClientRequest request, Context parent, Consumer<Outcome> client) {
+  private void ask(ClientRequest request, Source source, Context parent, Consumer<Outcome> client) {
     if (stopped) {
       client.accept(new Outcome.NotDone(Outcome.Reason.NotReady.STOPPING));
       return;
@@ -117,14 +111,15 @@ final class NodeHost
     if (request instanceof Request ofKey) {
       hostContext.listener().operationBegan(number, ofKey, parent);
     }
-    handle(new Input.Asked<>(number, request));
+    handle(new Input.Asked<>(number, request, source));
   }
 
   /// Gives the node requests in their order and in one iteration of the event loop, so that they
   /// share packets and syncs.
   ///
   /// @param client takes the outcomes, in the same order
-  void executeAll(List<Request> requests, Context parent, Consumer<Outcome[]> client) {
+  void executeAll(
+      List<Request> requests, Source source, Context parent, Consumer<Outcome[]> client) {
     var outcomes = new Outcome[requests.size()];
     var open = new AtomicInteger(outcomes.length);
     if (requests.isEmpty()) {
@@ -132,8 +127,9 @@ final class NodeHost
     }
     for (int i = 0; i < outcomes.length; i++) {
       int place = i;
-      execute(
+      ask(
           requests.get(i),
+          source,
           parent,
           outcome -> {
             outcomes[place] = outcome;

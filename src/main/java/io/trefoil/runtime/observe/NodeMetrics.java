@@ -88,6 +88,8 @@ public final class NodeMetrics implements NodeListener {
   private final AtomicLong damaged = new AtomicLong();
   private final AtomicLong stable = new AtomicLong();
   private final AtomicLong pending = new AtomicLong();
+  private final AtomicLong waiting = new AtomicLong();
+  private final AtomicLong concurrencyLimit = new AtomicLong();
   private final AtomicLong copied = new AtomicLong();
   private final Map<String, AtomicLong> partitions = new HashMap<>();
   private final AtomicLong diskFree = new AtomicLong();
@@ -130,6 +132,11 @@ public final class NodeMetrics implements NodeListener {
         "trefoil.stable",
         "1 if every partition is on all its nodes with complete and equal replicas, otherwise 0",
         stable);
+    gauge("trefoil.admission.waiting", "Operations of clients that wait for their turn", waiting);
+    gauge(
+        "trefoil.admission.limit",
+        "Small operations that this node would work on at once now",
+        concurrencyLimit);
     gauge(
         "trefoil.pending.keys",
         "Keys written here that are not yet known to be on all replicas",
@@ -192,6 +199,8 @@ public final class NodeMetrics implements NodeListener {
     epoch.set(node.maps().epoch());
     damaged.set(node.registers().damaged().size());
     copied.set(node.stabilizer().copiedBytes());
+    waiting.set(node.registers().waitingOperations());
+    concurrencyLimit.set(node.registers().concurrencyLimit());
     pending.set(node.registers().pendingKeys());
     node.registers().backlog((kind, left) -> backlog.get(kind).set(left));
     node.stabilizer().backlog((kind, left) -> backlog.get(kind).set(left));

@@ -12,15 +12,16 @@ public interface LimitSettings {
   @WithDefault("1048576")
   int valueBytes();
 
-  /// Number of operations that may be open on the node at once. Others are refused as overloaded.
-  /// So are writes whose values do not fit into an eighth of the heap together.
+  /// Number of operations that may have begun at the node and have no answer yet, such as writes
+  /// that wait for a dead replica. Further ones are refused as overloaded.
   @Bounds(min = "1", max = "1048576")
   @WithDefault("10000")
   int openOperations();
 
-  /// Number of operations that the node works on at once; each 64 KiB of a value count as one more.
-  /// While clients ask for more, they take turns. Raise it if disks or the network are slow and
-  /// processors are idle. If not set: 16 per processor.
+  /// Number of operations that the node works on at once; each 16 KiB of a value count as one more.
+  /// Further ones wait for their turn. If not set, the node adapts it so that an operation takes
+  /// 500 ms at most on average. Set it if disks or the network are slower than that even without
+  /// load.
   @Bounds(min = "1", max = "1048576")
   OptionalInt operationsAtOnce();
 

@@ -68,7 +68,7 @@ public record NodeConfiguration(
         node.partitions(),
         node.replication(),
         node.virtualNodes(),
-        node.maxOpenOperations(),
+        node.admission(),
         node.idempotency(),
         node.memory(),
         node.membership(),

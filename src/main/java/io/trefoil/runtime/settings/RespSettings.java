@@ -22,8 +22,8 @@ public interface RespSettings {
   @WithDefault("program")
   Order order();
 
-  /// The time for one operation on a key, or for one page of a listing, as the header
-  /// Trefoil-Timeout gives it in HTTP.
+  /// The time for one operation on a key, or for one page of a listing. An overloaded node may take
+  /// four times as long for an operation.
   @Bounds(min = "10ms", max = "60s")
   @WithDefault("2s")
   Duration timeout();

@@ -7,6 +7,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -84,12 +85,19 @@ public final class SettingsReader {
         partitions(),
         replication(),
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
-        settings.limits().openOperations(),
+        admission(memory),
         remembered(settings.idempotencyTime()),
         memory.registers(),
         membership(),
         policy(),
         copyPolicy());
+  }
+
+  private AdmissionSettings admission(MemoryPlan memory) {
+    LimitSettings limits = settings.limits();
+    return limits.operationsAtOnce().isPresent()
+        ? AdmissionSettings.fixed(limits.operationsAtOnce().getAsInt(), limits.openOperations())
+        : AdmissionSettings.adaptive(memory.heap(), limits.openOperations());
   }
 
   /// Rejects an advertised address that resolves to loopback if seeds are on other machines. This

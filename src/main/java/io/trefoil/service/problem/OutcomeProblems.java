@@ -118,7 +118,8 @@ public final class OutcomeProblems {
       case Reason.NotReady.SILENT -> "This node did not answer in time.";
       case Reason.Late _ ->
           "This node stood still, and the time for the request may have ended meanwhile.";
-      case Reason.Overloaded _ -> "This node is at its limit of simultaneous operations.";
+      case Reason.Overloaded _ ->
+          "This node is overloaded, and could not begin the operation in time.";
       case Reason.Forgotten _ -> "The outcome could not be determined.";
       case Reason.DiskFull _ ->
           "Too few of the key's live replicas have space; reads and deletes still work.";

@@ -6,6 +6,7 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
@@ -42,6 +43,7 @@ public final class Clients {
   /// For clients that keep their connections: the node that has served their last request.
   private final Map<Integer, Optional<Host>> connections = new LinkedHashMap<>();
 
+  private boolean isCrowd;
   private boolean stopped;
   private boolean expectsSuccess;
   private int open;
@@ -82,6 +84,18 @@ public final class Clients {
   /// other nodes fail.
   void keepConnection(int client) {
     connections.put(client, Optional.empty());
+  }
+
+  /// From now on, the nodes see all clients as connections of one client, as if they had the same
+  /// token or address. The clients name no timeout, so a strained node may take longer.
+  void formCrowd() {
+    isCrowd = true;
+  }
+
+  private Source sourceOf(int client) {
+    record Shared(String client, Object connection, boolean acceptsLongerTimeout)
+        implements Source {}
+    return isCrowd ? new Shared("all", client, true) : Source.of("client " + client, client);
   }
 
   /// Random numbers for the clients' choices.
@@ -150,7 +164,11 @@ public final class Clients {
 
   /// Whether an answer comes in time now. The clock of a node may be too slow by a tenth.
   private boolean isInTime(long sent) {
-    return world.nanos() - sent <= timeoutMillis * 1_120_000 + GRACE;
+    return world.nanos() - sent <= maxMillis() * 1_120_000 + GRACE;
+  }
+
+  private long maxMillis() {
+    return isCrowd ? Source.EXTENSION * timeoutMillis : timeoutMillis;
   }
 
   private Request request(Operation operation) {
@@ -280,7 +298,7 @@ public final class Clients {
       boolean mustSucceed = expectsSuccess;
       boolean[] answered = {false};
       world.after(
-          Duration.ofMillis(2 * timeoutMillis),
+          Duration.ofMillis(2 * maxMillis()),
           () -> {
             if (!answered[0]) {
               boolean excused = host.interruptions() != interruptions || host.status() != Status.UP;
@@ -291,6 +309,7 @@ public final class Clients {
       world.ask(
           host,
           request,
+          sourceOf(history.call(call).client()),
           outcome -> {
             boolean excused = outcome.isEmpty() || host.interruptions() != interruptions;
             require(isInTime(sent) || excused, host, "answers late");

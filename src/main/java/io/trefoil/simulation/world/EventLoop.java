@@ -201,7 +201,30 @@ final class EventLoop {
         || to.status == Status.PAUSED && ++to.packetsWaiting > Host.BACKLOG_PACKETS) {
       return;
     }
-    offer(to, new Input.Heard<>(from, envelope));
+    Processor processor = to.processor;
+    if (processor.freeNanos <= now && processor.socket.isEmpty()) {
+      offer(to, new Input.Heard<>(from, envelope));
+    } else if (processor.socket.size() < Host.BACKLOG_PACKETS) {
+      processor.socket.add(new Input.Heard<>(from, envelope));
+      readWhenFree(to);
+    }
+  }
+
+  private void readWhenFree(Host host) {
+    Processor processor = host.processor;
+    if (processor.isReadDue || processor.socket.isEmpty()) {
+      return;
+    }
+    processor.isReadDue = true;
+    at(
+        processor.freeNanos,
+        () -> {
+          processor.isReadDue = false;
+          if (processor.freeNanos <= now && !processor.socket.isEmpty()) {
+            offer(host, processor.socket.remove());
+          }
+          readWhenFree(host);
+        });
   }
 
   private void fire(Timer timer) {
@@ -234,6 +257,9 @@ final class EventLoop {
 
   private void deliver(Host host, Input<Envelope, Alarm> input) {
     events++;
+    if (!(input instanceof Input.Fired)) {
+      host.processor.step(now);
+    }
     for (Observer observer : observers) {
       observer.delivered(host, input, now);
     }
@@ -284,6 +310,7 @@ final class EventLoop {
   }
 
   private void send(Host host, Peer to, Envelope message) {
+    host.processor.step(now);
     Host receiver = routes.get(to.address());
     if (receiver == null) {
       return;

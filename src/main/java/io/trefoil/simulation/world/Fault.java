@@ -2,6 +2,7 @@ package io.trefoil.simulation.world;
 
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
+import java.time.Duration;
 import java.util.List;
 
 /// A fault in a world, or the end of one. Hosts are identified by their numbers. A fault that does
@@ -66,7 +67,7 @@ public sealed interface Fault {
   record Reconnect() implements Fault {}
 
   /// Ends all faults: the network is as at the beginning, paused processes continue, dead ones
-  /// start, clocks are correct, and disks have their normal speed.
+  /// start, clocks are correct, and disks and processors have their normal speed.
   record Heal() implements Fault {}
 
   /// A wall clock is set forward or back.
@@ -105,6 +106,10 @@ public sealed interface Fault {
 
   /// A forger sends false claims about the node on a host, and false maps, to every process.
   record Forge(int host) implements Fault {}
+
+  /// A process takes time for each input other than an alarm, and for each message that it sends.
+  /// Packets wait in its socket meanwhile.
+  record SlowProcessor(int host, Duration stepTime) implements Fault {}
 
   /// A disk becomes slower by a factor.
   record SlowDisk(int host, double factor) implements Fault {}

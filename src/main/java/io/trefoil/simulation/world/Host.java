@@ -42,6 +42,7 @@ public final class Host {
   final List<Timer> missed = new ArrayList<>();
   final Map<Long, Consumer<Optional<Outcome>>> clients = new LinkedHashMap<>();
   final Map<Long, Consumer<Optional<WatchEvent>>> watchers = new LinkedHashMap<>();
+  final Processor processor = new Processor();
   VirtualDisk disk;
 
   /// The last copy of the disk, if one was made.
@@ -175,6 +176,7 @@ public final class Host {
     alarms.values().forEach(timer -> timer.active = false);
     alarms.clear();
     backlog.clear();
+    processor.socket.clear();
     packetsWaiting = 0;
     missed.clear();
     syncedAt = 0;

@@ -66,7 +66,7 @@ public final class Trace implements Observer {
         mix(registers.size());
       }
       case Input.Unreadable<Envelope, Alarm>(long requestId, var _) -> mix(-requestId);
-      case Input.Asked<Envelope, Alarm>(long number, var _) -> mix(number);
+      case Input.Asked<Envelope, Alarm>(long number, _, _) -> mix(number);
       case Input.Told<Envelope, Alarm>(var notice) -> mix(label(notice));
     }
   }

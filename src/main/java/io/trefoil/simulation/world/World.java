@@ -14,6 +14,7 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.simulation.forger.Forger;
 import io.trefoil.simulation.hardware.VirtualClock;
@@ -162,11 +163,17 @@ public final class World {
   /// @return false if no process runs on the host: the connection is refused, and `client` is never
   ///   called
   public boolean ask(Host host, ClientRequest request, Consumer<Optional<Outcome>> client) {
+    return ask(host, request, Source.HOST, client);
+  }
+
+  /// The same for a request of a particular client and connection.
+  public boolean ask(
+      Host host, ClientRequest request, Source source, Consumer<Optional<Outcome>> client) {
     if (host.status == Status.DOWN) {
       return false;
     }
     host.clients.put(++asked, client);
-    eventLoop.offer(host, new Input.Asked<>(asked, request));
+    eventLoop.offer(host, new Input.Asked<>(asked, request, source));
     return true;
   }
 
@@ -258,6 +265,8 @@ public final class World {
       case Fault.ClockSkew(int host, double millionths) ->
           eventLoop.skew(hosts.get(host), millionths);
       case Fault.SlowDisk(int host, double factor) -> hosts.get(host).slowness = factor;
+      case Fault.SlowProcessor(int host, Duration step) ->
+          hosts.get(host).processor.stepNanos = step.toNanos();
       case Fault.FailingDisk(int host) -> hosts.get(host).failing = true;
       case Fault.SoundDisk(int host) -> hosts.get(host).failing = false;
       case Fault.FullDisk(int host, boolean isExhausted) ->
@@ -401,6 +410,7 @@ public final class World {
     eventLoop.network.set(settings.links());
     for (Host host : hosts) {
       host.slowness = 1;
+      host.processor.stepNanos = 0;
       host.failing = false;
       if (!host.space.equals(Host.ROOMY)) {
         fill(host, Host.ROOMY);

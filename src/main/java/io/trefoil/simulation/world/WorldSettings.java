@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
@@ -233,7 +234,7 @@ public record WorldSettings(
         partitions,
         replication,
         virtualNodes,
-        RegisterSettings.DEFAULT_MAX_OPEN,
+        AdmissionSettings.DEFAULT,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),
         MembershipSettings.DEFAULT,

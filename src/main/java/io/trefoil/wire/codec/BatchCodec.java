@@ -128,12 +128,13 @@ final class BatchCodec {
     return RegisterProto.Delayed.newBuilder()
         .setBatch(delayed.batch())
         .setWaitMillis(delayed.waitMillis())
+        .setPostponed(delayed.isPostponed())
         .build();
   }
 
   static Delayed decode(RegisterProto.Delayed wire) throws UndecodableException {
     unless(wire.getWaitMillis() >= 0, "wait");
-    return new Delayed(wire.getBatch(), wire.getWaitMillis());
+    return new Delayed(wire.getBatch(), wire.getWaitMillis(), wire.getPostponed());
   }
 
   static RegisterProto.Declined encode(Declined declined) {

@@ -26,6 +26,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
@@ -428,7 +429,8 @@ class TokensTest extends ApiTest {
       node.execute(
               Request.of(
                   new Operation.Put(
-                      new Key("k" + i), Value.of(new byte[1]), new Condition.Always())))
+                      new Key("k" + i), Value.of(new byte[1]), new Condition.Always())),
+              Source.HOST)
           .await()
           .indefinitely();
     }

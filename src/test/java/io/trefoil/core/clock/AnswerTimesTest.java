@@ -46,7 +46,7 @@ class AnswerTimesTest {
   @Test
   void aPeerThatIsFastAgainIsBelievedSoon() {
     times.observe(SLOW, 2_000 * MILLI);
-    assertEquals(500 * MILLI, times.timeoutNanos(SLOW));
+    assertEquals(2_000 * MILLI, times.timeoutNanos(SLOW));
     for (int i = 0; i < 60; i++) {
       times.observe(SLOW, MILLI);
     }

@@ -8,6 +8,7 @@ import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -133,7 +134,7 @@ final class MembershipNetwork
     protected Swim boot() {
       NodeMetadata metadata =
           new NodeMetadata("node-" + id.bits(), address, "zone-a", 1, address.host() + ":8080", 1);
-      return new Swim(id, runs, metadata, settings, Rule.ALL, random.split());
+      return new Swim(id, runs, metadata, settings, SignsOfLife.NONE, Rule.ALL, random.split());
     }
 
     @Override

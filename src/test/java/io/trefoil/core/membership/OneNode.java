@@ -11,6 +11,7 @@ import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -34,7 +35,9 @@ public final class OneNode {
   }
 
   OneNode(MembershipSettings settings) {
-    swim = new Swim(SELF, 1, profile(1), settings, Rule.ALL, new SplittableRandom(1));
+    swim =
+        new Swim(
+            SELF, 1, profile(1), settings, SignsOfLife.NONE, Rule.ALL, new SplittableRandom(1));
     told(new Notice.Started());
   }
 

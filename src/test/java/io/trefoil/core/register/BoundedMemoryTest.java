@@ -19,6 +19,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.protocol.RegisterSettings;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /// What a node keeps in memory has a bound, whatever the others and the disks do.
@@ -31,6 +32,8 @@ class BoundedMemoryTest {
   /// The others go on without it, so what waits there would have no end.
   @Test
   void aReplicaTakesNoMoreThanItsMemoryHoldsWhileItsDiskHangs() {
+    // The replica must protect itself, even if the proposers do not spare it.
+    network = new RegisterNetwork(4, EnumSet.complementOf(EnumSet.of(Rule.SPARE_SLOW_VOTERS)));
     network.site(2).diskHangs = true;
     for (int i = 0; i < KEYS; i++) {
       writeLarge(i);

@@ -19,7 +19,9 @@ import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
@@ -51,6 +53,9 @@ final class RegisterNetwork
 
   /// Whether all disks count as full.
   boolean areDisksFull;
+
+  /// The admission of nodes that start from now on. By default no operation of a script waits.
+  AdmissionSettings admission = AdmissionSettings.fixed(10_000, 100);
 
   final ToyInterpreter interpreter = new ToyInterpreter();
 
@@ -114,7 +119,11 @@ final class RegisterNetwork
   }
 
   long ask(int node, Request request) {
-    site(node).take(new Input.Asked<>(++numbers, request));
+    return ask(node, request, Source.HOST);
+  }
+
+  long ask(int node, Request request, Source source) {
+    site(node).take(new Input.Asked<>(++numbers, request, source));
     return numbers;
   }
 
@@ -173,7 +182,7 @@ final class RegisterNetwork
     protected RegisterMachine boot() {
       RegisterSettings settings =
           new RegisterSettings(
-              100,
+              admission,
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
               RegisterMemory.of(memoryBytes),

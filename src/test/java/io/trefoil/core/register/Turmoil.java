@@ -24,6 +24,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMemory;
@@ -334,7 +335,7 @@ final class Turmoil
       var replicas = disk.replica().stream().toList();
       var settings =
           new RegisterSettings(
-              100,
+              AdmissionSettings.DEFAULT,
               Duration.ofMillis(1),
               IDEMPOTENCY,
               RegisterMemory.DEFAULT,

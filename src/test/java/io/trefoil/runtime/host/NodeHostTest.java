@@ -24,6 +24,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.runtime.TestCluster;
 import io.trefoil.runtime.observe.NodeListener;
@@ -99,7 +100,7 @@ class NodeHostTest {
           case Input.Scanned(var requestId, var registers, var last) ->
               "scanned " + requestId + " " + registers.size() + " " + last;
           case Input.Unreadable(var requestId, _) -> "unreadable " + requestId;
-          case Input.Asked(var number, _) -> "asked " + number;
+          case Input.Asked(var number, _, _) -> "asked " + number;
           case Input.Told(var notice) -> "told " + notice;
         });
     List<Effect<Envelope, Alarm, Write>> effects = List.copyOf(wanted);
@@ -161,6 +162,7 @@ class NodeHostTest {
         () -> {
           host.executeAll(
               List.of(READ, READ),
+              Source.HOST,
               io.opentelemetry.context.Context.root(),
               each -> all.addAll(List.of(each)));
           wanted.add(new Effect.Reply<>(2, second));

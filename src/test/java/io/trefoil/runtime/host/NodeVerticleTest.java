@@ -25,6 +25,7 @@ import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Refused;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.NodeFacade;
@@ -303,7 +304,8 @@ class NodeVerticleTest {
       NodeFacade facade = cluster.facade("a");
       cluster.stop("a");
 
-      Outcome outcome = cluster.get(facade.execute(io.trefoil.core.operation.Request.of(put(RED))));
+      Outcome outcome =
+          cluster.get(facade.execute(io.trefoil.core.operation.Request.of(put(RED)), Source.HOST));
       assertEquals(new NotDone(Reason.NotReady.NOT_RUNNING), outcome);
     }
   }

@@ -205,7 +205,7 @@ class SettingsReaderTest {
     assertEquals(new Address("127.0.0.1", 7410), plan.node().address());
     assertEquals(1, plan.node().virtualNodes());
     assertEquals(3, plan.node().weight());
-    assertEquals(77, plan.node().maxOpenOperations());
+    assertEquals(77, plan.node().admission().maxOpen());
     assertEquals(Engine.MEMORY, plan.engine());
     assertEquals(SyncPolicy.every(Duration.ofMillis(20)), plan.sync());
     assertEquals(0, plan.reserveBytes());

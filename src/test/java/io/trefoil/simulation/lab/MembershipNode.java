@@ -15,6 +15,7 @@ import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
@@ -50,7 +51,14 @@ final class MembershipNode implements Machine<Envelope, Alarm, Write> {
     this.table = table;
     NodeMetadata metadata = metadata(settings.name(), settings.address());
     this.swim =
-        new Swim(id, run, metadata, settings.membership(), Rule.ALL, new SplittableRandom(seed));
+        new Swim(
+            id,
+            run,
+            metadata,
+            settings.membership(),
+            SignsOfLife.NONE,
+            Rule.ALL,
+            new SplittableRandom(seed));
   }
 
   /// The metadata of the node at an address.

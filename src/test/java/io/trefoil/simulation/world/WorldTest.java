@@ -276,7 +276,7 @@ class WorldTest {
   void clientIsAnsweredOnceAndASecondAnswerIsAViolation() {
     behaviour =
         (toy, input) -> {
-          if (input instanceof Input.Asked<Envelope, Alarm>(long number, var _)) {
+          if (input instanceof Input.Asked<Envelope, Alarm>(long number, _, _)) {
             toy.reply(number);
             toy.reply(number);
           }

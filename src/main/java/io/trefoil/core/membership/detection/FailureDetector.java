@@ -99,10 +99,17 @@ public final class FailureDetector {
     }
   }
 
-  /// The next step of a probe is due.
+  /// The next step of a probe is due. Any answer of its target meanwhile ends it.
   public void overdue(long number, MembershipTurn turn) {
     Probe probe = probes.get(number);
-    if (probe != null) {
+    if (probe == null) {
+      return;
+    }
+    // An accusation stands until its subject refutes it, so the subject must get the pings.
+    if (probe.target.state() == MemberState.ALIVE
+        && context.signs.showsLife(probe.subject(), probe.startNanos)) {
+      acknowledged(number, probe.subject(), turn);
+    } else {
       step(probe, turn);
     }
   }

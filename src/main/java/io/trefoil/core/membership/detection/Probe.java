@@ -31,11 +31,11 @@ final class Probe {
   final long number;
   final Purpose purpose;
   final Claim target;
+  final long startNanos;
   int relaysAsked;
   int nacks;
   private final MembershipSettings settings;
   private final int slowdown;
-  private final long startNanos;
   private int pings;
   private boolean relaysDue = true;
 

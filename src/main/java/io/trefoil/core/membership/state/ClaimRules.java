@@ -118,7 +118,8 @@ public final class ClaimRules {
     if (!suspicions.isOver(subject, turn)) {
       return;
     }
-    if (isolated || isolation.isInDoubt()) {
+    long lately = turn.nanos() - context.settings.suspicion().min().toNanos();
+    if (isolated || isolation.isInDoubt() || context.signs.showsLife(subject, lately)) {
       suspicions.postpone(subject, turn);
     } else {
       declareDead(context.table.get(subject), turn);

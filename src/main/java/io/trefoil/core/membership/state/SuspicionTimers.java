@@ -79,7 +79,7 @@ final class SuspicionTimers {
     return over;
   }
 
-  /// Extends a suspicion, because this node may be isolated and must not declare members dead.
+  /// Extends a suspicion, because this node may be isolated, or the suspect still answers.
   void postpone(NodeId subject, MembershipTurn turn) {
     turn.wake(new MembershipAlarm.SuspicionExpired(subject), Duration.ofNanos(minNanos));
   }

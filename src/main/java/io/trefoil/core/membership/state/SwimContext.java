@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -25,9 +26,17 @@ public final class SwimContext {
   public final LocalHealth health;
   public final Set<Rule> rules;
 
+  /// What the node's other protocols have heard from members.
+  public final SignsOfLife signs;
+
   public SwimContext(
-      OwnClaim ownClaim, MembershipSettings settings, Set<Rule> rules, RandomGenerator random) {
+      OwnClaim ownClaim,
+      MembershipSettings settings,
+      SignsOfLife signs,
+      Set<Rule> rules,
+      RandomGenerator random) {
     this.settings = settings;
+    this.signs = rules.contains(Rule.COUNT_ANSWERS_AS_LIFE) ? signs : SignsOfLife.NONE;
     this.rules = rules;
     this.random = random;
     this.ownClaim = ownClaim;

@@ -135,7 +135,10 @@ public final class Batcher {
     batch.sentNanos = turn.nanos();
     batch.repeatNanos =
         turn.nanos()
-            + choice.timeoutNanos(trips.voters(batch.topic.partition()), batch.proposers)
+            + choice.timeoutNanos(
+                trips.voters(batch.topic.partition()),
+                batch.proposers,
+                batch.topic.deadline().leftNanos(batch.made))
             + transferNanos(batch);
     wake(batch, turn);
     trace(batch, number -> new Event.VoterAsked(number, 0, proposer, Event.Question.SUBMIT), turn);
@@ -208,6 +211,7 @@ public final class Batcher {
   private void answer(
       OpenOperation change, ChangeResult result, Applied applied, RegisterTurn turn) {
     if (change.request.ack() == Request.Ack.ALL && result instanceof ChangeResult.Written) {
+      change.isSetAside = true;
       new AllVotersWait(trips, change, result, applied).ask(turn);
     } else if (result instanceof ChangeResult.Invalid(var cause) && cause.isTransient()) {
       List<NodeId> full = trips.live().tooManyFull(trips.voters(change.topic.partition()));
@@ -229,6 +233,10 @@ public final class Batcher {
     KeyBatch batch = byNumber.get(delayed.batch());
     if (batch != null && batch.proposers.getLast().equals(from)) {
       batch.isDelayed = true;
+      if (delayed.isPostponed()) {
+        batch.operations.forEach(operation -> operation.isSetAside = true);
+        batch.waiting.forEach(operation -> operation.isSetAside = true);
+      }
       long waitNanos = choice.timeoutNanos(from) + delayed.waitMillis() * 1_000_000L;
       batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
     }

@@ -13,6 +13,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.QuorumRead;
 import io.trefoil.core.register.quorum.ReadAll;
@@ -64,38 +65,67 @@ public final class Coordinator {
     return open.size();
   }
 
+  int partitionOf(Key key) {
+    return directory.partitionOf(key);
+  }
+
+  /// Why a partition cannot be served if its voters are as dead as they seem; empty if a quorum is
+  /// alive, or if this node has no map.
+  Optional<Outcome.Reason> missingQuorum(int partition) {
+    return directory
+        .replicaSet(partition)
+        .filter(voters -> !trips.live().areQuorum(voters))
+        .map(voters -> TimeoutCause.reason(List.of(voters), trips.live()::contains));
+  }
+
   /// Starts a client's operation.
   ///
-  /// @param number identifies the request in the reply effect that carries its outcome
-  public void asked(long number, Request request, RegisterTurn turn) {
+  /// @param number identifies the request in traces
+  /// @param then receives the outcome exactly once, possibly during this call
+  /// @return empty if the operation has ended without asking any voter
+  Optional<OpenOperation> asked(
+      long number,
+      Request request,
+      int partition,
+      Deadline deadline,
+      BiConsumer<Outcome, RegisterTurn> then,
+      RegisterTurn turn) {
     var traced = turn.followsOperations() ? OptionalLong.of(number) : OptionalLong.empty();
-    run(request, traced, (outcome, later) -> later.reply(number, outcome), turn);
+    return run(request, partition, deadline, traced, then, turn);
   }
 
   /// Starts an operation that this node needs for itself.
   ///
   /// @param then receives the outcome exactly once, possibly during this call
   public void run(Request request, BiConsumer<Outcome, RegisterTurn> then, RegisterTurn turn) {
-    run(request, OptionalLong.empty(), then, turn);
+    Deadline deadline = Deadline.after(request.timeoutMillis(), turn.now());
+    run(
+        request,
+        partitionOf(request.operation().key()),
+        deadline,
+        OptionalLong.empty(),
+        then,
+        turn);
   }
 
-  private void run(
+  private Optional<OpenOperation> run(
       Request request,
+      int partition,
+      Deadline deadline,
       OptionalLong number,
       BiConsumer<Outcome, RegisterTurn> then,
       RegisterTurn turn) {
     Key key = request.operation().key();
-    int partition = directory.partitionOf(key);
     Optional<Outcome> atOnce = answerAtOnce(request, partition, turn.now());
     if (atOnce.isPresent()) {
       then.accept(atOnce.get(), turn);
-      return;
+      return Optional.empty();
     }
-    Deadline deadline = Deadline.after(request.timeoutMillis(), turn.now());
     var topic = new RoundTrip.Topic(key, partition, deadline, number);
     var operation = new OpenOperation(request, topic, open, then);
     open.add(operation);
     begin(operation, turn);
+    return Optional.of(operation);
   }
 
   /// The outcome of an operation that ends without asking any voter; empty if the operation can

@@ -21,6 +21,10 @@ final class OpenOperation {
   /// reported as unknown or as not done.
   boolean mayBeApplied;
 
+  /// Whether the operation waits for something that less load would not speed up: for the
+  /// proposer's slow lane, or for the last voters after it has been chosen.
+  boolean isSetAside;
+
   private final Set<OpenOperation> open;
   private final BiConsumer<Outcome, RegisterTurn> client;
   private boolean isAnswered;

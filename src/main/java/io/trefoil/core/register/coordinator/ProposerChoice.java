@@ -10,10 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Chooses the proposer for a batch: the first voter in ring order that is alive and has not been
-/// silent lately. All coordinators usually choose the same node, so that a key's proposers do not
-/// outbid each other. A bad choice only costs time, because Paxos is safe with any number of
-/// proposers.
+/// Chooses the proposer for a batch: the first voter in ring order that is alive, has not been
+/// silent lately, and does not lag behind the others. All coordinators usually choose the same
+/// node, so that a key's proposers do not outbid each other. A bad choice only costs time, because
+/// Paxos is safe with any number of proposers.
 final class ProposerChoice {
 
   /// The minimum timeout for a proposer, which may need several round trips to the voters.
@@ -23,10 +23,8 @@ final class ProposerChoice {
   /// the end of this time.
   private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// The most time that a batch spends on the first proposers, which may all be dead while a quorum
-  /// is still alive: one of three voters, or two of five. It is half of the default request
-  /// timeout, which leaves the other half for a live proposer.
-  private static final long FAILOVER_NANOS = Duration.ofSeconds(1).toNanos();
+  /// The time that even a batch with a short timeout may spend on the first proposers.
+  private static final long MIN_FAILOVER_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeId self;
   private final LiveVoters live;
@@ -51,7 +49,7 @@ final class ProposerChoice {
   NodeId next(ReplicaSet voters, List<NodeId> tried, Now now) {
     if (live.areQuorum(voters)) {
       for (NodeId voter : voters.all()) {
-        if (!tried.contains(voter) && isAnswering(voter, now)) {
+        if (!tried.contains(voter) && isAnswering(voter, now) && !live.lags(voter, voters)) {
           return voter;
         }
       }
@@ -73,11 +71,16 @@ final class ProposerChoice {
   /// How long to wait for the last proposer in `tried` before the batch is sent again.
   ///
   /// Each further proposer gets more time, because the cause may be load that slows them all. The
-  /// first proposers are each asked twice, and share [#FAILOVER_NANOS] between these attempts.
-  long timeoutNanos(ReplicaSet voters, List<NodeId> tried) {
+  /// first proposers may all be dead while a quorum is still alive: one of three voters, or two of
+  /// five. Each is asked twice, and together they get half of the batch's time at most, which
+  /// leaves the other half for a live proposer.
+  ///
+  /// @param totalNanos the time from the creation of the batch to its first deadline
+  long timeoutNanos(ReplicaSet voters, List<NodeId> tried, long totalNanos) {
+    long failoverNanos = Math.max(MIN_FAILOVER_NANOS, totalNanos / 2);
     long nanos = timeoutNanos(tried.getLast()) * tried.size();
     int mayBeDead = (voters.old().size() - 1) / 2;
-    return tried.size() <= mayBeDead ? Math.min(nanos, FAILOVER_NANOS / (2 * mayBeDead)) : nanos;
+    return tried.size() <= mayBeDead ? Math.min(nanos, failoverNanos / (2 * mayBeDead)) : nanos;
   }
 
   /// Records that a proposer has answered a batch, and updates the estimate of its timeout.

@@ -13,6 +13,7 @@ import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.Tally;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -68,6 +69,12 @@ final class Acceptance extends RoundTrip {
     return new Accept(roundId, location, proposal);
   }
 
+  /// A repair must reach every voter. Other proposals leave out a voter that cannot keep up.
+  @Override
+  protected List<NodeId> recipients() {
+    return proposal.isRepair() ? super.recipients() : trips.live().withRoomOf(tally.voters());
+  }
+
   @Override
   protected int valueBytes() {
     return proposal.payloadBytes();
@@ -104,7 +111,7 @@ final class Acceptance extends RoundTrip {
 
   /// A proposal is not sent again once a later one is under way, because the later one replaces it.
   private boolean hasLingeredEnough(boolean late) {
-    return trips.live().haveAnswered(tally)
+    return haveAllAnswered()
         || tally.isRefused()
         || !mayLinger.getAsBoolean()
         || late && term.lastProposed().above(proposal.ballot());

@@ -125,7 +125,9 @@ final class KeyQueue implements SlowLane.Waiter {
   void add(Submission submission, RegisterTurn turn) {
     Submission before = batches.get(submission.coordinator().id());
     if (before != null && before.batch().number() >= submission.batch().number()) {
-      turn.send(submission.coordinator(), new Delayed(submission.batch().number(), delayMillis()));
+      turn.send(
+          submission.coordinator(),
+          new Delayed(submission.batch().number(), delayMillis(), lane.isInLine()));
       return;
     }
     batches.put(submission.coordinator().id(), submission);

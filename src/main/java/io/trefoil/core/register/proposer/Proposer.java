@@ -165,12 +165,13 @@ public final class Proposer {
     return Optional.ofNullable(queues.get(key)).map(KeyQueue::failureReason);
   }
 
-  /// Whether a [#repair] can succeed: all voters of the partition are alive and have disk space.
+  /// Whether a [#repair] can succeed: all voters of the partition are alive, keep up with their
+  /// questions, and have disk space.
   public boolean canRepair(int partition) {
     return context
         .directory()
         .replicaSet(partition)
-        .filter(context.trips().live()::areAllAliveWithSpace)
+        .filter(context.trips().live()::areAllAble)
         .isPresent();
   }
 

@@ -21,7 +21,7 @@ final class QuorumCall extends RoundTrip {
   enum Audience {
     /// The nearest quorum, and the other voters only if it is late. One refusal ends the call.
     NEAREST,
-    /// All live voters. A quorum is enough.
+    /// All live voters that have room for a question. A quorum is enough.
     LIVE,
     /// All live voters, for a repair. The call waits for all of them until they are late, and one
     /// refusal ends it.
@@ -54,9 +54,11 @@ final class QuorumCall extends RoundTrip {
 
   @Override
   protected List<NodeId> recipients() {
-    return audience == Audience.NEAREST
-        ? trips.live().nearestQuorumOf(tally.voters())
-        : super.recipients();
+    return switch (audience) {
+      case NEAREST -> trips.live().nearestQuorumOf(tally.voters());
+      case LIVE -> trips.live().withRoomOf(tally.voters());
+      case EVERYONE -> super.recipients();
+    };
   }
 
   @Override

@@ -5,6 +5,9 @@ import io.trefoil.core.model.Key;
 /// The timers of the register machine. Setting an alarm that equals one already set replaces it.
 public sealed interface RegisterAlarm {
 
+  /// The operations that wait for their turn must be checked.
+  record AdmissionDue() implements RegisterAlarm {}
+
   /// A round trip must ask its missing voters again, or has reached its deadline.
   record RepeatDue(RoundId roundId) implements RegisterAlarm {}
 

@@ -139,7 +139,8 @@ public sealed interface RegisterMessage {
   ///
   /// @param waitMillis how much longer than usual the batch is expected to take, because its value
   ///   is large or its program waits for the slow lane
-  record Delayed(long batch, int waitMillis) implements RegisterMessage {}
+  /// @param isPostponed whether the batch waits for the slow lane
+  record Delayed(long batch, int waitMillis, boolean isPostponed) implements RegisterMessage {}
 
   /// Tells a voter how widely the listed ballots have been accepted. It is neither answered nor
   /// repeated. If it is lost, the keys stay pending until they are repaired.

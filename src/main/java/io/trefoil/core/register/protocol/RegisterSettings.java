@@ -8,8 +8,7 @@ import java.util.Set;
 
 /// The settings of the register machine, and the state that it starts from.
 ///
-/// @param maxOpenOperations how many unanswered operations the coordinator allows before it refuses
-///   further ones as overloaded. A higher limit takes more memory under load
+/// @param admission how many operations of clients may be under way
 /// @param collectAfter how long a tombstone is kept after all voters are known to hold it. This
 ///   must exceed the difference between the nodes' clocks, because removing the tombstone raises
 ///   the floor, which refuses the lower ballots of a node with a slower clock
@@ -19,16 +18,13 @@ import java.util.Set;
 /// @param interpreter runs the programs of calls
 /// @param rules the rules in force; all of them outside the simulator
 public record RegisterSettings(
-    int maxOpenOperations,
+    AdmissionSettings admission,
     Duration collectAfter,
     Duration idempotency,
     RegisterMemory memory,
     List<PartitionReplica> replicas,
     Interpreter interpreter,
     Set<Rule> rules) {
-
-  /// The default of `maxOpenOperations`.
-  public static final int DEFAULT_MAX_OPEN = 10_000;
 
   /// The default of `idempotency`: one minute in which a client may retry, plus one minute for the
   /// longest request, plus a quarter of both for clocks that run at different speeds.

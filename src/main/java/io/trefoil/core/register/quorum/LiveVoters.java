@@ -1,6 +1,7 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.Quorum;
@@ -8,6 +9,7 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// The voters that the membership protocol considers alive. They are asked first, and they decide
@@ -17,6 +19,8 @@ public final class LiveVoters {
 
   private final NodeId self;
   private final ClusterDirectory directory;
+  private final Predicate<NodeId> hasNoRoom;
+  private final Predicate<NodeId> isBehind;
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
 
@@ -24,7 +28,15 @@ public final class LiveVoters {
   /// unless its own answers have been late.
   private final Comparator<NodeId> nearestFirst;
 
-  LiveVoters(NodeId self, ClusterDirectory directory, AnswerTimes answerTimes) {
+  LiveVoters(
+      NodeId self,
+      ClusterDirectory directory,
+      AnswerTimes answerTimes,
+      VoterWindows windows,
+      Set<Rule> rules) {
+    boolean spares = rules.contains(Rule.SPARE_SLOW_VOTERS);
+    this.hasNoRoom = spares ? windows::isFull : _ -> false;
+    this.isBehind = spares ? windows::isBehind : _ -> false;
     this.self = self;
     this.directory = directory;
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
@@ -47,9 +59,10 @@ public final class LiveVoters {
     return Quorum.isMet(voters, of(voters).stream().filter(v -> !some.contains(v)).toList());
   }
 
-  /// Whether every voter is alive and has space for values.
-  public boolean areAllAliveWithSpace(ReplicaSet voters) {
-    return of(voters).size() == voters.all().size() && voters.where(isFull).isEmpty();
+  /// Whether every voter is alive, keeps up with its questions, and has space for values.
+  public boolean areAllAble(ReplicaSet voters) {
+    return of(voters).size() == voters.all().size()
+        && voters.where(isFull.or(voter -> lags(voter, voters))).isEmpty();
   }
 
   /// The voters whose disks are full, if no quorum is left without them, so that no value can be
@@ -82,6 +95,32 @@ public final class LiveVoters {
   public List<NodeId> quorumOf(ReplicaSet voters) {
     List<NodeId> live = of(voters);
     return Quorum.isMet(voters, live) ? live : voters.all();
+  }
+
+  /// Like [#quorumOf], but without the voters that [are spared][#isSpared].
+  public List<NodeId> withRoomOf(ReplicaSet voters) {
+    List<NodeId> all = quorumOf(voters);
+    for (NodeId voter : all) {
+      if (isSpared(voter, voters)) {
+        return all.stream().filter(hasNoRoom.negate()).toList();
+      }
+    }
+    return all;
+  }
+
+  /// Whether a voter's [window][VoterWindows] is full, and the others can do without it.
+  boolean isSpared(NodeId voter, ReplicaSet voters) {
+    return hasNoRoom.test(voter) && canDoWithout(hasNoRoom, voters);
+  }
+
+  /// Whether a voter is behind with this node's questions, while a quorum keeps up.
+  public boolean lags(NodeId voter, ReplicaSet voters) {
+    return isBehind.test(voter) && canDoWithout(isBehind, voters);
+  }
+
+  /// Whether the other voters are a quorum that is alive and has space for values.
+  private boolean canDoWithout(Predicate<NodeId> some, ReplicaSet voters) {
+    return Quorum.isMet(voters, voters.where(isAlive.and(isFull.or(some).negate())));
   }
 
   /// The nearest live voters that are a quorum, or all voters if the live ones are none. Voters

@@ -18,13 +18,15 @@ import io.trefoil.core.ring.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// One question to the voters of a key, with its repetitions and its answers. A subclass says what
 /// is asked, and which answers are enough.
 ///
 /// Messages may be lost, so the question is repeated to the voters that have not answered, until
 /// the subclass closes the round trip or the deadline passes. The wait before a repetition follows
-/// each voter's measured answer times as in TCP (RFC 6298), and doubles with each repetition.
+/// each voter's measured answer times as in TCP (RFC 6298), and doubles with each repetition. A
+/// voter that is still working through earlier questions is not asked again ([VoterWindows]).
 public abstract class RoundTrip {
 
   private static final int RETRY_DOUBLINGS = 4;
@@ -117,6 +119,16 @@ public abstract class RoundTrip {
         List.of(tally.voters()), voter -> tally.hasAnswered(voter) || trips.live().contains(voter));
   }
 
+  /// Whether every live voter that was asked has answered.
+  protected final boolean haveAllAnswered() {
+    for (NodeId voter : asked) {
+      if (!tally.hasAnswered(voter) && trips.live().contains(voter)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /// Stops asking. Later answers are ignored.
   protected final void close(RegisterTurn turn) {
     trips.remove(this);
@@ -124,7 +136,7 @@ public abstract class RoundTrip {
   }
 
   /// Asks the voters that were left out, and starts a new timeout for them. This counts as a
-  /// repetition, so that their answers are not mistaken for slow ones.
+  /// repetition.
   protected final void askOthers(RegisterTurn turn) {
     List<NodeId> others = takeLeftOut();
     if (!others.isEmpty()) {
@@ -137,9 +149,6 @@ public abstract class RoundTrip {
   final void heard(NodeId voter, Answer answer, RegisterTurn turn) {
     if (!tally.voters().contains(voter) || !counts(answer)) {
       return;
-    }
-    if (repeats == 0) {
-      trips.answerTimes().observe(voter, turn.nanos() - askedNanos);
     }
     tally.add(voter, answer);
     if (topic.client.isPresent()) {
@@ -170,7 +179,10 @@ public abstract class RoundTrip {
     long waited = turn.nanos() - askedNanos;
     List<NodeId> overdue = tally.missing();
     overdue.removeIf(
-        voter -> !asked.contains(voter) || trips.answerTimes().timeoutNanos(voter) > waited);
+        voter ->
+            !asked.contains(voter)
+                || trips.answerTimes().timeoutNanos(voter) > waited
+                || !trips.seemsLost(voter, id, turn.now()));
     overdue.forEach(trips.answerTimes()::lost);
     send(overdue, turn);
     send(takeLeftOut(), turn);
@@ -180,7 +192,8 @@ public abstract class RoundTrip {
   private List<NodeId> takeLeftOut() {
     List<NodeId> others = tally.missing();
     others.removeAll(asked);
-    asked = tally.voters().all();
+    others.removeIf(voter -> trips.live().isSpared(voter, tally.voters()));
+    asked = Stream.concat(asked.stream(), others.stream()).toList();
     return others;
   }
 
@@ -199,7 +212,7 @@ public abstract class RoundTrip {
           repeats == 0
               && voters.size() < tally.voters().all().size()
               && !voter.equals(voters.getFirst());
-      turn.send(trips.peer(voter), isShort ? shortQuestion(question) : question);
+      trips.send(voter, isShort ? shortQuestion(question) : question, valueBytes(), turn);
     }
   }
 

@@ -10,6 +10,7 @@ import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterMessage.Answer;
+import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.ring.ReplicaSet;
@@ -27,6 +28,7 @@ public final class RoundTrips {
   private final HybridClock clock;
   private final Set<Rule> rules;
   private final AnswerTimes answerTimes = new AnswerTimes();
+  private final VoterWindows windows;
   private final LiveVoters live;
   private final Map<Long, RoundTrip> open = new LinkedHashMap<>();
   private Now thaw = new Now(Long.MIN_VALUE, 0);
@@ -35,17 +37,24 @@ public final class RoundTrips {
     this.directory = directory;
     this.clock = clock;
     this.rules = rules;
-    this.live = new LiveVoters(self, directory, answerTimes);
+    this.windows = new VoterWindows(self, answerTimes);
+    this.live = new LiveVoters(self, directory, answerTimes, windows, rules);
   }
 
   /// Passes an answer to its round trip. An answer to a closed one is ignored.
   public void heard(Peer from, Answer answer, RegisterTurn turn) {
+    windows.answered(from.id(), answer.roundId(), turn.nanos());
     find(answer.roundId()).ifPresent(trip -> trip.heard(from.id(), answer, turn));
   }
 
   /// Handles the timeout of a round trip.
   public void due(RoundId id, RegisterTurn turn) {
     find(id).ifPresent(trip -> trip.due(turn));
+  }
+
+  /// Handles the regular tick.
+  public void pulsed(Now now) {
+    windows.sweep(now.nanos());
   }
 
   /// A new cluster map is in force. Tells the round trips whose voters have changed.
@@ -86,6 +95,12 @@ public final class RoundTrips {
     return live;
   }
 
+  /// Whether a node has answered a question of this one at or after a time on the monotonic clock,
+  /// or has been so slow that its silence since then means nothing.
+  public boolean showsLife(NodeId voter, long sinceNanos, Now now) {
+    return windows.showsLife(voter, sinceNanos, now.nanos());
+  }
+
   /// How long each voter takes to answer.
   public AnswerTimes answerTimes() {
     return answerTimes;
@@ -124,12 +139,20 @@ public final class RoundTrips {
         .filter(trip -> trip.id.round() == id.round());
   }
 
+  boolean seemsLost(NodeId voter, RoundId id, Now now) {
+    return windows.seemsLost(voter, id, now.nanos());
+  }
+
   long number() {
     return clock.number();
   }
 
-  Peer peer(NodeId voter) {
-    return directory.peer(voter);
+  /// Sends a question to a voter.
+  ///
+  /// @param valueBytes the size of the value in the question
+  void send(NodeId voter, Ask question, int valueBytes, RegisterTurn turn) {
+    windows.sent(voter, question.roundId(), valueBytes, turn.nanos());
+    turn.send(directory.peer(voter), question);
   }
 
   void add(RoundTrip trip) {

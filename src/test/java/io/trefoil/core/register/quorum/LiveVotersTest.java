@@ -4,6 +4,7 @@ import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.StabilizationNetwork;
@@ -15,7 +16,13 @@ class LiveVotersTest {
 
   private final StabilizationNetwork net = new StabilizationNetwork(7, 4);
   private final AnswerTimes answerTimes = new AnswerTimes();
-  private final LiveVoters live = new LiveVoters(new NodeId(1), net.site(1), answerTimes);
+  private final LiveVoters live =
+      new LiveVoters(
+          new NodeId(1),
+          net.site(1),
+          answerTimes,
+          new VoterWindows(new NodeId(1), answerTimes),
+          Rule.ALL);
 
   LiveVotersTest() {
     for (int node = 1; node <= 4; node++) {

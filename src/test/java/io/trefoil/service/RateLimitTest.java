@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Each client may begin ten operations per second, and waits for one second at most.
-class AdmissionRateTest {
+class RateLimitTest {
 
   private static final long REFUSED = -1;
 
-  private final Admission rates = new Admission(null, OptionalInt.empty(), OptionalInt.of(10));
+  private final RateLimit rates = new RateLimit(null, OptionalInt.of(10), "rate", "ten a second");
 
   /// Later than any client is made.
   private final long start = System.nanoTime() + Duration.ofDays(1).toNanos();
@@ -28,28 +28,28 @@ class AdmissionRateTest {
   @Test
   void aLongPauseAllowsNoLargerBurst() {
     waitMillis("a", 0);
-    rates.count(rates.client("a"), 2, start + 60_000_000_000L);
+    rates.count("a", 2, start + 60_000_000_000L);
     assertEquals(100, waitMillis("a", 60_000));
   }
 
   @Test
   void aLargeBatchBeginsAndDelaysWhatFollows() {
-    rates.count(rates.client("a"), 50, start);
+    rates.count("a", 50, start);
     assertEquals(REFUSED, waitMillis("a", 0));
     assertEquals(900, waitMillis("a", 4_000), "what was refused does not count");
   }
 
   @Test
   void onlySoManyClientsAreRemembered() {
-    for (int client = 0; client <= Admission.MAX_CLIENTS; client++) {
-      rates.count(rates.client("client " + client), 50, start);
+    for (int client = 0; client <= RateLimit.MAX_CLIENTS; client++) {
+      rates.count("client " + client, 50, start);
     }
     assertEquals(REFUSED, waitMillis("client 1", 0));
     assertEquals(0, waitMillis("client 0", 0));
   }
 
   private long waitMillis(String client, long atMillis) {
-    long wait = rates.reserve(rates.client(client), 1, start + atMillis * 1_000_000);
+    long wait = rates.reserve(client, 1, start + atMillis * 1_000_000);
     return wait > 1_000 ? REFUSED : wait;
   }
 }
