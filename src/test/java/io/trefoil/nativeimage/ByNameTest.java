@@ -55,6 +55,7 @@ class ByNameTest {
           "cli.backup.file.Manifest.read -> ObjectMapper.writeValueAsBytes",
           "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
           "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
+          "cli.load.LoadState.save -> ObjectMapper.writeValueAsBytes",
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
           // Registered by Quarkus (PackagedIT) and in reachability-metadata.json (ConsoleIT).
           "api.http.PackagedFiles.read -> Class.getResourceAsStream",
