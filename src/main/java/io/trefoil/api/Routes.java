@@ -2,6 +2,7 @@ package io.trefoil.api;
 
 import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.ProblemAnswers;
+import io.trefoil.api.http.ValueBody;
 import io.trefoil.api.kv.KeyListRoute;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.watch.WatchRoute;
@@ -63,7 +64,7 @@ public class Routes {
           } catch (RuntimeException failure) {
             ProblemAnswers.refuse(http.response(), ProblemAnswers.problemOf(failure, request));
           }
-          if (!request.isEnded()) {
+          if (!request.isEnded() && !ValueBody.isReadLater(http)) {
             request.resume();
           }
         });

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
+import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import io.trefoil.service.Budget;
@@ -25,14 +26,22 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
@@ -88,6 +97,31 @@ class RealNodeTest {
         .body("command", equalTo(List.of("decommission")))
         .body("member", equalTo(List.of(name)))
         .body("outcome", equalTo(List.of("refused")));
+  }
+
+  /// Most of these requests wait unread for their turn. A busy machine may refuse some.
+  @Test
+  void largeValuesThatAreUploadedTogetherAreStoredWhole() throws Exception {
+    byte[] value = new byte[1_000_000];
+    new SplittableRandom(1).nextBytes(value);
+    List<CompletableFuture<HttpResponse<Void>>> uploads = new ArrayList<>();
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      for (int i = 0; i < 16; i++) {
+        URI key = URI.create("http://127.0.0.1:" + RestAssured.port + "/v1/kv/together-" + i);
+        var put = HttpRequest.newBuilder(key).PUT(BodyPublishers.ofByteArray(value)).build();
+        uploads.add(http.sendAsync(put, BodyHandlers.discarding()));
+      }
+    }
+
+    int stored = 0;
+    for (var upload : uploads) {
+      if (upload.get().statusCode() != 429) {
+        assertEquals(204, upload.get().statusCode());
+        assertArrayEquals(value, request().get(upload.get().uri().getPath()).asByteArray());
+        stored++;
+      }
+    }
+    assertTrue(stored > 0);
   }
 
   @Test

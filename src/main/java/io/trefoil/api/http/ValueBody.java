@@ -39,6 +39,8 @@ public final class ValueBody {
   /// The assumed size of a body without a Content-Length, until it is read.
   private static final int UNANNOUNCED_BYTES = 100 << 10;
 
+  private static final String READ_LATER = "trefoil.read-later";
+
   private final HttpServerRequest request;
   private final int limit;
   private final String contentType;
@@ -87,19 +89,28 @@ public final class ValueBody {
     HttpServerRequest request = http.request();
     checkHead(request.headers(), limit);
     long length = contentLength(request.headers());
+    Runnable discard =
+        () -> {
+          if (!request.isEnded()) {
+            request.handler(_ -> {}).resume();
+          }
+        };
     var bulky =
-        new BulkyRequest(
-            length < 0 ? UNANNOUNCED_BYTES : (int) length,
-            timeoutMillis,
-            () -> {
-              if (!request.isEnded()) {
-                request.handler(_ -> {}).resume();
-              }
-            });
-    return service.upload(
-        Callers.of(http),
-        bulky,
-        memory -> read(request, limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work));
+        new BulkyRequest(length < 0 ? UNANNOUNCED_BYTES : (int) length, timeoutMillis, discard);
+    http.put(READ_LATER, true);
+    return service
+        .<T>upload(
+            Callers.of(http),
+            bulky,
+            memory -> read(request, limit, memory, ClientMemory.UPLOAD_TIME).flatMap(work))
+        .onFailure()
+        .invoke(discard);
+  }
+
+  /// Whether [#useInTurn] has taken over the request. It must then stay paused until its turn,
+  /// because bytes that arrive without a reader are dropped.
+  public static boolean isReadLater(RoutingContext http) {
+    return http.get(READ_LATER) != null;
   }
 
   /// Whether a request announces a large body. One without a Content-Length is usually small.
@@ -204,8 +215,11 @@ public final class ValueBody {
     bytes = Arrays.copyOf(bytes, size);
   }
 
+  /// A value must never be stored in part, however the bytes were lost.
   private void finish() {
-    if (!over) {
+    if (length < contentLength(request.headers())) {
+      refuse(endedEarly());
+    } else if (!over) {
       end();
       byte[] exact = bytes.length == length ? bytes : Arrays.copyOf(bytes, length);
       emitter.complete(new Value(exact, contentType));
