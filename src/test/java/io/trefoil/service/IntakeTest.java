@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// other requests are too large to count as light.
 class IntakeTest {
 
-  private static final int BYTES = 200 << 10;
+  private static final int BYTES = 300 << 10;
   private static final long LONG_MILLIS = 2 * WaitLimit.MAX_WAIT.toMillis();
 
   private final Vertx vertx = Vertx.vertx();

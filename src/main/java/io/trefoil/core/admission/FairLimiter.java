@@ -21,11 +21,11 @@ import java.util.function.ToIntFunction;
 /// arrival.
 ///
 /// A round over a thousand connections can take seconds. So, like the sparse flows of FQ-CoDel (RFC
-/// 8290), *light* work skips the queue: small work whose client has nothing else here, or whose
-/// connection has had nothing here for a while. It has slots of its own, half as many as the limit,
-/// so that it can neither starve the queue nor wait behind heavy work. These slots go to the newest
-/// light work first: when a thousand connections open at once, all of them look light, and should
-/// not delay those that come later.
+/// 8290), *light* work skips the queue: the first small pieces of work of a client that has nothing
+/// else here, or of a connection that has had nothing here for a while. It has slots of its own,
+/// half as many as the limit, so that it can neither starve the queue nor wait behind heavy work.
+/// These slots go to the newest light work first: when a thousand connections open at once, all of
+/// them look light, and should not delay those that come later.
 ///
 /// The caller gives the time, in nanoseconds on a monotonic clock, and calls [#sweep] regularly
 /// until the limiter [is calm][#isCalm].
@@ -37,8 +37,13 @@ public final class FairLimiter<T> {
   /// less time to send its next request, even to a slow node.
   private static final long QUIET_NANOS = Duration.ofMillis(300).toNanos();
 
-  /// Heavier work is never light. This is the weight of 128 KiB.
-  private static final int MAX_LIGHT_WEIGHT = 8;
+  /// How much of a connection's work counts as light after a pause: a batch of so many small
+  /// operations, or 256 KiB.
+  private static final int LIGHT_WEIGHT = 16;
+
+  /// How many pieces of work a connection may begin in one turn. With only one, a batch would need
+  /// a whole round for each of its operations.
+  private static final int QUANTUM = 16;
 
   private final AdaptiveLimit limit;
   private final ToIntFunction<T> weigher;
@@ -77,6 +82,12 @@ public final class FairLimiter<T> {
     int tickets;
     long quietNanos;
     boolean wasRefused;
+
+    /// How much more of its work counts as light.
+    int lightCredit;
+
+    /// How many pieces of its work have begun in its present turn.
+    int begunInTurn;
 
     Connection(Client client, long nanos) {
       this.client = client;
@@ -190,12 +201,16 @@ public final class FairLimiter<T> {
     Connection flow =
         owner.connections.computeIfAbsent(connection, _ -> new Connection(owner, nanos));
     ticket.followsRefusal = flow.wasRefused && !flow.isQuiet(nanos);
-    boolean isLight =
-        (owner.tickets == 0 || flow.isQuiet(nanos)) && weigher.applyAsInt(work) <= MAX_LIGHT_WEIGHT;
+    if (flow.tickets == 0) {
+      flow.lightCredit = owner.tickets == 0 || flow.isQuiet(nanos) ? LIGHT_WEIGHT : 0;
+      flow.begunInTurn = 0;
+    }
+    flow.lightCredit = Math.max(-1, flow.lightCredit - weigher.applyAsInt(work));
+    boolean isLight = flow.lightCredit >= 0;
     ticket.connection = flow;
     flow.tickets++;
     owner.tickets++;
-    if (isLight && hasLightSlot()) {
+    if (isLight && hasLightSlot() && flow.waiting.isEmpty()) {
       ticket.isLight = true;
       return ticket.begin(nanos);
     }
@@ -212,13 +227,15 @@ public final class FairLimiter<T> {
   public Optional<Ticket> poll(long nanos) {
     Ticket next;
     if (!light.isEmpty() && hasLightSlot()) {
-      next = light.getLast();
+      next = light.getLast().connection.waiting.element();
       next.isLight = true;
     } else if (!round.isEmpty() && usedSlots < limit.get()) {
       Client client = round.removeFirst();
-      Connection connection = client.round.removeFirst();
       round.add(client);
-      client.round.add(connection);
+      Connection connection = client.round.getFirst();
+      if (++connection.begunInTurn % QUANTUM == 0) {
+        client.round.addLast(connection);
+      }
       next = connection.waiting.element();
     } else {
       return Optional.empty();

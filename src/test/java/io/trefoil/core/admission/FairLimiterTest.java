@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,11 +35,11 @@ class FairLimiterTest {
 
   @Test
   void clientsTakeTurnsAndSoDoTheConnectionsOfEach() {
-    List.of("a1 first", "a1 second", "a1 third", "a2 first", "b1 first", "b1 second")
-        .forEach(this::add);
+    Collections.nCopies(20, "a1").forEach(this::add);
+    List.of("a2", "b1", "b1").forEach(this::add);
 
     assertEquals(
-        List.of("a1 first", "b1 first", "a2 first", "b1 second", "a1 second", "a1 third"), drain());
+        "a1 b1 a1 b1 " + "a1 ".repeat(14) + "a2" + " a1".repeat(4), String.join(" ", drain()));
   }
 
   @Test
@@ -66,13 +67,15 @@ class FairLimiterTest {
   }
 
   @Test
-  void aLightSlotGoesToTheNewestLightWork() {
-    List.of("a1", "a2", "a3", "a3 second").forEach(this::add);
+  void lightSlotsGoToTheNewestLightConnectionInTheOrderOfItsWork() {
+    List.of("a1", "a2", "a3 first", "a3 second", "a3 large").forEach(this::add);
 
-    light.close(false, now);
-
-    assertEquals("a3", limiter.poll(now).orElseThrow().work());
-    assertEquals(List.of("a1", "a2", "a3 second"), drain());
+    for (String expected : List.of("a3 first", "a3 second", "a2", "a1")) {
+      light.close(false, now);
+      light = limiter.poll(now).orElseThrow();
+      assertEquals(expected, light.work());
+    }
+    assertEquals(List.of("a3 large"), drain());
   }
 
   @Test
