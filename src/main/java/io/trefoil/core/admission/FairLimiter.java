@@ -54,7 +54,8 @@ public final class FairLimiter<T> {
   /// The clients with waiting work. The first gets the next free slot.
   private final SequencedSet<Client> round = new LinkedHashSet<>();
 
-  /// The light work that has found no light slot either, the newest last. It is also in the rounds.
+  /// The light work that waits for a light slot, the newest last. It also waits in the ordinary
+  /// queue, and takes whichever slot it gets first.
   private final SequencedSet<Ticket> light = new LinkedHashSet<>();
 
   private int usedSlots;

@@ -7,8 +7,7 @@ public interface Source {
   /// The source of operations that the node's own host asks for.
   Source HOST = of("", "");
 
-  /// How many times its timeout an operation may take if its source [accepts
-  /// that][#acceptsLongerTimeout].
+  /// The factor by which a slow node may extend a timeout; see [#acceptsLongerTimeout].
   int EXTENSION = 4;
 
   /// The name under which the client gets its share of the node.

@@ -99,7 +99,8 @@ public final class FailureDetector {
     }
   }
 
-  /// The next step of a probe is due. Any answer of its target meanwhile ends it.
+  /// The next step of a probe is due. If its target has answered another request meanwhile, the
+  /// probe succeeds instead.
   public void overdue(long number, MembershipTurn turn) {
     Probe probe = probes.get(number);
     if (probe == null) {

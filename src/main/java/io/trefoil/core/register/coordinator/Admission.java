@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /// [FairLimiter] while the cluster is busy. An operation that has not begun after half of its
 /// timeout, or can no longer be expected to finish, ends as [Outcome.NotDone]. If its client has
 /// retried without a pause, the refusal is held back until the timeout is nearly over, or refusals
-/// would use up the processor.
+/// would use up the processor. [#callOf] describes when a timeout is extended.
 ///
 /// Some operations are slow although the cluster is not busy. They must neither hold slots nor
 /// lower the limit, or they would slow down all others:

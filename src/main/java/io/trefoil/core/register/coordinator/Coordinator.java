@@ -69,8 +69,8 @@ public final class Coordinator {
     return directory.partitionOf(key);
   }
 
-  /// Why a partition cannot be served if its voters are as dead as they seem; empty if a quorum is
-  /// alive, or if this node has no map.
+  /// The failure reason for a partition whose live voters are no quorum; empty if they are one, or
+  /// if this node has no map.
   Optional<Outcome.Reason> missingQuorum(int partition) {
     return directory
         .replicaSet(partition)
