@@ -964,7 +964,8 @@ components:
       in: query
       description: |
         `one` reads the nearest replica, which may be stale; the answer is marked
-        `Trefoil-Consistency: one`. A 404 is never stale, and needs a quorum.
+        `Trefoil-Consistency: one`. The value is always from a write that took effect. If the replica
+        does not know that, or has no value, the read needs a quorum. A 404 is never stale.
       schema: {type: string, enum: [linearizable, one], default: linearizable}
       x-sample: linearizable
     IfMatch:

@@ -13,6 +13,7 @@ import io.trefoil.simulation.history.Linearizability;
 import io.trefoil.simulation.invariant.ForcedPartitions;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.workload.Clients;
+import io.trefoil.simulation.workload.ExpiryProbe;
 import io.trefoil.simulation.workload.Mirror;
 import io.trefoil.simulation.workload.ToldChanges;
 import io.trefoil.simulation.workload.Workload;
@@ -103,7 +104,7 @@ public final class Simulation {
   }
 
   private Mirror mirror(int number) {
-    var checker = new ToldChanges(world, forcedPartitions::contains, clockErrors::millis);
+    var checker = new ToldChanges(world, forcedPartitions::contains);
     return new Mirror(
         world, history, world.streams().stream("mirror " + number), checker, number == 0);
   }
@@ -125,6 +126,7 @@ public final class Simulation {
     if (await(READY_WITHIN, this::areSeedsReady, "a cluster becomes ready")) {
       runFaults();
       boolean well = heal() && (changesMaps() ? awaitRest() : awaitStable()) && awaitMirrors();
+      well = well && (!settings.scenario().isWatched() || awaitExpiries());
       if (well) {
         workload.check().ifPresent(what -> world.violated("a healed cluster serves", what));
       }
@@ -287,6 +289,23 @@ public final class Simulation {
       world.run(SLICE);
     }
     difference().ifPresent(what -> world.violated("at rest a watcher has seen all changes", what));
+    return world.violations().isEmpty();
+  }
+
+  /// Lets values expire in the healed cluster, and checks that a watcher is told in time. A disk
+  /// may reveal old damage even now. Then the cluster is not healthy, and nothing is checked.
+  private boolean awaitExpiries() {
+    var probe = new ExpiryProbe(world);
+    probe.start();
+    long end = world.nanos() + ExpiryProbe.DURATION.toNanos();
+    boolean isHealthy = true;
+    while (world.nanos() < end && !probe.isDone() && world.violations().isEmpty()) {
+      world.run(SLICE);
+      isHealthy &= isStable();
+    }
+    if (isHealthy) {
+      probe.check().ifPresent(what -> world.violated(ExpiryProbe.RULE, what));
+    }
     return world.violations().isEmpty();
   }
 

@@ -225,10 +225,10 @@ public final class RandomMessages {
   private RegisterMessage after(RegisterMessage previous) {
     return switch (previous) {
       case RegisterMessage.Accepted _ ->
-          new RegisterMessage.Read(roundId(), location(), kind(), values.coin());
+          new RegisterMessage.Read(roundId(), location(), kind(), values.coin(), values.coin());
       case RegisterMessage.Read _ ->
           new RegisterMessage.Reported(
-              roundId(), values.ballotOrZero(), values.maybe(values::record));
+              roundId(), values.ballotOrZero(), values.maybe(values::record), values.coin());
       case RegisterMessage.Reported _ ->
           new RegisterMessage.Prepare(roundId(), location(), values.ballot(), values.coin());
       case RegisterMessage.Prepare _ -> promised();

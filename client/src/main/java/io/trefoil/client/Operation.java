@@ -85,8 +85,8 @@ public final class Operation<T> {
   }
 
   /**
-   * Reads the nearest replica, whose value may be stale. Refused if the key has no value. In a
-   * batch this is the same as {@link #get}.
+   * Reads the nearest replica, whose value may be stale, but is always from a write that took
+   * effect. Refused if the key has no value. In a batch this is the same as {@link #get}.
    */
   public static Operation<Entry> getNearest(String key) {
     return of("GET", key, parameter("consistency", "one"), Reply::entry);

@@ -64,6 +64,10 @@ public enum Rule {
   /// pings are late. Otherwise overload would look like a failure.
   COUNT_ANSWERS_AS_LIFE,
 
+  /// A read of one replica returns a value only if the replica knows that it was chosen. Otherwise
+  /// a reader could see a write whose client is then told that nothing was done.
+  READ_WHAT_IS_CHOSEN,
+
   /// A replica answers only after its state is on disk.
   PERSIST_BEFORE_ANSWER,
   /// A replica keeps its promises after a restart.

@@ -35,6 +35,11 @@ public record Record(
     return new Record(version, Optional.empty(), expiresAtMillis, base);
   }
 
+  /// Whether this is the tombstone of an expired value; see [#expired].
+  public boolean isExpiryTombstone() {
+    return value.isEmpty() && expiresAtMillis != 0 && !IdempotencyRow.isRow(this);
+  }
+
   /// Whether the record has a value that has expired. False for a tombstone.
   ///
   /// @param wallMillis the cluster time, in milliseconds since 1970

@@ -24,7 +24,7 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
   }
 
   /// A small version of this register, for listings and sweeps. A value keeps its media type but
-  /// loses its bytes, and the dedup state keeps only the expiry of its last idempotency record.
+  /// loses its bytes, and the dedup state keeps only the times until which it is needed.
   public StoredRegister withoutContent() {
     Optional<Record> record =
         register
@@ -36,8 +36,10 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
                         full.value().map(value -> new Value(NOTHING, value.contentType())),
                         full.expiresAtMillis(),
                         full.base()));
+    DedupState whole = register.dedupState();
     var dedupState =
-        new DedupState(List.of(), 0, List.of(), register.dedupState().outcomesUntilMillis());
+        new DedupState(
+            List.of(), whole.receiptsUntilMillis(), List.of(), whole.outcomesUntilMillis());
     return new StoredRegister(
         key,
         new Register(register.promised(), register.accepted(), record, dedupState),

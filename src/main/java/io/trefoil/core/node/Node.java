@@ -143,7 +143,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         new WatchMachine(
             chance.ownRun(),
             directory,
-            clock,
             stabilizer::neverComplete,
             registers::rewrite,
             registers::get,

@@ -14,6 +14,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.ListRequest;
@@ -134,6 +135,7 @@ public final class RegisterMachine
     this.rules = settings.rules();
     RegisterMemory memory = settings.memory();
     this.pending = new PendingKeys(memory.bytes() / 3, memory.pendingKeys());
+    settings.replicas().forEach(each -> pending.doubt(each.partition(), Long.MIN_VALUE));
     this.retention = new Retention(clock, settings.idempotency(), rules);
     this.replicaTable = new ReplicaTable(self, directory, rules, settings.replicas());
     this.store =
@@ -325,7 +327,7 @@ public final class RegisterMachine
 
   @Override
   public BitSet overflowed() {
-    return pending.overflowed();
+    return pending.toCompare();
   }
 
   @Override
@@ -389,8 +391,8 @@ public final class RegisterMachine
       case Input.Fired(RegisterAlarm alarm, long lateNanos) -> fired(alarm, lateNanos);
       case Input.Persisted(long requestId) -> store.persisted(requestId, turn);
       case Input.Fetched(long requestId, var register) -> store.fetched(requestId, register, turn);
-      case Input.Scanned(_, var registers, boolean last) ->
-          expirySweeper.scanned(registers, last, turn);
+      case Input.Scanned(long requestId, var registers, boolean last) ->
+          expirySweeper.scanned(requestId, registers, last, turn);
       case Input.Unreadable(long requestId, int partition) -> unreadable(requestId, partition);
       case Input.Asked(long number, Request request, Source source) ->
           asked(number, request, source);
@@ -418,8 +420,8 @@ public final class RegisterMachine
   }
 
   private void unreadable(long requestId, int partition) {
-    if (requestId == ExpirySweeper.REQUEST_ID) {
-      expirySweeper.unreadable(partition, turn);
+    if (ExpirySweeper.isOwn(requestId)) {
+      expirySweeper.unreadable(requestId, partition, turn);
     } else {
       store.unreadable(requestId, turn);
     }
@@ -427,15 +429,21 @@ public final class RegisterMachine
 
   /// Tells the pacer when this node votes on an operation of another node's client, because
   /// background work must leave room for those clients too. Also tells the expiry sweeper how many
-  /// expiring records arrive, so that it can keep up with them.
+  /// expiring records arrive, so that it can keep up with them. The tombstone of an expired value
+  /// usually comes from a sweep, not from a client.
   private void noteLoad(RegisterMessage message) {
     if (message instanceof RegisterMessage.Accept accept && !accept.proposal().isRepair()) {
-      pacer.clientServed(turn.now());
-      expirySweeper.written(accept.proposal().record().expiresAtMillis() == 0 ? 0 : 1, turn);
+      Record record = accept.proposal().record();
+      if (record.isExpiryTombstone()) {
+        expirySweeper.remainsWritten(1, turn);
+      } else {
+        pacer.clientServed(turn.now());
+        expirySweeper.valuesWritten(record.expiresAtMillis() == 0 ? 0 : 1, turn);
+      }
     } else if (message instanceof RegisterMessage.Read read && read.kind() == OperationKind.READ) {
       pacer.clientServed(turn.now());
     } else if (message instanceof RegisterMessage.StoreOutcomes rows) {
-      expirySweeper.written(rows.outcomes().size(), turn);
+      expirySweeper.remainsWritten(rows.outcomes().size(), turn);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.trefoil.core.watch;
 
-import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
@@ -42,7 +41,6 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
   /// @param run identifies this run of the node, and so its change log. The plain run counter is
   ///   not enough, because it repeats if the disk is rolled back to an earlier state
   /// @param directory the voters of each partition
-  /// @param clock decides which values have expired
   /// @param gaps the partitions whose replica here is damaged or was never complete
   /// @param rewriter settles writes that only some voters have accepted
   /// @param reader reads the values for watchers that want them
@@ -50,13 +48,12 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
   public WatchMachine(
       long run,
       ClusterDirectory directory,
-      HybridClock clock,
       Supplier<List<Integer>> gaps,
       KeyRewriter rewriter,
       KeyReader reader,
       Set<Rule> rules) {
     this.directory = directory;
-    this.follower = new ChangeFollower(run, directory, clock, rewriter, rules);
+    this.follower = new ChangeFollower(run, directory, rewriter, rules);
     this.server = new ChangeServer(run, gaps, directory::epoch);
     this.values = new ValueReader(reader);
   }

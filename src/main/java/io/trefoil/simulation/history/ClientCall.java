@@ -42,15 +42,33 @@ public record ClientCall(
   /// Whether its answer tells of the key at some time between request and answer.
   boolean isCertain() {
     return switch (outcome().orElse(null)) {
-      case Outcome.Found(var record, _) ->
-          record.isEmpty()
-              || !(operation instanceof Operation.Get get && get.consistency() == Consistency.ONE);
-      case Outcome.Done _, Outcome.Unchanged _, Outcome.Refused _ -> true;
+      case Outcome.Found _, Outcome.Done _, Outcome.Unchanged _, Outcome.Refused _ -> true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
       case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
       case null -> false;
     };
+  }
+
+  /// This call, or, for a read of one replica that found a value, the same call as if it had been
+  /// made before all others. The value may be stale, but the key must have had it before the
+  /// answer.
+  ClientCall backdatedIfStale() {
+    boolean mayBeStale =
+        operation instanceof Operation.Get get
+            && get.consistency() == Consistency.ONE
+            && version().isPresent();
+    return mayBeStale
+        ? new ClientCall(
+            client,
+            coordinator,
+            operation,
+            ttlMillis,
+            timeoutMillis,
+            new CallTime(0, 0),
+            returned,
+            repeated)
+        : this;
   }
 
   /// Whether it is a change that may take effect at any time after its request, or never.

@@ -87,10 +87,6 @@ final class Identities {
     if (!written.contains(value)) {
       throw new Contradiction("a value was shown that nobody wrote: " + call);
     }
-    if (!call.isCertain()) {
-      // One voter may show a proposal that is never chosen. Its put then gets another version.
-      return;
-    }
     Version before = versions.computeIfAbsent(value, _ -> version);
     if (!hasNewExpiries && !before.equals(version)) {
       throw new Contradiction("one write has two versions, " + before + " before and now: " + call);

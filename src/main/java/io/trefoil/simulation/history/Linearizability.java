@@ -4,6 +4,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.history.Identities.Contradiction;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,9 @@ import java.util.stream.IntStream;
 ///   tells the same outcome.
 /// - A value that has expired counts as no value. The nodes' clocks may disagree about when that
 ///   is, but once the value is gone, it never returns.
-/// - Keys are independent (Herlihy and Wing, 1990), so each is searched alone. A value from one
-///   voter may be stale, and is left out. If such a read finds none, it counts.
+/// - Keys are independent (Herlihy and Wing, 1990), so each is searched alone.
+/// - A value from one voter may be stale, but the key had it at some time before the answer. If
+///   such a read finds no value, it counts like any other read.
 public final class Linearizability {
 
   private Linearizability() {}
@@ -68,7 +70,12 @@ public final class Linearizability {
               + lines(calls));
     }
     try {
-      var search = new Search(calls, new KeyModel(clockErrorMillis), new Identities(calls));
+      List<ClientCall> dated =
+          calls.stream()
+              .map(ClientCall::backdatedIfStale)
+              .sorted(Comparator.comparingLong(call -> call.invoked().order()))
+              .toList();
+      var search = new Search(dated, new KeyModel(clockErrorMillis), new Identities(calls));
       return search.succeeds()
           ? fallingFencingToken(calls)
           : Optional.of(report(calls, search.longest()));

@@ -4,38 +4,27 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
-import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.world.World;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// Checks what one watcher is told, at whichever nodes: the versions of a key never go back, and a
-/// put has the value of its version.
+/// Checks what one watcher is told, at whichever nodes: the versions of a key never go back, a
+/// value that has expired never returns, and a put has the value of its version.
 public final class ToldChanges {
-
-  /// A node tells a value as expired when it is older by this, by the node's own time.
-  private static final long EXPIRED_MILLIS = 2_000;
-
-  /// How much the times of nodes with sound clocks may differ.
-  private static final long SKEW_MILLIS = 100;
 
   private final World world;
   private final Predicate<Key> isForced;
-  private final LongSupplier errorMillis;
   private final Map<Key, KeyChange> puts = new LinkedHashMap<>();
 
   /// The latest deletion or expiry of each key.
   private final Map<Key, KeyChange> ends = new LinkedHashMap<>();
 
   /// @param isForced whether a key's partition went on without a quorum, and so may go back
-  /// @param errorMillis how wrong the nodes' times have been
-  public ToldChanges(World world, Predicate<Key> isForced, LongSupplier errorMillis) {
+  public ToldChanges(World world, Predicate<Key> isForced) {
     this.world = world;
     this.isForced = isForced;
-    this.errorMillis = errorMillis;
   }
 
   void resync() {
@@ -55,7 +44,7 @@ public final class ToldChanges {
     int order = order(change, ends);
     if (change.kind() == KeyChange.Kind.PUT) {
       puts.put(key, change);
-      if (order < 0 || order == 0 && !isExpiryDisputed(change)) {
+      if (order <= 0) {
         wentBack(change, ends.get(key));
       }
     } else if (order > 0) {
@@ -66,11 +55,6 @@ public final class ToldChanges {
   private static int order(KeyChange change, Map<Key, KeyChange> told) {
     KeyChange before = told.get(change.key());
     return before == null ? 1 : change.version().compareTo(before.version());
-  }
-
-  private boolean isExpiryDisputed(KeyChange put) {
-    long since = VirtualClock.trueMillis(world.nanos()) - put.expiresAtMillis() - EXPIRED_MILLIS;
-    return Math.abs(since) <= errorMillis.getAsLong() + SKEW_MILLIS;
   }
 
   private void wentBack(KeyChange change, KeyChange before) {

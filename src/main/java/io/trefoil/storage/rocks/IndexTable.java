@@ -25,7 +25,7 @@ import org.rocksdb.WriteBatch;
 /// | row | stands for | value |
 /// | --- | --- | --- |
 /// | `k`, key | a key with a value, or one whose deletion may not be chosen | its partition |
-/// | `e`, eight bytes of milliseconds, key | a value that expires | the same |
+/// | `e`, eight bytes of milliseconds, key | a value that expires, or [remains][Expiry] | the same |
 ///
 /// A row is written with the first value of a key, and deleted when its tombstone is known to be
 /// chosen. An update of a value writes nothing here, unless the expiry changes.

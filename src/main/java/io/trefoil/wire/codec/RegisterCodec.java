@@ -118,6 +118,7 @@ public final class RegisterCodec {
         .setLocation(encode(read.location()))
         .setKind(ModelCodec.encode(read.kind()))
         .setForBallot(read.isForBallot())
+        .setAsksIfChosen(read.asksIfChosen())
         .build();
   }
 
@@ -126,14 +127,16 @@ public final class RegisterCodec {
         decode(wire.getRoundId()),
         decode(wire.getLocation()),
         ModelCodec.decode(wire.getKind()),
-        wire.getForBallot());
+        wire.getForBallot(),
+        wire.getAsksIfChosen());
   }
 
   private static RegisterProto.Reported encode(Reported reported) {
     var wire =
         RegisterProto.Reported.newBuilder()
             .setRoundId(encode(reported.roundId()))
-            .setAccepted(ModelCodec.encode(reported.accepted()));
+            .setAccepted(ModelCodec.encode(reported.accepted()))
+            .setIsChosen(reported.isChosen());
     reported
         .record()
         .ifPresent(record -> wire.setRecord(RecordCodec.encode(record, reported.accepted())));
@@ -145,7 +148,8 @@ public final class RegisterCodec {
     return new Reported(
         decode(wire.getRoundId()),
         accepted,
-        RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted));
+        RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
+        wire.getIsChosen());
   }
 
   private static RegisterProto.Accepted encode(Accepted accepted) {

@@ -173,8 +173,10 @@ class BoundedMemoryTest {
     assertTrue(network.site(0).register(key(0)).record().isPresent());
   }
 
+  /// Whether a packet settles the newest record of the first key.
   private boolean settles(Packet<RegisterMessage> packet) {
-    return packet.message() instanceof RegisterMessage.Settle;
+    return packet.message() instanceof RegisterMessage.Settle settle
+        && settle.settled().getLast().ballot().equals(network.site(0).register(key(0)).accepted());
   }
 
   private long sent(Class<? extends RegisterMessage> kind) {

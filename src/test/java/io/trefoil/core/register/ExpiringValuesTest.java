@@ -95,9 +95,7 @@ class ExpiringValuesTest {
   @Test
   void anExpiredValueIsForgottenByAllVoters() {
     write(new Condition.Always(), 1_000);
-    network.run(5_000);
-    assertTrue(network.site(0).register(KEY).record().isPresent(), "a slow clock may still see it");
-    network.run(10_000);
+    network.run(7_000);
     for (int node = 0; node < 3; node++) {
       assertEquals(Register.EMPTY, network.site(node).register(KEY));
     }
@@ -115,18 +113,17 @@ class ExpiringValuesTest {
     assertEquals(Optional.empty(), read());
   }
 
-  /// It cannot be forgotten. But the watchers of the key learn from the new ballot that the value
-  /// has expired.
   @Test
-  void anExpiredValueIsAcceptedAgainOnceWhileAVoterIsDown() {
+  void theTombstoneOfAnExpiredValueIsWrittenOnceAndKeptWhileAVoterIsDown() {
     write(new Condition.Always(), 1_000);
     network.hide(2);
-    Predicate<MachineNetwork.Packet<RegisterMessage>> isAlive = packet -> to(packet) != 2;
-    network.run(15_000, isAlive);
-    Ballot accepted = network.site(0).register(KEY).accepted();
-    assertTrue(accepted.at().millis() > MachineNetwork.WALL_MILLIS + 1_000);
+    Predicate<MachineNetwork.Packet<RegisterMessage>> isAlive =
+        packet -> to(packet) != 2 && from(packet) != 2;
+    network.run(5_000, isAlive);
+    Register expired = network.site(0).register(KEY);
+    assertTrue(expired.record().orElseThrow().isExpiryTombstone());
     network.run(90_000, isAlive);
-    assertEquals(accepted, network.site(0).register(KEY).accepted());
+    assertEquals(expired, network.site(0).register(KEY));
   }
 
   /// Node 0 answers before the value is renewed, and node 2 after the old one has expired. Node 2

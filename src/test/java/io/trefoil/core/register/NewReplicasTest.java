@@ -24,6 +24,7 @@ class NewReplicasTest extends RegisterScript {
 
   @Test
   void aReadOfOneVoterFindsTheValueAtAnyOther() {
+    network.run(100);
     assertEquals("a", readOne(KEY, 3, 4, 0));
   }
 

@@ -541,6 +541,7 @@ class RegisterMachineTest {
   @Test
   void anyReplicaWillDoForAReadThatOptsOut() {
     write(0, put("a"));
+    network.run(100);
     long get = network.ask(3, new Operation.Get(KEY, Consistency.ONE));
     assertEquals(1, count(Read.class));
     network.settle();

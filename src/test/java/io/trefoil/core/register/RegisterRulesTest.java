@@ -42,6 +42,18 @@ class RegisterRulesTest extends RegisterScript {
     assertEquals(NO_ANSWER, read(5, 0, 2));
   }
 
+  /// Only node 0 has accepted "loser".
+  @RuleTest(Rule.READ_WHAT_IS_CHOSEN)
+  void aReadOfOneReplicaShowsNoWriteThatNeverTakesEffect() {
+    Version seen = write(put("a"), 0, 1, 2);
+    Held loser = hold(replace(seen, "loser"), 3, 0, 1);
+    arrive(loser, 0);
+    String shown = readOne(0);
+    write(replace(seen, "winner"), 1, 2);
+    assertEquals("winner", read(1, 2));
+    assertEquals(NO_ANSWER, shown);
+  }
+
   @RuleTest(Rule.PERSIST_BEFORE_ANSWER)
   void aPowerCutTakesNoAcknowledgedWriteBack() {
     write(put("a"), 0, 1, 2);

@@ -58,6 +58,11 @@ abstract class RegisterScript {
     return text(ask(GET, nodes));
   }
 
+  /// A read with `consistency=one`.
+  String readOne(int... nodes) {
+    return text(ask(Request.of(new Operation.Get(KEY, Consistency.ONE)), nodes));
+  }
+
   Outcome ask(Request request, int... nodes) {
     connect(nodes);
     return await(network.ask(nodes[0], request), nodes);

@@ -52,7 +52,7 @@ class SweepPaceTest {
       hop();
     }
     assertTrue(held(0) > 500 && held(0) < 2_500, held(0) + " keys");
-    assertEquals(13, backlog(WorkKind.EXPIRY), 1);
+    assertEquals(18, backlog(WorkKind.EXPIRY), 1);
 
     network.run(2_000);
     assertEquals(0, held(0), "there is no pause without clients");
@@ -71,7 +71,7 @@ class SweepPaceTest {
   @Test
   void nobodyIsAskedAboutAValueWhoseOutcomeIsStillKept() {
     network.ask(3, new Request(nextPut(), Request.Ack.QUORUM, 7, 2_000).expiringAfter(1_000));
-    network.run(1_000);
+    network.run(5_000);
     network.pass(140_000);
     assertEquals(List.of(), network.packets);
 

@@ -162,10 +162,10 @@ class ResumptionTest extends WatchFixture {
   @Test
   void aDeletionIsToldAlthoughItsTombstoneIsForgotten() {
     positionAfterA();
-    answer(1, 1, 2, List.of(change("a", 2).expired(), unwritten()));
+    answer(1, 1, 2, List.of(tombstone(change("a", 2)), unwritten()));
     answer(2, 1, 2, List.of(unwritten()));
 
-    assertEquals(KeyChange.of(change("a", 2).expired()), lastChange());
+    assertEquals(KeyChange.of(tombstone(change("a", 2))), lastChange());
   }
 
   /// Nodes 4 and 5 are dead before this node begins to follow. The change of "b" stays undecided.

@@ -1,7 +1,6 @@
 package io.trefoil.core.watch;
 
 import io.trefoil.core.OnePartition;
-import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
@@ -76,6 +75,10 @@ abstract class WatchFixture {
     return new HeldKey(put.key(), put.accepted(), put.version(), false, atMillis);
   }
 
+  static HeldKey tombstone(HeldKey put) {
+    return new HeldKey(put.key(), put.accepted(), put.version(), true, put.expiresAtMillis());
+  }
+
   WatchEvent.Changed lastChanged() {
     return (WatchEvent.Changed) events.getLast().event();
   }
@@ -90,14 +93,7 @@ abstract class WatchFixture {
   }
 
   WatchMachine machine(Set<Rule> rules) {
-    return new WatchMachine(
-        1,
-        directory,
-        new HybridClock(new NodeId(9), 1),
-        List::of,
-        rewritten::add,
-        (_, _) -> {},
-        rules);
+    return new WatchMachine(1, directory, List::of, rewritten::add, (_, _) -> {}, rules);
   }
 
   void begin() {

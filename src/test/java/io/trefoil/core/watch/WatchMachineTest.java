@@ -500,12 +500,12 @@ class WatchMachineTest extends WatchFixture {
     assertTrue(lastBeginning().isResumed());
   }
 
-  /// Node 1 has forgotten the expired value. Only then the others tell that they had accepted it.
+  /// Node 1 has the tombstone already. Only then the others tell that they had accepted the value.
   @Test
   void aPositionDoesNotPassAnExpiryThatWasNotTold() {
-    HeldKey put = change("a", 1);
+    HeldKey put = expiring(change("a", 1), 1_000);
     begin();
-    answer(1, 1, 1, List.of(put, put.expired()));
+    answer(1, 1, 1, List.of(put, expiryOf(put)));
     answer(2, 1, 1, List.of(put));
     answer(3, 1, 1, List.of(put));
     assertEquals(1, events.size());
@@ -515,39 +515,31 @@ class WatchMachineTest extends WatchFixture {
     events.clear();
     watch(2, Optional.of(position));
     for (int node = 1; node <= 3; node++) {
-      answer(node, 1, 1, List.of(put, put.expired()));
+      answer(node, 1, 1, List.of(put, expiryOf(put)));
     }
     passSeconds(2);
     assertTrue(lastBeginning().isResumed());
     assertEquals(List.of("a"), toldKeys());
   }
 
-  /// Only nodes 1 and 2 had forgotten the expired value. So it was accepted again by all.
+  /// The clocks could still be set back, and readers would find the value again.
   @Test
-  void aValueThatHasExpiredDoesNotReturnWhenItIsAcceptedAgain() {
+  void anExpiryIsToldOnlyWhenAQuorumHasItsTombstone() {
     HeldKey put = expiring(change("a", 1), 1_000);
-    HeldKey again = new HeldKey(put.key(), change("a", 2).accepted(), put.version(), false, 1_000);
     begin();
-    answer(1, 1, 1, List.of(put));
-    answer(2, 1, 1, List.of(put));
     passSeconds(9);
-    answer(1, 1, 2, List.of(put.expired()));
-    answer(2, 1, 2, List.of(put.expired()));
+    answer(1, 1, 1, List.of(put, expiryOf(put)));
+    answer(2, 1, 1, List.of(put));
+    answer(3, 1, 1, List.of(put));
+    assertEquals(KeyChange.Kind.PUT, lastChange().kind());
+
+    answer(2, 1, 2, List.of(expiryOf(put)));
     assertEquals(KeyChange.Kind.EXPIRE, lastChange().kind());
-    events.clear();
-    answer(1, 1, 3, List.of(again, again.expired()));
-    answer(2, 1, 3, List.of(again, again.expired()));
-    assertEquals(List.of(), events);
   }
 
-  /// It was written long ago, and its voters have changed since.
-  @Test
-  void aValueThatIsAcceptedAfterItHasExpiredIsToldAsExpired() {
-    begin();
-    passSeconds(9);
-    answer(1, 1, 1, List.of(expiring(change("a", 1), 1_000)));
-    answer(2, 1, 1, List.of(expiring(change("a", 1), 1_000)));
-    assertEquals(KeyChange.Kind.EXPIRE, lastChange().kind());
+  private static HeldKey expiryOf(HeldKey put) {
+    return new HeldKey(
+        put.key(), change("a", 2).accepted(), put.version(), true, put.expiresAtMillis());
   }
 
   /// Nodes 1, 2 and 3 vote for "a", nodes 3, 4 and 5 for all other keys.

@@ -228,11 +228,21 @@ class LinearizabilityTest {
   }
 
   @Test
-  void readsThatMayBeStaleAreLeftOut() {
+  void aReadOfOneVoterMayBeStale() {
     on.done(on.put("a")).done(on.put("b"));
     int read = on.history().invoke(0, 0, new Operation.Get(HistoryScript.KEY, Consistency.ONE), 0);
     on.found(read, "a");
     assertAccepted();
+  }
+
+  @Test
+  void aReadOfOneVoterMustNotShowAWriteThatWasNotDone() {
+    on.done(on.put("a"));
+    int put = on.put("b");
+    int read = on.history().invoke(0, 0, new Operation.Get(HistoryScript.KEY, Consistency.ONE), 0);
+    on.found(read, "b");
+    on.end(put, new Outcome.NotDone(new Outcome.Reason.Overloaded()));
+    assertRejected("no order explains");
   }
 
   @Test

@@ -58,7 +58,7 @@ class MirrorTest {
             cluster.world,
             cluster.history,
             new Random(seed),
-            new ToldChanges(cluster.world, _ -> false, () -> 0),
+            new ToldChanges(cluster.world, _ -> false),
             false);
     mirror.connect();
     cluster.run(Duration.ofSeconds(3));

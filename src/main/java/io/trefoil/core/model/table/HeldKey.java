@@ -58,12 +58,6 @@ public record HeldKey(
         record.expiresAtMillis());
   }
 
-  /// The same key after its expired value has been removed: marked as deleted, but still with the
-  /// time of its expiry.
-  public HeldKey expired() {
-    return new HeldKey(key, accepted, version, true, expiresAtMillis);
-  }
-
   /// Whether a client sees a value at that time.
   ///
   /// @param wallMillis milliseconds since 1970

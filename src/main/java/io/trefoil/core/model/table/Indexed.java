@@ -9,7 +9,7 @@ import io.trefoil.core.model.Register;
 /// changes. An ordinary update of a value does not change it.
 ///
 /// @param listed whether a listing finds the key
-/// @param expiresAtMillis when the value expires, in milliseconds since 1970; 0 for never
+/// @param expiresAtMillis when the sweep must look at the key, as in [Expiry#atMillis]; 0 for never
 public record Indexed(Listed listed, long expiresAtMillis) {
 
   /// The key has no record, or is a row of an idempotency table.
@@ -21,6 +21,9 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   /// The key has a value.
   private static final Indexed FOR_EVER = new Indexed(Listed.YES, 0);
+
+  /// How long the usual removal of a tombstone may take, once nothing needs the tombstone.
+  private static final long REMOVAL_MILLIS = 3_000;
 
   /// Whether a listing finds a key.
   public enum Listed {
@@ -34,18 +37,26 @@ public record Indexed(Listed listed, long expiresAtMillis) {
 
   /// The index entry that belongs to a register.
   public static Indexed of(Register register) {
-    return register.record().map(Indexed::of).orElse(NOT);
+    if (register.record().isEmpty()) {
+      return NOT;
+    }
+    Record record = register.record().get();
+    long expiry = record.expiresAtMillis();
+    if (expiry == 0) {
+      return record.value().isEmpty() ? DELETED : FOR_EVER;
+    }
+    if (record.value().isPresent()) {
+      return new Indexed(Listed.YES, expiry);
+    }
+    return IdempotencyRow.isRow(record)
+        ? new Indexed(Listed.NO, Expiry.REMAINS + expiry)
+        : new Indexed(Listed.UNTIL_CHOSEN, Expiry.REMAINS + leftOverMillis(register));
   }
 
-  private static Indexed of(Record record) {
-    if (record.value().isEmpty()) {
-      return IdempotencyRow.isRow(record)
-          ? new Indexed(Listed.NO, record.expiresAtMillis())
-          : DELETED;
-    }
-    return record.expiresAtMillis() == 0
-        ? FOR_EVER
-        : new Indexed(Listed.YES, record.expiresAtMillis());
+  /// The time from which the tombstone of an expired value counts as left over.
+  private static long leftOverMillis(Register register) {
+    long needed = Math.max(register.lastMillis(), register.dedupState().outcomesUntilMillis());
+    return Math.max(needed, register.accepted().millis()) + REMOVAL_MILLIS;
   }
 
   /// Whether a write that changes the entry from `before` to this one must add the key to the

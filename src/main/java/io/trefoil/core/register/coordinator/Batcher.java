@@ -68,10 +68,11 @@ public final class Batcher {
   private final Map<Key, KeyBatch> byKey = new LinkedHashMap<>();
   private final Map<Long, KeyBatch> byNumber = new LinkedHashMap<>();
 
-  /// The latest cluster time or horizon that this node has seen, in milliseconds since 1970. The
-  /// receipt of a new batch is requested from this time on. If the current time were used, then
-  /// after the clocks were set back every batch would lie before its key's horizon and be declined.
-  private long latestMillis;
+  /// For each partition, the latest horizon for which a batch was declined, in milliseconds since
+  /// 1970. After the clocks were set back, horizons can lie in the future. A new batch then asks
+  /// for a receipt beyond the horizon, or it would be declined too. Other partitions are not
+  /// affected, because a receipt in the future keeps the key's tombstone on disk until then.
+  private final Map<Integer, Long> horizonsMillis = new LinkedHashMap<>();
 
   /// @param own this node's proposer, which is called directly instead of by a message
   public Batcher(
@@ -109,8 +110,9 @@ public final class Batcher {
   }
 
   private void begin(ArrayDeque<OpenOperation> waiting, int valueBytes, RegisterTurn turn) {
-    latestMillis = Math.max(latestMillis, clock.wallMillis(turn.now()));
-    var batch = new KeyBatch(clock.number(), waiting, latestMillis, turn.now());
+    long horizonMillis = horizonsMillis.getOrDefault(waiting.element().topic.partition(), 0L);
+    long fromMillis = Math.max(horizonMillis, clock.wallMillis(turn.now()));
+    var batch = new KeyBatch(clock.number(), waiting, fromMillis, turn.now());
     batch.bytes += valueBytes;
     byKey.put(batch.topic.key(), batch);
     byNumber.put(batch.number, batch);
@@ -262,7 +264,7 @@ public final class Batcher {
       send(batch, turn);
       return;
     }
-    latestMillis = Math.max(latestMillis, declined.horizonMillis());
+    horizonsMillis.merge(batch.topic.partition(), declined.horizonMillis(), Math::max);
     long ageMillis = Now.longestElsewhere(turn.now().nanosSince(batch.made)) / 1_000_000;
     boolean wasNeverApplied =
         batch.proposers.size() == 1 && declined.unappliedMillis() > ageMillis + 1;

@@ -12,7 +12,11 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.KeyLocation;
+import io.trefoil.core.register.protocol.RegisterMessage.Ask;
+import io.trefoil.core.register.protocol.RegisterMessage.Read;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.QuorumRead;
@@ -161,8 +165,8 @@ public final class Coordinator {
 
   private void begin(OpenOperation operation, RegisterTurn turn) {
     switch (operation.request.operation()) {
-      case Operation.Get get when get.consistency() == Consistency.ONE ->
-          new NearestRead(operation).ask(turn);
+      case Operation.Get get when get.consistency() != Consistency.LINEARIZABLE ->
+          new NearestRead(operation, get.consistency()).ask(turn);
       case Operation.Get get when !batcher.isBusy(get.key()) ->
           new LinearizableRead(operation).ask(turn);
       case Operation.Get _, Operation.Change _ -> batcher.add(operation, 0, turn);
@@ -205,14 +209,27 @@ public final class Coordinator {
 
   /// A read with `consistency=one`, which returns the nearest voter's value even if it is stale.
   ///
+  /// The voter must know that the value was chosen. What it has only accepted may be a write that
+  /// loses to another one, and whose client is told that nothing was done
+  /// (`Rule.READ_WHAT_IS_CHOSEN`). Without that knowledge, the read continues as a linearizable
+  /// one.
+  ///
   /// If that voter has no value, its replica may still be being filled, even after the partition's
   /// move has ended. Reporting the key as absent could then hide a value that was written long ago.
-  /// So the read continues as a linearizable one
+  /// So this read, too, continues as a linearizable one
   /// (`NewReplicasTest.emptyReplicasDoNotSayThatAKeyIsAbsent`).
   private final class NearestRead extends LinearizableRead {
 
-    NearestRead(OpenOperation operation) {
+    private final boolean needsChosen;
+
+    NearestRead(OpenOperation operation, Consistency consistency) {
       super(operation);
+      this.needsChosen = consistency != Consistency.UNCOMMITTED;
+    }
+
+    @Override
+    protected Ask question(RoundId roundId, KeyLocation location) {
+      return new Read(roundId, location, OperationKind.READ, false, needsChosen);
     }
 
     @Override
@@ -224,7 +241,7 @@ public final class Coordinator {
     protected void advance(boolean late, RegisterTurn turn) {
       long wallMillis = trips.wallMillis(turn.now());
       Optional<Record> value = tally.newestRecord().filter(r -> r.visibleAt(wallMillis));
-      if (value.isPresent()) {
+      if (value.isPresent() && (!needsChosen || tally.isReportedChosen(tally.highestAccepted()))) {
         close(turn);
         found(value, turn);
       } else if (tally.isQuorum()) {

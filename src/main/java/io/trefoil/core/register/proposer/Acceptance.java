@@ -126,7 +126,8 @@ final class Acceptance extends RoundTrip {
 
   /// Voters remove a tombstone once they are told that all voters hold it. If one voter had missed
   /// the tombstone, its old value would then come back. So we say "all" only if every voter has
-  /// accepted ([Rule#COLLECT_WHAT_ALL_HOLD]). "A quorum" only lets listings skip the deleted key.
+  /// accepted ([Rule#COLLECT_WHAT_ALL_HOLD]). "A quorum" tells the voters only that the proposal is
+  /// chosen, which listings and reads of one replica need to know.
   @Override
   protected void expired(RegisterTurn turn) {
     if (!isChosen()) {
@@ -136,7 +137,7 @@ final class Acceptance extends RoundTrip {
     lingered.run();
     if (tally.isUnanimous()) {
       settle(Holders.ALL, tally.voters().all(), turn);
-    } else if (proposal.record().value().isEmpty()) {
+    } else {
       settle(Holders.QUORUM, tally.granted().keySet(), turn);
     }
   }

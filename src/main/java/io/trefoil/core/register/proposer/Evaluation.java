@@ -252,6 +252,7 @@ final class Evaluation {
   boolean hasNoEffect() {
     return postponed.size() == work.batches().size()
         && work.offloaded().isEmpty()
+        && current.record().filter(before -> before.isExpiredAt(wallMillis)).isEmpty()
         && proposal.dedupState().equals(current.dedupState());
   }
 

@@ -99,6 +99,10 @@ final class KeyQueue implements SlowLane.Waiter {
   private Map<NodeId, Long> releases = new LinkedHashMap<>();
 
   private Optional<Repair> repair = Optional.empty();
+
+  /// Until when a round is wanted even if no batch waits; see [#tidy].
+  private Optional<Deadline> tidyUntil = Optional.empty();
+
   private final List<Proposer.Ending> endings = new ArrayList<>(0);
 
   private State state = State.READY;
@@ -160,7 +164,13 @@ final class KeyQueue implements SlowLane.Waiter {
     proceed(turn);
   }
 
-  /// Calls `ending` when the present round is over and no repair waits.
+  /// Asks for a round that removes what has expired. Any round with batches does that too.
+  void tidy(Deadline deadline, RegisterTurn turn) {
+    tidyUntil = Optional.of(deadline);
+    proceed(turn);
+  }
+
+  /// Calls `ending` when the present round is over, and no repair and no [#tidy] waits.
   ///
   /// @return false if there is no round to wait for; then `ending` is never called
   boolean await(Proposer.Ending ending) {
@@ -197,7 +207,8 @@ final class KeyQueue implements SlowLane.Waiter {
       return;
     }
     repair = repair.filter(waiting -> !context.trips().isOver(waiting.deadline(), turn.now()));
-    while (repair.isEmpty() && !endings.isEmpty()) {
+    tidyUntil = tidyUntil.filter(deadline -> !context.trips().isOver(deadline, turn.now()));
+    while (repair.isEmpty() && tidyUntil.isEmpty() && !endings.isEmpty()) {
       endings.removeLast().ended(failuresInARow == 0, turn);
     }
     if (state != State.READY) {
@@ -209,6 +220,8 @@ final class KeyQueue implements SlowLane.Waiter {
       begin(repairWork(repair.get()), turn);
     } else if (canRunBatches) {
       begin(batchWork(latestDeadline()), turn);
+    } else if (tidyUntil.isPresent()) {
+      begin(batchWork(hasClients ? latestDeadline() : tidyUntil.get()), turn);
     } else if (hasClients) {
       return; // Blocked: see case 4 above.
     } else if (failuresInARow == 0 && !(offloader.offloaded().isEmpty() && releases.isEmpty())) {
@@ -388,7 +401,10 @@ final class KeyQueue implements SlowLane.Waiter {
         case PaxosRound.Result.Outbid(var reason, boolean wasEvaluated) ->
             failed(reason, wasEvaluated || failuresInARow > 0, turn);
         case PaxosRound.Result.Unanswered(var reason) -> failed(reason, false, turn);
-        case PaxosRound.Result.Postponed() -> resume(turn);
+        case PaxosRound.Result.Postponed() -> {
+          tidyUntil = Optional.empty();
+          resume(turn);
+        }
       }
     }
 
@@ -414,6 +430,9 @@ final class KeyQueue implements SlowLane.Waiter {
       answered.forEach(KeyQueue.this::remove);
       if (repair.equals(attemptedRepair)) {
         repair = Optional.empty(); // Otherwise another repair was queued meanwhile.
+      }
+      if (!work.isRepair()) {
+        tidyUntil = Optional.empty();
       }
       failuresInARow = 0;
       term.won();

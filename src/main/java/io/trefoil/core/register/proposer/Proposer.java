@@ -207,8 +207,8 @@ public final class Proposer {
     then.ended(tally.isAgreed(), turn);
   }
 
-  /// Calls `then` when the present round of a key is over and no rewrite waits. If the key has no
-  /// round, `then` is called at once, with a failure.
+  /// Calls `then` when the present round of a key is over and no rewrite or [#tidy] waits. If the
+  /// key has no round, `then` is called at once, with a failure.
   public void await(Key key, Ending then, RegisterTurn turn) {
     if (!queues.containsKey(key) || !queues.get(key).await(then)) {
       then.ended(false, turn);
@@ -231,9 +231,10 @@ public final class Proposer {
     queueOf(key).ifPresent(queue -> queue.add(repair, turn));
   }
 
-  /// Runs a round that drops the expired receipts of a key.
-  public void dropOldReceipts(Key key, RegisterTurn turn) {
-    queueOf(key).ifPresent(queue -> queue.release(NodeId.NONE, 0, turn));
+  /// Runs a round without changes, which replaces an expired value with a tombstone and drops the
+  /// expired receipts of a key. A round that is outbid is repeated until the background deadline.
+  public void tidy(Key key, RegisterTurn turn) {
+    queueOf(key).ifPresent(queue -> queue.tidy(backgroundDeadline(turn), turn));
   }
 
   /// Handles `RegisterAlarm.SlowLaneDue`.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What a [KeyQueue] gives one round to do. A round either applies batches, or makes a repair. A
-/// round with neither only removes what the key's dedup state no longer needs.
+/// round with neither only removes an expired value, and what the dedup state no longer needs.
 ///
 /// @param topic the key, and the deadline of the round
 /// @param audience which voters are asked to promise

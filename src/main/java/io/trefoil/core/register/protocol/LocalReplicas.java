@@ -92,10 +92,13 @@ public interface LocalReplicas extends ReplicaDamage {
   BitSet overdue();
 
   /// The partitions that have lost entries from the bounded list of pending keys. The lost keys are
-  /// not repaired one by one, so stabilization must compare the whole partition.
+  /// not repaired one by one, so stabilization must compare the whole partition. Also the
+  /// partitions in which reads of one replica wait for [#foundEqual], to learn that the records are
+  /// chosen.
   BitSet overflowed();
 
-  /// Reports that comparisons have found a partition's replica equal on all voters.
+  /// Reports that comparisons have found a partition's replica equal on all voters. This must be
+  /// true, because reads of one replica then take its records as chosen.
   ///
   /// @param untilNanos the keys that were accepted here up to this time are no longer pending
   void foundEqual(int partition, long untilNanos);

@@ -40,8 +40,20 @@ public sealed interface RegisterMessage {
   ///   `REPAIR` gets no record, and waits for the key's unfinished writes
   /// @param isForBallot whether the accepted ballot is enough, because another voter sends the
   ///   record
-  record Read(RoundId roundId, KeyLocation location, OperationKind kind, boolean isForBallot)
-      implements Ask {}
+  /// @param asksIfChosen whether the voter should say if it knows that its record was chosen
+  record Read(
+      RoundId roundId,
+      KeyLocation location,
+      OperationKind kind,
+      boolean isForBallot,
+      boolean asksIfChosen)
+      implements Ask {
+
+    /// A read whose sender compares the answers of several voters.
+    public Read(RoundId roundId, KeyLocation location, OperationKind kind, boolean isForBallot) {
+      this(roundId, location, kind, isForBallot, false);
+    }
+  }
 
   /// Phase 1 of Paxos: asks the voter to promise that it will accept no lower ballot, and to report
   /// what it has accepted so far. Answered by [Promised].
@@ -151,7 +163,16 @@ public sealed interface RegisterMessage {
   /// @param accepted [Ballot#ZERO] if the voter has no record for the key
   /// @param record the accepted record, which may be a tombstone. Empty if there is none, and also
   ///   for a repair or a read that asked only for the ballot
-  record Reported(RoundId roundId, Ballot accepted, Optional<Record> record) implements Answer {}
+  /// @param isChosen whether the voter knows that the record was chosen. Always false unless the
+  ///   read asked for that
+  record Reported(RoundId roundId, Ballot accepted, Optional<Record> record, boolean isChosen)
+      implements Answer {
+
+    /// An answer that does not say whether the record was chosen.
+    public Reported(RoundId roundId, Ballot accepted, Optional<Record> record) {
+      this(roundId, accepted, record, false);
+    }
+  }
 
   /// Answers [Prepare] once the promise is durable. It contains the state that the voter had
   /// accepted when it made the promise.
@@ -190,11 +211,10 @@ public sealed interface RegisterMessage {
 
   /// Which voters are known to have accepted the ballots of a [Settle].
   enum Holders {
-    /// All voters. The key is no longer pending, and a tombstone or an expired value may be
-    /// removed.
+    /// All voters. The key is no longer pending, and a tombstone may be removed.
     ALL,
-    /// A quorum, so the record is chosen. Sent only for tombstones: the voter must keep the
-    /// tombstone, but listings can skip the key from now on.
+    /// A quorum, so the record is chosen. The key stays pending. But reads of one replica may
+    /// return its value, and listings can skip its tombstone.
     QUORUM
   }
 }

@@ -26,9 +26,9 @@ public sealed interface RegisterWrite {
     }
   }
 
-  /// Removes a register that is no longer needed: a tombstone or an expired value that all voters
-  /// hold, or an expired row of an idempotency table. The same write stores the partition's floor,
-  /// so that a crash cannot keep the removal and lose the raised floor.
+  /// Removes a register that is no longer needed: a tombstone that all voters hold, or an expired
+  /// row of an idempotency table. The same write stores the partition's floor, so that a crash
+  /// cannot keep the removal and lose the raised floor.
   ///
   /// @param replica the partition's metadata after the removal
   /// @param before the key's index entry before this write

@@ -40,7 +40,7 @@ public abstract class QuorumRead extends RoundTrip {
   protected abstract void undecided(RegisterTurn turn);
 
   @Override
-  protected final Ask question(RoundId roundId, KeyLocation location) {
+  protected Ask question(RoundId roundId, KeyLocation location) {
     return new Read(roundId, location, kind, false);
   }
 

@@ -95,7 +95,7 @@ public final class Tally {
     List<ReplicaState> states = new ArrayList<>(granted.size());
     granted.forEach(
         (voter, answer) -> {
-          if (answer instanceof Reported(_, Ballot accepted, var record)) {
+          if (answer instanceof Reported(_, Ballot accepted, var record, _)) {
             states.add(new ReplicaState(voter, accepted, record));
           }
         });
@@ -154,6 +154,18 @@ public final class Tally {
       }
     }
     return Quorum.isMet(voters, holders);
+  }
+
+  /// Whether some voter has reported that it knows this ballot to be chosen.
+  public boolean isReportedChosen(Ballot ballot) {
+    for (Answer answer : granted.values()) {
+      if (answer instanceof Reported reported
+          && reported.isChosen()
+          && reported.accepted().equals(ballot)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// The highest ballot reported as accepted.

@@ -124,7 +124,7 @@ public final class OrphanSweeper {
       boolean hasValue = found.get(key);
       next.remove();
       if (hasValue) {
-        proposer.dropOldReceipts(key, turn);
+        proposer.tidy(key, turn);
       } else {
         proposer.rewrite(key, turn);
       }

@@ -3,6 +3,7 @@ package io.trefoil.core.register.repair;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.proposer.Proposer;
@@ -17,6 +18,7 @@ import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.ReplicaTable;
+import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,7 +104,11 @@ public final class PartitionReplicas {
     /// parts are still being started.
     int open = 1;
 
-    Merge(int partition, long requestId, long erasures) {
+    /// The partition's voters when the page arrived.
+    final Optional<ReplicaSet> voters;
+
+    Merge(int partition, long requestId, long erasures, Optional<ReplicaSet> voters) {
+      this.voters = voters;
       this.partition = partition;
       this.requestId = requestId;
       this.erasures = erasures;
@@ -121,6 +127,10 @@ public final class PartitionReplicas {
       boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
       if (!votes || change.erased().contains(partition)) {
         pending.settle(partition, Long.MAX_VALUE);
+      }
+      // A voter that returns after a forced recovery keeps this replica, without its pending keys.
+      if (!votes && replicaTable.of(partition).isPresent()) {
+        pending.doubt(partition, turn.nanos());
       }
     }
     if (!change.kept().isEmpty()) {
@@ -156,7 +166,9 @@ public final class PartitionReplicas {
       Ballot floor,
       long requestId,
       RegisterTurn turn) {
-    Merge merge = new Merge(partition, requestId, store.erasuresOf(partition));
+    Merge merge =
+        new Merge(
+            partition, requestId, store.erasuresOf(partition), directory.replicaSet(partition));
     Optional<PartitionReplica> replica = replicaTable.of(partition);
     if (replica.isPresent()) {
       merge.open += entries.size();
@@ -217,11 +229,26 @@ public final class PartitionReplicas {
     } else {
       if (!merged.equals(entry.latest)) {
         idempotencyTable.copied(stored.key(), entry.latest, merged, turn.now());
+        if (isNewValue(merged, entry.latest) && !isChosenOnceCopied(merge)) {
+          pending.doubt(merge.partition, turn.nanos());
+        }
         store.install(entry, merged, turn);
         store.resize(entry);
       }
       store.whenDurable(entry, _ -> finish(merge), turn);
     }
+  }
+
+  private static boolean isNewValue(Register merged, Register ours) {
+    return merged.accepted().above(ours.accepted())
+        && merged.record().flatMap(Record::value).isPresent();
+  }
+
+  /// Whether the source of a page and this node are a quorum, so that what both hold is chosen.
+  /// That is so for any two of up to three voters.
+  private boolean isChosenOnceCopied(Merge merge) {
+    return merge.voters.equals(directory.replicaSet(merge.partition))
+        && merge.voters.filter(set -> !set.isMoving() && set.all().size() <= 3).isPresent();
   }
 
   private boolean isNewer(Register ours, Register theirs, Merge merge, RegisterTurn turn) {

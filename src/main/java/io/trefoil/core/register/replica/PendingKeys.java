@@ -34,6 +34,14 @@ import java.util.function.Predicate;
 /// make every partition that is written overflow, again and again. The name of a dropped key is
 /// kept as a *suspect*, so that the comparison can fetch the key without scanning the partition.
 ///
+/// ## Which records are known to be chosen
+///
+/// A read of one replica may return only a chosen record (decision 0086). Every record that this
+/// node accepts from a proposer enters the list, and leaves it when all voters hold it. So a record
+/// that is not in the list is chosen, and no write has to store that on disk. The exceptions are
+/// records from before the start, records that were copied, and entries that the list has dropped.
+/// They put their whole partition *in doubt*, until a later comparison finds all replicas equal.
+///
 /// All times are nanoseconds on the monotonic clock.
 public final class PendingKeys {
 
@@ -44,6 +52,7 @@ public final class PendingKeys {
   ///
   /// @param ballot the ballot that this node accepted last for the key
   /// @param valueBytes the size of that proposal's value and replies
+  /// @param isChosen whether a quorum is known to have accepted that ballot
   /// @param sinceNanos when that ballot was accepted, or when the key's last repair began. It
   ///   decides when the key is repaired
   /// @param firstNanos since when the key has been pending without progress. Unlike `sinceNanos`,
@@ -55,6 +64,7 @@ public final class PendingKeys {
       Ballot ballot,
       int valueBytes,
       boolean isTombstone,
+      boolean isChosen,
       long sinceNanos,
       long firstNanos) {
 
@@ -64,7 +74,12 @@ public final class PendingKeys {
     }
 
     private Entry at(long since, long first) {
-      return new Entry(partition, key, ballot, valueBytes, isTombstone, since, first);
+      return new Entry(partition, key, ballot, valueBytes, isTombstone, isChosen, since, first);
+    }
+
+    private Entry chosen() {
+      return new Entry(
+          partition, key, ballot, valueBytes, isTombstone, true, sinceNanos, firstNanos);
     }
   }
 
@@ -76,6 +91,12 @@ public final class PendingKeys {
 
   /// For each overflowed partition, the latest `sinceNanos` among its dropped entries.
   private final Map<Integer, Long> overflowedNanos = new LinkedHashMap<>();
+
+  /// For each partition in doubt, when it last got a record that may not be chosen.
+  private final Map<Integer, Long> doubtedNanos = new LinkedHashMap<>();
+
+  /// The partitions whose doubt has made a reader ask other voters.
+  private final BitSet hindering = new BitSet();
 
   private final PackedKeys suspects;
   private final int capacity;
@@ -104,14 +125,44 @@ public final class PendingKeys {
             proposal.ballot(),
             proposal.payloadBytes(),
             isTombstone,
+            false,
             now.nanos(),
             first));
     if (entries.size() > capacity) {
       Entry oldest = entries.firstEntry().getValue();
       overflowedNanos.merge(oldest.partition, oldest.sinceNanos, Math::max);
       suspect(oldest.partition, oldest.key, oldest.sinceNanos);
+      if (!oldest.isChosen) {
+        doubt(oldest.partition, oldest.sinceNanos);
+      }
       remove(oldest);
     }
+  }
+
+  /// Records that a quorum holds a ballot of a key. The key stays pending.
+  void chosen(Key key, Ballot ballot) {
+    entries.computeIfPresent(
+        key, (_, entry) -> entry.ballot.equals(ballot) ? entry.chosen() : entry);
+  }
+
+  /// Records that a partition may hold a record that is neither chosen nor in the list. The doubt
+  /// lasts until the partition is settled up to `nanos`.
+  public void doubt(int partition, long nanos) {
+    doubtedNanos.merge(partition, nanos, Math::max);
+  }
+
+  /// Whether the newest record of a key is known to be chosen. If only the doubt about the
+  /// partition prevents that, the partition is noted as one [to compare][#toCompare].
+  ///
+  /// @param ballot the ballot of that record
+  boolean isChosen(int partition, Key key, Ballot ballot) {
+    Entry entry = entries.get(key);
+    if (entry != null) {
+      return entry.isChosen && entry.ballot.equals(ballot);
+    }
+    boolean isInDoubt = doubtedNanos.containsKey(partition);
+    hindering.set(partition, isInDoubt);
+    return !isInDoubt;
   }
 
   /// Records that all voters hold a ballot of a key. If this node has accepted a higher ballot
@@ -133,6 +184,10 @@ public final class PendingKeys {
   /// it.
   public void settle(int partition, long untilNanos) {
     overflowedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last);
+    if (doubtedNanos.computeIfPresent(partition, (_, last) -> last <= untilNanos ? null : last)
+        == null) {
+      hindering.clear(partition);
+    }
     suspects.clear(partition, untilNanos);
     for (Key key : List.copyOf(keys.getOrDefault(partition, Collections.emptySet()))) {
       Entry entry = entries.get(key);
@@ -207,7 +262,7 @@ public final class PendingKeys {
 
   /// Whether a settled record is worth loading from disk, because it may be ready for removal. That
   /// is so if its entry is a tombstone with that ballot. A key without an entry may be a tombstone
-  /// that has overflowed, or an expired value that the expiry sweeper has settled.
+  /// that has overflowed, or one that the expiry sweeper has settled.
   boolean mayBeDeleted(Settled settled) {
     Entry entry = entries.get(settled.key());
     if (entry == null) {
@@ -228,6 +283,14 @@ public final class PendingKeys {
   public BitSet overflowed() {
     BitSet partitions = new BitSet();
     overflowedNanos.keySet().forEach(partitions::set);
+    return partitions;
+  }
+
+  /// The partitions that only a comparison can settle: those that have overflowed, and those whose
+  /// doubt hinders readers. The caller may modify the set.
+  public BitSet toCompare() {
+    BitSet partitions = overflowed();
+    partitions.or(hindering);
     return partitions;
   }
 

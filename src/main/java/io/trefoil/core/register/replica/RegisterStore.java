@@ -5,7 +5,6 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
@@ -247,27 +246,16 @@ public final class RegisterStore {
     turn.persist(requestIds, write);
   }
 
-  /// Removes a register from memory and disk. It must have a record, and no unfinished write. If
-  /// the record is an expired value, watchers are told of the expiry once the removal is durable.
+  /// Removes a register from memory and disk. It must have a record, and no unfinished write.
   ///
   /// @param replica the partition's metadata, which is stored in the same write
   void forget(Entry entry, PartitionReplica replica, RegisterTurn turn) {
     writeBegan(entry, Register.EMPTY);
     cache.remove(entry);
-    Record record = entry.latest.record().orElseThrow();
     write(
         new RegisterWrite.Collected(replica, entry.key, Indexed.of(entry.latest)),
-        _ -> {
-          writeEnded(entry);
-          if (record.value().isPresent()) {
-            changes.add(new AcceptedChange(entry.partition, expired(entry), false));
-          }
-        },
+        _ -> writeEnded(entry),
         turn);
-  }
-
-  private static HeldKey expired(Entry entry) {
-    return HeldKey.of(new StoredRegister(entry.key, entry.latest)).expired();
   }
 
   /// Takes the changes of records that have become durable since the last call, oldest first.

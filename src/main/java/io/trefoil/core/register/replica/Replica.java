@@ -69,8 +69,8 @@ import java.util.function.BiConsumer;
 ///
 /// ## Why removing a tombstone is safe
 ///
-/// A deleted key keeps a tombstone, and an expired value serves as one. Removing the register loses
-/// three things, and each needs a replacement:
+/// A key that was deleted or has expired keeps a tombstone. Removing the register loses three
+/// things, and each needs a replacement:
 /// - The tombstone outvotes the older value of a voter that missed the deletion. So it is removed
 ///   only when all voters are known to hold it (`Rule.COLLECT_WHAT_ALL_HOLD`), and only while no
 ///   older value can arrive from elsewhere; see [#isForgettable] and [#copying].
@@ -84,10 +84,6 @@ import java.util.function.BiConsumer;
 /// ballot, if nothing newer was promised, and once the time of its ballot has passed
 /// ([#collectionDue]).
 public final class Replica {
-
-  /// How long a value is kept after its expiry, so that it has expired for every reader before it
-  /// is removed. This is much longer than the difference between two nodes' clocks.
-  public static final Duration EXPIRY_GRACE = Duration.ofSeconds(5);
 
   /// The longest time before a waiting tombstone is checked again. Its remaining time was computed
   /// from the wall clock, which may have been corrected since.
@@ -233,7 +229,7 @@ public final class Replica {
   }
 
   /// Handles a proposer's report that a quorum or all voters hold certain ballots. A key that all
-  /// voters hold is no longer pending, and its tombstone or expired value is scheduled for removal.
+  /// voters hold is no longer pending, and its tombstone is scheduled for removal.
   public void settled(Settle settle, RegisterTurn turn) {
     for (Settled each : settle.settled()) {
       if (pending.mayBeDeleted(each)
@@ -250,6 +246,8 @@ public final class Replica {
       }
       if (settle.holders() == Holders.ALL) {
         pending.settle(each.key(), each.ballot());
+      } else {
+        pending.chosen(each.key(), each.ballot());
       }
     }
   }
@@ -260,7 +258,7 @@ public final class Replica {
     Optional<Entry> entry = store.find(settled.key());
     if (holders == Holders.QUORUM) {
       entry.ifPresent(held -> unlist(held, settled.ballot(), turn));
-    } else if (entry.isPresent() && isForgettable(entry.get(), settled.ballot(), turn.now())) {
+    } else if (entry.isPresent() && isForgettable(entry.get(), settled.ballot())) {
       collectSoon(entry.get(), turn);
     }
   }
@@ -297,7 +295,7 @@ public final class Replica {
     if (found.isEmpty()) {
       store.load(
           tombstone.partition(), tombstone.key(), later -> collectionDue(tombstone, later), turn);
-    } else if (isForgettable(found.get(), tombstone.ballot(), turn.now())
+    } else if (isForgettable(found.get(), tombstone.ballot())
         && tombstone.ballot().at().millis() <= clock.wallMillis(turn.now())) {
       Map<Key, Tombstone> waiting = copying.get(tombstone.partition());
       if (waiting != null) {
@@ -364,30 +362,21 @@ public final class Replica {
     }
   }
 
-  /// Whether a tombstone or expired value, which all current voters hold under `ballot`, may be
-  /// removed.
+  /// Whether a tombstone, which all current voters hold under `ballot`, may be removed.
   ///
   /// It must still be the register's newest state, and be durable. No higher ballot may have been
   /// promised, because removing the register would lose that promise. The partition must not be
   /// moving, or be waiting for an absent voter, whose replica could bring the deleted value back.
-  private boolean isForgettable(Entry entry, Ballot ballot, Now now) {
+  private boolean isForgettable(Entry entry, Ballot ballot) {
     Register register = entry.latest;
     return register.accepted().equals(ballot)
         && register.promised().equals(ballot)
         && entry.unpersisted == 0
-        && register.record().filter(record -> !isNeeded(record, now)).isPresent()
+        && register.record().filter(record -> record.value().isEmpty()).isPresent()
         && directory
             .replicaSet(entry.partition)
             .filter(set -> !set.isMoving() && set.absent().isEmpty())
             .isPresent();
-  }
-
-  /// Whether some reader may still see a record's value. A reader whose clock is behind sees a
-  /// value for a moment after it has expired here.
-  private boolean isNeeded(Record record, Now now) {
-    return record.value().isPresent()
-        && (record.expiresAtMillis() == 0
-            || clock.wallMillis(now) - EXPIRY_GRACE.toMillis() < record.expiresAtMillis());
   }
 
   /// Removes a register, and in the same write raises the floor to the register's ballot and beyond
@@ -423,8 +412,17 @@ public final class Replica {
               read.kind(), entry.key, entry.partition, seen.isPresent(), seen, nanos));
     }
     Optional<Record> sent = read.isForBallot() ? Optional.empty() : record;
+    boolean isChosen = read.asksIfChosen() && isKnownChosen(entry, register.accepted());
     largeAnswers.send(
-        from.peer(), new Reported(read.roundId(), register.accepted(), sent), sent, turn);
+        from.peer(), new Reported(read.roundId(), register.accepted(), sent, isChosen), sent, turn);
+  }
+
+  /// Whether this node knows that a ballot of its register was chosen. The pending keys tell that
+  /// only of the newest ballot.
+  private boolean isKnownChosen(Entry entry, Ballot ballot) {
+    return !rules.contains(Rule.READ_WHAT_IS_CHOSEN)
+        || ballot.equals(entry.latest.accepted())
+            && pending.isChosen(entry.partition, entry.key, ballot);
   }
 
   /// Phase 1 of Paxos: promises a ballot that is above both the register's promise and the floor,

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /// ballots of proposers whose clocks are slightly behind.
 ///
 /// The queue is bounded, and only in memory. A tombstone that finds no room, or is queued when the
-/// node stops, stays on disk until the orphan sweeper finds it.
+/// node stops, stays on disk until a sweeper finds it.
 public final class TombstoneCollector {
 
   /// The approximate memory of one queued tombstone, apart from its key.
@@ -27,7 +27,7 @@ public final class TombstoneCollector {
   /// The queue gets at least this much memory, however low the configured limit is.
   private static final long MIN_BYTES = 64 << 10;
 
-  /// A tombstone or expired value that all voters hold under one ballot.
+  /// A tombstone that all voters hold under one ballot.
   ///
   /// @param dueNanos when it may be removed, on the monotonic clock
   /// @param number orders the tombstones that are due at the same time
@@ -58,10 +58,11 @@ public final class TombstoneCollector {
     return delay;
   }
 
-  /// Whether a register can skip the queue, because it is an expired value whose ballot is already
-  /// older than the delay. This lets more values expire at once than the queue can hold.
+  /// Whether a register can skip the queue, because it is the tombstone of an expired value, and
+  /// its ballot is already older than the delay. This lets more values expire at once than the
+  /// queue can hold.
   boolean hasWaited(Register register, long wallMillis) {
-    return register.record().orElseThrow().value().isPresent()
+    return register.record().orElseThrow().isExpiryTombstone()
         && wallMillis - register.accepted().millis() > delay.toMillis();
   }
 

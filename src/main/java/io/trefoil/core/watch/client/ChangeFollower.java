@@ -1,6 +1,5 @@
 package io.trefoil.core.watch.client;
 
-import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
@@ -96,16 +95,12 @@ public final class ChangeFollower {
 
   /// @param run a number that only this run of the node has
   public ChangeFollower(
-      long run,
-      ClusterDirectory directory,
-      HybridClock clock,
-      KeyRewriter rewriter,
-      Set<Rule> rules) {
+      long run, ClusterDirectory directory, KeyRewriter rewriter, Set<Rule> rules) {
     this.directory = directory;
     this.coverage = new Coverage(directory, feeds);
     this.rules = rules;
     this.open = new OpenChanges(directory, rewriter, rules, this::forget);
-    this.published = new PublishedChanges(clock, this::forget);
+    this.published = new PublishedChanges(this::forget);
     this.pending = new PendingWatchers(directory, feeds, coverage, open, published, watchers);
     // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
     // so that such an answer cannot pass one of ours.
@@ -221,7 +216,7 @@ public final class ChangeFollower {
         } else {
           boolean isNew = isReady || !feed.isHistory(number);
           open.add(feed, number, held, isNew, turn.nanos())
-              .flatMap(chosen -> published.add(chosen, turn.now()))
+              .flatMap(published::add)
               .ifPresent(watchers::add);
         }
       }

@@ -203,7 +203,7 @@ final class OpenChanges {
     Map<NodeId, Place> places = new LinkedHashMap<>(4);
     one.reports.forEach(
         (node, report) -> {
-          if (isSame(report.held, held)) {
+          if (report.held.accepted().equals(held.accepted())) {
             places.put(node, report.place);
           }
         });
@@ -228,10 +228,6 @@ final class OpenChanges {
 
   private ReplicaSet set(Key key) {
     return directory.replicaSet(directory.partitionOf(key)).orElseThrow();
-  }
-
-  private static boolean isSame(HeldKey one, HeldKey other) {
-    return one.accepted().equals(other.accepted()) && one.isDeleted() == other.isDeleted();
   }
 
   /// Drops the reports of a change that took effect, and those of older changes of its key.

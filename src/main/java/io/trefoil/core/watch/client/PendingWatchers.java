@@ -213,7 +213,7 @@ final class PendingWatchers {
   /// Sends the watchers what they have missed, and makes them running watchers. If they have missed
   /// too much (case 4), they resync instead.
   private void resume(Wish wish, WatchPosition from, Origin origin, WatchTurn turn) {
-    List<KeyChange> missed = published.since(from, origin, wish.keys(), turn.now());
+    List<KeyChange> missed = published.since(from, origin, wish.keys());
     List<Key> ignored = open.ignoredSince(from, origin, wish.keys());
     if (missed.size() + ignored.size() > MAX_MISSED) {
       begin(wish, turn);

@@ -1,7 +1,5 @@
 package io.trefoil.core.watch.client;
 
-import io.trefoil.core.clock.HybridClock;
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
@@ -12,7 +10,6 @@ import io.trefoil.core.watch.client.OpenChanges.Chosen;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,11 +30,6 @@ final class PublishedChanges {
   /// How many keys are remembered. The key that was published longest ago is dropped first.
   private static final int MAX_CHANGES = 1 << 16;
 
-  /// How long after its expiry a value is published as expired, instead of as a put. The margin
-  /// allows for clocks that differ a little: by then no node shows the value any more.
-  private static final Duration EXPIRED = Duration.ofSeconds(2);
-
-  private final HybridClock clock;
   private final Map<Key, Chosen> latest = new LinkedHashMap<>();
 
   /// The keys of `latest`, sorted so that those with a prefix are found quickly. When a node dies,
@@ -52,8 +44,7 @@ final class PublishedChanges {
   private final BiConsumer<NodeId, Place> forgotten;
 
   /// @param forgotten is called with the voter and the log entry of each change that is dropped
-  PublishedChanges(HybridClock clock, BiConsumer<NodeId, Place> forgotten) {
-    this.clock = clock;
+  PublishedChanges(BiConsumer<NodeId, Place> forgotten) {
     this.forgotten = forgotten;
   }
 
@@ -76,12 +67,9 @@ final class PublishedChanges {
     return order > 0 || order == 0 && one.isDeleted() ? one : other;
   }
 
-  /// Whether a change follows another one of the same key. Ballots give the order, with one
-  /// exception: a voter removes an expired value without a new ballot, so at the same ballot the
-  /// deletion is later.
+  /// Whether a change follows another one of the same key.
   static boolean isLater(HeldKey held, HeldKey than) {
-    return held.accepted().above(than.accepted())
-        || held.accepted().equals(than.accepted()) && held.isDeleted() && !than.isDeleted();
+    return held.accepted().above(than.accepted());
   }
 
   /// Notes where one more voter has a published change in its log, for [#isSeen]. Reports of older
@@ -96,21 +84,20 @@ final class PublishedChanges {
   /// Publishes a change that took effect.
   ///
   /// A repair or a rewrite has the same record accepted again under a new ballot, which watchers
-  /// need not hear of. That also happens to an expired value, if some voter lacks it. A version
-  /// that was published as expired stays expired, even if the clock has been set back since.
+  /// need not hear of. No clock is read here: a value has expired for watchers when its tombstone
+  /// has taken effect, because only that cannot be taken back.
   ///
   /// @return what the watchers must be told; empty if the key has not changed for them
-  Optional<KeyChange> add(Chosen chosen, Now now) {
+  Optional<KeyChange> add(Chosen chosen) {
     Chosen before = latest.remove(chosen.held().key());
     HeldKey held =
         withVersion(
             chosen.held(),
             before == null ? chosen.written() : laterWrite(chosen.written(), before.held()));
     boolean isSame = before != null && before.held().version().equals(held.version());
-    HeldKey state = isSame && before.held().isDeleted() ? held.expired() : at(now, held);
-    latest.put(state.key(), new Chosen(state, state, chosen.places()));
+    latest.put(held.key(), new Chosen(held, held, chosen.places()));
     if (before == null) {
-      keys.add(state.key());
+      keys.add(held.key());
     }
     if (latest.size() > MAX_CHANGES) {
       Chosen eldest = latest.remove(latest.keySet().iterator().next());
@@ -119,12 +106,8 @@ final class PublishedChanges {
       eldest.places().forEach(forgotten);
     }
     boolean isEvent =
-        withheld.remove(held.key()) || !isSame || before.held().isDeleted() != state.isDeleted();
-    return isEvent && isWritten(state) ? Optional.of(KeyChange.of(state)) : Optional.empty();
-  }
-
-  private HeldKey at(Now now, HeldKey held) {
-    return held.isVisibleAt(clock.wallMillis(now) - EXPIRED.toMillis()) ? held : held.expired();
+        withheld.remove(held.key()) || !isSame || before.held().isDeleted() != held.isDeleted();
+    return isEvent && isWritten(held) ? Optional.of(KeyChange.of(held)) : Optional.empty();
   }
 
   private static boolean isWritten(HeldKey held) {
@@ -152,7 +135,7 @@ final class PublishedChanges {
 
   /// The changes that a resuming watcher has missed, in the order of their keys. An unseen change
   /// that none of the watcher's logs has reported is left out, and noted in [#withheld].
-  List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched, Now now) {
+  List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched) {
     List<KeyChange> missed = new ArrayList<>();
     watched
         .in(keys)
@@ -160,7 +143,7 @@ final class PublishedChanges {
         .forEach(
             key -> {
               if (isMissed(key, position, origin)) {
-                missed.add(KeyChange.of(at(now, latest.get(key).held())));
+                missed.add(KeyChange.of(latest.get(key).held()));
               } else if (isWritten(latest.get(key).held())) {
                 withheld.add(key);
               }

@@ -178,7 +178,7 @@ public final class ValueReader {
       for (KeyChange change : changed.changes()) {
         if (change.kind() == KeyChange.Kind.PUT) {
           part.asked++;
-          read(part, change, Consistency.ONE);
+          read(part, change, Consistency.UNCOMMITTED);
         }
       }
     }
@@ -201,7 +201,7 @@ public final class ValueReader {
     Optional<Record> found =
         answer.outcome() instanceof Outcome.Found(var record, _) ? record : Optional.empty();
     int order = found.map(record -> record.version().compareTo(put.version())).orElse(-1);
-    if (answer.consistency() == Consistency.ONE && order != 0) {
+    if (answer.consistency() == Consistency.UNCOMMITTED && order != 0) {
       read(part, put, Consistency.LINEARIZABLE);
       return;
     }

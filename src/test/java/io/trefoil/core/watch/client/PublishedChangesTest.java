@@ -2,23 +2,18 @@ package io.trefoil.core.watch.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trefoil.core.clock.HybridClock;
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
-import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.watch.client.OpenChanges.Chosen;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,16 +22,14 @@ class PublishedChangesTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
 
-  private final PublishedChanges published =
-      new PublishedChanges(new HybridClock(ONE, 1), (_, _) -> {});
+  private final PublishedChanges published = new PublishedChanges((_, _) -> {});
 
   /// Two voters have the change: as number 3 and as number 55 of their logs.
   @BeforeEach
   void change() {
     var ballot = new Ballot(1, new HybridTimestamp(2), ONE, 4);
     var held = new HeldKey(new Key("key"), ballot, new Version(ballot), false, 0);
-    published.add(
-        new Chosen(held, held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55))), new Now(0, 0));
+    published.add(new Chosen(held, held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55))));
   }
 
   private int missed(String one, String two) {
@@ -45,8 +38,7 @@ class PublishedChangesTest {
         .since(
             position.orElseThrow(),
             new Origin(1, 1, List.of(ONE, TWO)),
-            new WatchedKeys.WithPrefix(""),
-            new Now(0, 0))
+            new WatchedKeys.WithPrefix(""))
         .size();
   }
 
@@ -64,23 +56,5 @@ class PublishedChangesTest {
   void aLogWithAGapMayNotHaveShownIt() {
     assertEquals(1, missed("7-8x", "7-54"));
     assertEquals(0, missed("7-8x", "7-55"));
-  }
-
-  /// The value was told as expired. Then this node's clock was set back, and the voters accepted
-  /// the same record again. Found by `simulate --seed 95003435 --scenario mayhem --nodes 3`.
-  @Test
-  void anExpiredValueDoesNotReturnWithAClockThatWasSetBack() {
-    assertEquals(Optional.of(KeyChange.Kind.EXPIRE), told(1, 10_000));
-    assertEquals(Optional.empty(), told(2, 0));
-  }
-
-  /// What watchers are told when a value that expires after a second is accepted.
-  private Optional<KeyChange.Kind> told(long ballot, long wallMillis) {
-    var first = new Ballot(1, new HybridTimestamp(1), TWO, 1);
-    var accepted = new Ballot(1, new HybridTimestamp(ballot), TWO, ballot);
-    var held = new HeldKey(new Key("lease"), accepted, new Version(first), false, 1_000);
-    var chosen = new Chosen(held, held, Map.of(ONE, new Place(7, 3 + ballot)));
-    var now = new Now(Duration.ofMinutes(ballot).toNanos(), wallMillis);
-    return published.add(chosen, now).map(KeyChange::kind);
   }
 }
