@@ -289,14 +289,16 @@ public abstract class StoreContract {
     Key key = IdempotencyRow.keyOf(new Key("a"), 7);
     store.commit(List.of(new Write.OfRegister(new RegisterWrite.Changed(1, key, row))), true);
     assertEquals(List.of(), names(keys("", Optional.empty(), 10)));
-    assertEquals(List.of(), names(expired(199, Optional.empty())));
+    Optional<Expiry> remains = Expiry.before(Expiry.REMAINS);
+    assertEquals(List.of(), names(expired(200, Optional.empty())), "it is no value");
+    assertEquals(List.of(), names(expired(Expiry.REMAINS + 199, remains)));
     assertEquals(
         List.of(new StoredRegister(key, row).withoutContent()),
-        expired(200, Optional.empty()).registers());
+        expired(Expiry.REMAINS + 200, remains).registers());
     var removal =
         new RegisterWrite.Collected(PartitionReplica.entering(1, 1), key, Indexed.of(row));
     store.commit(List.of(new Write.OfRegister(removal)), true);
-    assertEquals(List.of(), names(expired(200, Optional.empty())));
+    assertEquals(List.of(), names(expired(Expiry.REMAINS + 200, remains)));
   }
 
   private static Write expiring(String key, long atMillis, long beforeMillis) {

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WatchTest {
 
-  /// The position before a value was written that soon expires. It is forgotten ten seconds later;
+  /// The position before a value was written that soon expires. Its expiry comes seconds later;
   /// meanwhile the other tests run.
   private static String beforeExpiry;
 
@@ -259,7 +259,7 @@ class WatchTest {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  void aValueThatExpiresIsToldWhenItIsForgotten() {
+  void anExpiryIsTold() {
     await()
         .until(
             () ->

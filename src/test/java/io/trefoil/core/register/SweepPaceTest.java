@@ -54,7 +54,7 @@ class SweepPaceTest {
     assertTrue(held(0) > 500 && held(0) < 2_500, held(0) + " keys");
     assertEquals(18, backlog(WorkKind.EXPIRY), 1);
 
-    network.run(2_000);
+    network.run(4_000);
     assertEquals(0, held(0), "there is no pause without clients");
     assertEquals(0, backlog(WorkKind.EXPIRY));
   }
