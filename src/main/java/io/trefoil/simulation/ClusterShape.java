@@ -20,11 +20,13 @@ record ClusterShape(int founders, int partitions, MapPolicy policy) {
   private static final Duration SEAT_DELAY = Duration.ofSeconds(1);
   private static final Duration SURVIVOR_AFTER = Duration.ofSeconds(15);
   private static final Duration LEASE = Duration.ofSeconds(2);
+  private static final int SESSIONS = 4;
   private static final CopyPolicy REPLICA_POLICY =
       new CopyPolicy(
           CopyPolicy.DEFAULT.bytesPerSecond(),
           CopyPolicy.DEFAULT.percent(),
-          Duration.ofSeconds(20));
+          Duration.ofSeconds(20),
+          SESSIONS);
   private static final int MIN_PARTITIONS_LOG = 2;
   private static final int MAX_PARTITIONS_LOG = 5;
   private static final int MAX_MOVES = 16;

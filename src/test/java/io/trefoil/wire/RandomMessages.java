@@ -37,9 +37,12 @@ import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.CompareMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.ComparedMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fingerprint;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import java.time.Duration;
@@ -151,6 +154,13 @@ public final class RandomMessages {
               values.ballotOrZero(),
               List.of(values.key(), values.key()));
       case Compared _ ->
+          new CompareMany(
+              values.bits(),
+              values.count(1),
+              List.of(new Fingerprint(values.partition(), values.count(1), values.bits())));
+      case CompareMany _ ->
+          new ComparedMany(values.bits(), values.count(1), List.of(values.partition()));
+      case ComparedMany _ ->
           new Fetch(
               values.bits(),
               values.partition(),

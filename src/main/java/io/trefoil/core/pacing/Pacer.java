@@ -17,7 +17,8 @@ import java.util.Map;
 ///
 /// Each [WorkKind] has its own pauses, so that no kind can starve another. Kinds that are active at
 /// the same time divide the share by their weights. Only successful work is reported, so that
-/// waiting for a dead peer causes no pause.
+/// waiting for a dead peer causes no pause. A kind with a *burst* can save up that much of its
+/// share while it rests, as in a token bucket.
 ///
 /// Copying has a second limit in bytes per second ([#mayCopy], [#copied]), which also applies
 /// without clients. All times are on the monotonic clock.
@@ -48,8 +49,10 @@ public final class Pacer {
   private long bytesPaidNanos = LONG_AGO;
 
   /// The state of one kind of work. `countedNanos` is the end of the last work that was counted,
-  /// and `paidNanos` the end of the pause that all counted work has earned.
+  /// and `paidNanos` the end of the pause that all counted work has earned. `savedNanos` is the
+  /// work that may still be done without a pause.
   private static final class Account {
+    long savedNanos;
     long countedNanos = LONG_AGO;
     long paidNanos = LONG_AGO;
   }
@@ -81,7 +84,12 @@ public final class Pacer {
     Account own = accounts.get(kind);
     long took = Math.min(now.nanos() - Math.max(beganNanos, own.countedNanos), MAX_WORK_NANOS);
     long from = now.nanos() - took;
-    long withPause = took * 100 * weightsAtWork(kind, from) / (percent * kind.weight);
+    long rested = Math.max(0, from - own.paidNanos);
+    long saved = Math.min(own.savedNanos + rested / 100 * percent, kind.burstNanos);
+    long free = Math.min(took, saved);
+    long withPause =
+        free + (took - free) * 100 * weightsAtWork(kind, from) / (percent * kind.weight);
+    own.savedNanos = saved - free;
     own.countedNanos = now.nanos();
     own.paidNanos =
         Math.min(Math.max(own.paidNanos, from) + withPause, now.nanos() + MAX_PAUSE_NANOS);

@@ -14,6 +14,7 @@ import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.stabilization.client.BatchComparer;
 import io.trefoil.core.stabilization.client.Scrubber;
 import io.trefoil.core.stabilization.client.SurplusEraser;
 import io.trefoil.core.stabilization.client.SyncClient;
@@ -26,7 +27,9 @@ import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.CompareMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.ComparedMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
@@ -44,7 +47,8 @@ import java.util.function.ObjLongConsumer;
 /// Data is always pulled. In a *session*, the *asker* ([SyncClient]) compares the checksums of its
 /// replica with those of one other voter, the *source* ([SyncServer]), and fetches what differs.
 /// Sessions run when a partition's voters change, after a restart, when a difference is suspected,
-/// and periodically as a scrub ([Scrubber]).
+/// and periodically as a scrub ([Scrubber]). Replicas that are equal already need no session if a
+/// batch finds that out first ([BatchComparer]).
 ///
 /// ## Why a change of voters loses no write
 ///
@@ -68,6 +72,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   private final PartitionScanner scanner;
   private final SyncSessions sessions;
   private final SyncClient client;
+  private final BatchComparer batches;
   private final SyncServer server;
   private final Scrubber scrubber;
   private final SurplusEraser eraser;
@@ -94,6 +99,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     this.scanner = new PartitionScanner(settings.pageBytes(), local);
     this.sessions = new SyncSessions(settings, directory, local, table, queue, pacer);
     this.client = new SyncClient(settings, directory, local, table, sessions, scanner, pacer);
+    this.batches = new BatchComparer(settings.run(), directory, table, queue, sessions);
     this.server =
         new SyncServer(settings, directory, local, table, queue, sessions, scanner, pacer);
     this.eraser = new SurplusEraser(settings, local, table, scanner, pacer);
@@ -218,12 +224,15 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     // Answering a request can queue a comparison of our own, so the server runs first.
     server.fill(turn);
     client.fill(turn);
+    batches.fill(turn);
     eraser.fill(turn);
   }
 
   private void heard(Peer from, StabilizationMessage message, StabilizationTurn turn) {
     switch (message) {
       case Compare compare -> server.compare(from, compare, turn);
+      case CompareMany request -> server.compareMany(from, request, turn);
+      case ComparedMany answer -> batches.compared(from, answer, turn);
       case Fetch fetch -> server.fetch(from, fetch, turn);
       case Compared compared -> client.compared(from, compared, turn);
       case Page page when isDiskFull && carriesValues(page) -> {
@@ -243,6 +252,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
   private void fired(StabilizationAlarm alarm, StabilizationTurn turn) {
     switch (alarm) {
       case StabilizationAlarm.RepeatDue(long number) -> client.repeatDue(number, turn);
+      case StabilizationAlarm.BatchDue _ -> batches.batchDue();
       case StabilizationAlarm.RetryDue _ -> queue.retry(table, turn);
       case StabilizationAlarm.BudgetDue _, StabilizationAlarm.PaceDue _ -> {
         // These alarms only wake the machine. The calls of fill() after every input do the work.

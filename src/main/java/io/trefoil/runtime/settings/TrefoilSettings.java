@@ -296,7 +296,8 @@ public interface TrefoilSettings {
     long bytesPerSecond();
 
     /// Share of the time for background work while the node serves clients: copying, comparing,
-    /// repairing and removing. A higher share heals sooner, but clients get less meanwhile.
+    /// repairing and removing. A higher share heals sooner, but clients get less meanwhile. The
+    /// first 10 s of catching up after a restart are not limited.
     @Bounds(min = "5", max = "100")
     @WithDefault("15")
     int sharePercent();

@@ -11,9 +11,12 @@ import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.CompareMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.ComparedMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fingerprint;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.wire.proto.StabilizationProto;
 import io.trefoil.wire.proto.StorageProto;
@@ -33,6 +36,12 @@ public final class StabilizationCodec {
     switch (message) {
       case Compare compare -> wire.setCompare(encode(compare));
       case Compared compared -> wire.setCompared(encode(compared));
+      case CompareMany request -> wire.setCompareMany(encode(request));
+      case ComparedMany answer ->
+          wire.setComparedMany(
+              StabilizationProto.ComparedMany.newBuilder()
+                  .setRun(answer.run())
+                  .addAllEqual(answer.equal()));
       case Fetch fetch -> wire.setFetch(encode(fetch));
       case Page page -> wire.setPage(encode(page));
       case EpochMismatch epochMismatch ->
@@ -51,6 +60,8 @@ public final class StabilizationCodec {
     return switch (wire.getBodyCase()) {
       case COMPARE -> decode(number, wire.getCompare());
       case COMPARED -> decode(number, wire.getCompared());
+      case COMPARE_MANY -> decode(number, wire.getCompareMany());
+      case COMPARED_MANY -> decode(number, wire.getComparedMany());
       case FETCH -> decode(number, wire.getFetch());
       case PAGE -> decode(number, wire.getPage());
       case EPOCH_MISMATCH ->
@@ -104,6 +115,38 @@ public final class StabilizationCodec {
         sums(wire.getSumsList()),
         ModelCodec.decode(wire.getFloor()),
         fewKeys(wire.getSuspectsList()));
+  }
+
+  private static StabilizationProto.CompareMany encode(CompareMany request) {
+    var wire = StabilizationProto.CompareMany.newBuilder().setRun(request.run());
+    for (Fingerprint replica : request.replicas()) {
+      wire.addReplicas(
+          StabilizationProto.ReplicaFingerprint.newBuilder()
+              .setPartition(replica.partition())
+              .setEpoch(replica.epoch())
+              .setHash(replica.hash()));
+    }
+    return wire.build();
+  }
+
+  private static CompareMany decode(long number, StabilizationProto.CompareMany wire)
+      throws UndecodableException {
+    unless(wire.getRun() > 0, "run");
+    unless(wire.getReplicasCount() <= StabilizationMessage.MAX_REPLICAS, "replicas");
+    List<Fingerprint> replicas = new ArrayList<>(wire.getReplicasCount());
+    for (StabilizationProto.ReplicaFingerprint replica : wire.getReplicasList()) {
+      int partition = ModelCodec.partition(replica.getPartition());
+      replicas.add(
+          new Fingerprint(partition, ModelCodec.epoch(replica.getEpoch()), replica.getHash()));
+    }
+    return new CompareMany(number, wire.getRun(), replicas);
+  }
+
+  private static ComparedMany decode(long number, StabilizationProto.ComparedMany wire)
+      throws UndecodableException {
+    unless(wire.getRun() > 0, "run");
+    unless(wire.getEqualCount() <= StabilizationMessage.MAX_REPLICAS, "replicas");
+    return new ComparedMany(number, wire.getRun(), ModelCodec.partitions(wire.getEqualList()));
   }
 
   private static StabilizationProto.FetchPage encode(Fetch fetch) {

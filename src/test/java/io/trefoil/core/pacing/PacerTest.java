@@ -21,6 +21,7 @@ class PacerTest {
 
   private final List<Effect<Void, WorkKind, Void>> effects = new ArrayList<>();
   private Pacer pacer = new Pacer(50, 1);
+  private int clockMillis;
 
   @ParameterizedTest
   @CsvSource({"50, true, 30000", "10, true, 6000", "100, true, 60000", "10, false, 60000"})
@@ -31,11 +32,21 @@ class PacerTest {
 
   @Test
   void allKindsDivideOneShareByUrgency() {
+    workForAMinute(true, WorkKind.values()); // This uses up the burst.
     Map<WorkKind, Integer> millis = workForAMinute(true, WorkKind.values());
 
     assertEquals(30_000, millis.values().stream().mapToInt(each -> each).sum(), 200);
     assertTrue(millis.get(WorkKind.MISSING) > 15_000, millis::toString);
     assertTrue(millis.get(WorkKind.SCRUB) > 500, millis::toString);
+  }
+
+  @Test
+  void comparisonsRunWithoutPausesAfterARestButNotForLong() {
+    pacer = new Pacer(10, 1);
+
+    int millis = workForAMinute(true, WorkKind.DIFFERING).get(WorkKind.DIFFERING);
+
+    assertEquals(10_000 + 50_000 / 10, millis, 100.0);
   }
 
   @Test
@@ -63,8 +74,8 @@ class PacerTest {
   /// The milliseconds that each kind gets, in pieces of 10.
   private Map<WorkKind, Integer> workForAMinute(boolean hasClients, WorkKind... kinds) {
     Map<WorkKind, Integer> worked = new EnumMap<>(WorkKind.class);
-    for (int millis = 0; millis < 60_000; millis += 10) {
-      int began = millis;
+    for (int end = clockMillis + 60_000; clockMillis < end; clockMillis += 10) {
+      int began = clockMillis;
       if (hasClients) {
         pacer.clientServed(at(began));
       }

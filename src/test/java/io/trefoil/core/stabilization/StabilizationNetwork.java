@@ -61,6 +61,7 @@ public final class StabilizationNetwork
   long copyBytesPerSecond = CopyPolicy.DEFAULT.bytesPerSecond();
   int sharePercent = 50;
   Duration scrubEvery = Duration.ofHours(1);
+  int sessions = CopyPolicy.DEFAULT.sessions();
   int pageBytes = 1 << 10;
   Set<Rule> rules = Rule.ALL;
   private final List<Site> sites = new ArrayList<>();
@@ -203,8 +204,8 @@ public final class StabilizationNetwork
 
     @Override
     protected Stabilizer boot() {
-      var policy = new CopyPolicy(copyBytesPerSecond, sharePercent, scrubEvery);
-      var settings = new StabilizationSettings(runs, policy, 32, pageBytes, rules);
+      var policy = new CopyPolicy(copyBytesPerSecond, sharePercent, scrubEvery, sessions);
+      var settings = new StabilizationSettings(runs, policy, pageBytes, rules);
       pacer = new Pacer(sharePercent, copyBytesPerSecond);
       return new Stabilizer(id, this, this, pacer, settings);
     }

@@ -33,6 +33,8 @@ class StabilizerRunsTest {
 
   private static void run(long seed) {
     var net = new StabilizationNetwork(seed, NODES);
+    // With fewer sessions than partitions, the waiting ones are compared in batches.
+    net.sessions = net.random.nextInt(1, PARTITIONS + 1);
     net.disturb(net.random.nextDouble(0.5));
     ReplicaSet[] sets = new ReplicaSet[PARTITIONS];
     for (int partition = 0; partition < PARTITIONS; partition++) {

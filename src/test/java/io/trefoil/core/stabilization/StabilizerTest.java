@@ -408,8 +408,15 @@ class StabilizerTest {
   }
 
   @Test
-  void thirtyTwoPartitionsAreComparedAtOnce() {
-    assertEquals(32, mostSessions(10));
+  void thirtyTwoReplicasAreReadAtOnceAndMoreSessionsMayWaitForAnswers() {
+    net.map(Collections.nCopies(300, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
+    net.disturb(1);
+    start(1, 2);
+    Stabilizer asker = net.site(2).machine.orElseThrow();
+    assertEquals(32, asker.sessions());
+
+    net.run(Duration.ofSeconds(1));
+    assertEquals(256, asker.sessions());
   }
 
   /// A new voter reads empty replicas, so many of its sessions are open.
@@ -466,23 +473,6 @@ class StabilizerTest {
   }
 
   /// The most sessions of a node whose replicas have values of this size, as the source's have.
-  private static int mostSessions(int valueBytes) {
-    StabilizationNetwork two = new StabilizationNetwork(7, 2);
-    two.map(Collections.nCopies(200, ReplicaSet.of(1, ids(1, 2))).toArray(ReplicaSet[]::new));
-    for (int node = 1; node <= 2; node++) {
-      for (int partition = 0; partition < 200; partition++) {
-        two.site(node).put(partition, "a", value(1, 1, valueBytes));
-      }
-      two.site(node).start();
-    }
-    int most = 0;
-    for (int millis = 0; millis < 1_000; millis++) {
-      two.run(Duration.ofMillis(1));
-      most = Math.max(most, two.site(2).machine.orElseThrow().sessions());
-    }
-    return most;
-  }
-
   @Test
   void surplusIsDroppedOnlyWhenTold() {
     net.map(ReplicaSet.of(1, ids(1)), ReplicaSet.of(1, ids(2)));

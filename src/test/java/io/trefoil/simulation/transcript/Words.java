@@ -72,6 +72,8 @@ final class Words {
       case StabilizationMessage.Compare m ->
           "Compare partition " + m.partition() + " in epoch " + m.epoch() + sums(m.sums());
       case StabilizationMessage.Compared m -> "Compared" + sums(m.sums());
+      case StabilizationMessage.CompareMany m -> "CompareMany of " + m.replicas().size();
+      case StabilizationMessage.ComparedMany m -> "ComparedMany, equal are " + m.equal();
       case StabilizationMessage.Fetch m ->
           "Fetch partition "
               + m.partition()

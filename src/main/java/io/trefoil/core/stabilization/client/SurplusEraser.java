@@ -94,7 +94,7 @@ public final class SurplusEraser {
   }
 
   private boolean hasRoom() {
-    return erasing.size() < settings.sessions()
+    return erasing.size() < settings.policy().sessions()
         && erasing.values().stream().mapToLong(Erasure::bytes).sum() < settings.pageBytes();
   }
 }

@@ -234,12 +234,19 @@ public final class SyncClient {
     return isLost || turn.nanos() - session.sinceNanos > TIMEOUT.toNanos();
   }
 
-  /// Sends the requests for pages that the memory limit, the rate limit and the pacer allow now.
+  /// Sends the requests for pages that the limits on memory, rate and scans, and the pacer allow
+  /// now.
   private void askForPages(StabilizationTurn turn) {
+    if (awaitingBudget.isEmpty()) {
+      return;
+    }
+    List<SyncSession> withPage = sessions.withPage();
+    long pages = withPage.size();
+    long scans = withPage.stream().filter(SyncSession::isScanning).count();
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<SyncSession> next = awaitingBudget.iterator();
     while (next.hasNext()
-        && sessions.withPage() * usualPageBytes < (long) FULL_PAGES * settings.pageBytes()
+        && pages * usualPageBytes < (long) FULL_PAGES * settings.pageBytes()
         && pacer.mayCopy(new BudgetDue(), turn)) {
       SyncSession session = next.next();
       WorkKind kind = session.kind;
@@ -247,8 +254,10 @@ public final class SyncClient {
         next.remove();
       } else if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
         paused.add(kind);
-      } else {
+      } else if (!session.isScanning() || scans < settings.policy().sessions()) {
         next.remove();
+        pages++;
+        scans += session.isScanning() ? 1 : 0;
         session.hasPage = true;
         pacer.copied(settings.pageBytes(), turn.now());
         ask(session, turn);

@@ -63,7 +63,13 @@ final class SyncSession {
     /// @param mask the buckets that differ
     /// @param after the page begins after this key; empty for the first page
     /// @param keys if not empty, only these keys are fetched
-    record Fetching(long mask, Optional<Key> after, List<Key> keys) implements Step {}
+    record Fetching(long mask, Optional<Key> after, List<Key> keys) implements Step {
+
+      /// Whether the source has to scan its replica for this page.
+      boolean isScan() {
+        return keys.isEmpty() && mask != BucketSums.IDEMPOTENCY_ROWS;
+      }
+    }
 
     /// The local disk, which is making a page durable.
     ///
@@ -93,6 +99,12 @@ final class SyncSession {
     step = next;
     sinceNanos = turn.nanos();
     repeats = 0;
+  }
+
+  /// Whether the current step goes through a whole replica, here or at the source.
+  boolean isScanning() {
+    return step instanceof Step.Reading && hasReadAll
+        || step instanceof Step.Fetching fetching && fetching.isScan();
   }
 
   /// Whether the session is waiting for the page with this request id to become durable.

@@ -36,13 +36,17 @@ public final class SyncSessions {
   /// A key that has been pending for this long is no longer just in flight to the other voters.
   private static final Duration LEFT_PENDING = Duration.ofSeconds(1);
 
+  /// How many times more sessions may be open than may go through a whole replica. The others fetch
+  /// a few keys by name, and mostly wait for round trips and for commits, which they can share.
+  private static final int SESSIONS_PER_SCAN = 8;
+
   private final ClusterDirectory directory;
   private final LocalReplicas local;
   private final SyncTable table;
   private final WorkQueue queue;
   private final Pacer pacer;
   private final Map<Long, SyncSession> open = new LinkedHashMap<>();
-  private final int most;
+  private final int maxSessions;
   private long numbers;
 
   public SyncSessions(
@@ -58,7 +62,7 @@ public final class SyncSessions {
     this.queue = queue;
     this.pacer = pacer;
     this.numbers = settings.run() << RUN_SHIFT;
-    this.most = settings.sessions();
+    this.maxSessions = settings.policy().sessions();
   }
 
   /// The number of partitions that are waiting for a session of this kind, or are in one.
@@ -71,9 +75,9 @@ public final class SyncSessions {
         .count();
   }
 
-  /// The number of sessions that have requested a page which is not durable yet.
-  int withPage() {
-    return (int) open.values().stream().filter(session -> session.hasPage).count();
+  /// The sessions that have requested a page which is not durable yet.
+  List<SyncSession> withPage() {
+    return open.values().stream().filter(session -> session.hasPage).toList();
   }
 
   /// The number of open sessions.
@@ -81,11 +85,16 @@ public final class SyncSessions {
     return open.size();
   }
 
+  /// A number for a comparison, which this node has never used before.
+  long nextNumber() {
+    return ++numbers;
+  }
+
   /// Gives a session a new number, and cancels the timeout of the old one.
   void renumber(SyncSession session, StabilizationTurn turn) {
     turn.cancel(new RepeatDue(session.number));
     open.remove(session.number);
-    session.number = ++numbers;
+    session.number = nextNumber();
     open.put(session.number, session);
   }
 
@@ -113,10 +122,10 @@ public final class SyncSessions {
   /// there is none. While a more urgent kind of work is waiting, each less urgent kind gets only
   /// one session, so that it neither competes nor starves.
   Optional<SyncSession> openNext(StabilizationTurn turn) {
-    int limit = most;
+    boolean isOutranked = false;
     for (WorkKind kind : WorkQueue.KINDS) {
       while (queue.has(kind)
-          && count(kind) < limit
+          && hasRoom(kind, isOutranked)
           && pacer.mayWork(kind, new PaceDue(kind), turn)) {
         Optional<SyncSession> next =
             table.find(queue.take(kind)).flatMap(state -> open(state, kind, turn));
@@ -124,13 +133,20 @@ public final class SyncSessions {
           return next;
         }
       }
-      limit = queue.has(kind) ? 1 : limit;
+      isOutranked |= queue.has(kind);
     }
     return Optional.empty();
   }
 
-  private long count(WorkKind kind) {
-    return open.values().stream().filter(session -> session.kind == kind).count();
+  private boolean hasRoom(WorkKind kind, boolean isOutranked) {
+    int all = 0;
+    int scanning = 0;
+    for (SyncSession session : open.values()) {
+      all += session.kind == kind ? 1 : 0;
+      scanning += session.kind == kind && session.isScanning() ? 1 : 0;
+    }
+    int maxOpen = kind == WorkKind.DIFFERING ? maxSessions * SESSIONS_PER_SCAN : maxSessions;
+    return isOutranked ? all == 0 : all < maxOpen && scanning < maxSessions;
   }
 
   /// Ends a session successfully: everything that its source had is durable here.
@@ -195,7 +211,7 @@ public final class SyncSessions {
       return Optional.empty();
     }
     SyncSession session =
-        new SyncSession(++numbers, state, source.get(), kind, table.writes(state), turn.nanos());
+        new SyncSession(nextNumber(), state, source.get(), kind, table.writes(state), turn.nanos());
     open.put(session.number, session);
     state.compared(session.source, turn.nanos());
     local.copying(state.partition, true);

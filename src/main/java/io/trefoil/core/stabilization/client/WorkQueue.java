@@ -40,6 +40,9 @@ public final class WorkQueue {
   private final SequencedSet<Integer> outOfSync = new LinkedHashSet<>();
   private final SequencedSet<Integer> scrub = new LinkedHashSet<>();
 
+  /// The queued partitions that have not been offered for a batch since they joined their queue.
+  private final SequencedSet<Integer> fresh = new LinkedHashSet<>();
+
   /// When each postponed partition returns to its queue, on the monotonic clock; earliest first.
   private final Map<Integer, Long> postponed = new LinkedHashMap<>();
 
@@ -65,6 +68,7 @@ public final class WorkQueue {
     } else if (!place.contains(state.partition)) {
       remove(state.partition);
       place.add(state.partition);
+      fresh.add(state.partition);
     }
   }
 
@@ -103,6 +107,7 @@ public final class WorkQueue {
     incomplete.remove(partition);
     outOfSync.remove(partition);
     scrub.remove(partition);
+    fresh.remove(partition);
     postponed.remove(partition);
   }
 
@@ -113,7 +118,22 @@ public final class WorkQueue {
 
   /// Removes and returns the next partition for a kind of work. [#has] must be true.
   int take(WorkKind kind) {
-    return place(kind, incomplete.isEmpty()).removeFirst();
+    int partition = place(kind, incomplete.isEmpty()).removeFirst();
+    fresh.remove(partition);
+    return partition;
+  }
+
+  /// Whether [#takeFresh] would return a partition.
+  boolean hasFresh() {
+    return !fresh.isEmpty();
+  }
+
+  /// The partitions that have joined a queue since the last call, and still wait in it. They keep
+  /// their places.
+  List<Integer> takeFresh() {
+    List<Integer> taken = List.copyOf(fresh);
+    fresh.clear();
+    return taken;
   }
 
   /// All waiting partitions, including the postponed ones.

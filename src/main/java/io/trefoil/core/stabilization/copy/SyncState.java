@@ -161,6 +161,11 @@ public final class SyncState {
     return first(this::needsSync, isReachable).or(() -> first(this::needsComparison, isReachable));
   }
 
+  /// All voters with which a comparison is due.
+  public List<NodeId> dueSources() {
+    return sources.stream().filter(this::needsComparison).map(source -> source.id).toList();
+  }
+
   private Optional<NodeId> first(Predicate<Source> isDue, Predicate<NodeId> isReachable) {
     return sources.stream().filter(isDue).map(source -> source.id).filter(isReachable).findFirst();
   }

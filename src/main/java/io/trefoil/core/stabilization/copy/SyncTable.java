@@ -10,6 +10,7 @@ import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fingerprint;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -62,6 +63,20 @@ public final class SyncTable {
   /// The checksums of a replica, if they are known and all its writes are durable; otherwise empty.
   public Optional<BucketSums> sumsOf(SyncState state) {
     return kept.find(state.partition);
+  }
+
+  /// The fingerprint of a replica; empty if it is damaged, or if [#sumsOf] is empty.
+  public Optional<Fingerprint> fingerprintOf(SyncState state) {
+    int partition = state.partition;
+    return sumsOf(state)
+        .filter(_ -> !local.isDamaged(partition))
+        .map(sums -> sums.fingerprint(local.floor(partition)))
+        .map(hash -> new Fingerprint(partition, state.set.epoch(), hash));
+  }
+
+  /// Whether the partition is still in the epoch of this state.
+  public boolean isCurrent(SyncState state) {
+    return replicas.get(state.partition) == state;
   }
 
   /// Starts computing the checksums of a replica's present state, leaving out the keys in

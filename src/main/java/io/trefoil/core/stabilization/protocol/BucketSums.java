@@ -86,6 +86,16 @@ public final class BucketSums {
     return mask;
   }
 
+  /// One hash of all checksums and a replica's floor. If two replicas have the same fingerprint,
+  /// neither has anything to take from the other, except with a probability of about 2^-64.
+  public long fingerprint(Ballot floor) {
+    long hash = 0;
+    for (long sum : sums) {
+      hash = mix(hash ^ sum);
+    }
+    return hash(hash, floor);
+  }
+
   /// A new array with the checksum of each bucket.
   public long[] toArray() {
     return sums.clone();

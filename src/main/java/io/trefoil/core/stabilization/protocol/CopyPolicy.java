@@ -11,11 +11,22 @@ import java.time.Duration;
 ///   there are clients. A lower share affects clients less, but restores full replication later
 /// @param scrubEvery the interval in which every replica is read from disk and compared once. A
 ///   shorter interval finds silent corruption sooner, but reads all data more often
-public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
+/// @param sessions the limit on concurrent work. It applies separately to the sessions of each kind
+///   that go through a whole replica, to the requests that a source reads for, and to erasures. It
+///   is no setting: only the simulator lowers it, so that its few partitions have to wait like the
+///   many of a real cluster
+public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery, int sessions) {
+
+  private static final int SESSIONS = 32;
 
   /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; 15 % of the time; one scrub per
   /// hour.
   public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 15, Duration.ofHours(1));
+
+  /// A policy with the usual 32 sessions.
+  public CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
+    this(bytesPerSecond, percent, scrubEvery, SESSIONS);
+  }
 
   /// @throws Check.Broken if the rate or the interval is not positive, or the share is not between
   ///   1 and 100

@@ -10,6 +10,9 @@ public sealed interface StabilizationAlarm {
   /// @param number the number of the session's current comparison
   record RepeatDue(long number) implements StabilizationAlarm {}
 
+  /// The partitions that have joined the queue may be compared in a batch.
+  record BatchDue() implements StabilizationAlarm {}
+
   /// A postponed partition may be tried again.
   record RetryDue() implements StabilizationAlarm {}
 

@@ -16,6 +16,9 @@ public sealed interface StabilizationMessage {
   /// The maximum length of a list of suspects, of keys to leave out, or of keys to fetch.
   int MAX_KEYS = 1_024;
 
+  /// The maximum number of replicas in one [CompareMany], which then has about 9 KiB.
+  int MAX_REPLICAS = 512;
+
   /// Identifies one comparison of the asker, and the fetches that follow from it. An answer repeats
   /// the number of its request. The asker never uses a number for another comparison, not even
   /// after a restart.
@@ -46,6 +49,26 @@ public sealed interface StabilizationMessage {
   ///   difference
   record Compared(long number, long run, BucketSums sums, Ballot floor, List<Key> suspects)
       implements StabilizationMessage {}
+
+  /// Asks which of many replicas are equal at the source. Answered by [ComparedMany]. This request
+  /// is never repeated, because a session follows for every replica that is not found equal.
+  ///
+  /// @param run the number of the asker's current run
+  record CompareMany(long number, long run, List<Fingerprint> replicas)
+      implements StabilizationMessage {}
+
+  /// The state of one replica in short.
+  ///
+  /// @param epoch the asker's epoch of the partition
+  /// @param hash the [fingerprint][BucketSums#fingerprint] of the replica's checksums and floor
+  record Fingerprint(int partition, long epoch, long hash) {}
+
+  /// Answers [CompareMany].
+  ///
+  /// @param run the number of the source's current run
+  /// @param equal the partitions whose replica has the same epoch, checksums and floor at the
+  ///   source. The others may differ, or the source could not tell without reading its disk
+  record ComparedMany(long number, long run, List<Integer> equal) implements StabilizationMessage {}
 
   /// Asks for one page of registers. Answered by [Page] or [EpochMismatch].
   ///

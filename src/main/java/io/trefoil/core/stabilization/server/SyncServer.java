@@ -21,13 +21,17 @@ import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm.PaceDue;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.CompareMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compared;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.ComparedMany;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.EpochMismatch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
+import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fingerprint;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.stabilization.protocol.StabilizationTurn;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -105,9 +109,7 @@ public final class SyncServer {
   public void compare(Peer from, Compare compare, StabilizationTurn turn) {
     Optional<SyncState> state = stateFor(from, compare, compare.partition(), compare.epoch(), turn);
     if (state.isPresent()) {
-      if (state.get().observedRun(from.id(), compare.run())) {
-        queue.catchingUp(turn);
-      }
+      observeRun(state.get(), from, compare.run(), turn);
       Question question = new Question(from, compare, state.get());
       if (answerFromMemory(question, compare, turn)) {
         waiting.remove(question);
@@ -124,16 +126,36 @@ public final class SyncServer {
   private boolean answerFromMemory(Question question, Compare compare, StabilizationTurn turn) {
     SyncState state = question.state();
     Optional<BucketSums> known =
-        isCurrent(state) && !local.isDamaged(state.partition) && compare.without().isEmpty()
+        table.isCurrent(state) && !local.isDamaged(state.partition) && compare.without().isEmpty()
             ? table.sumsOf(state)
             : Optional.empty();
     known.ifPresent(sums -> answerWithSums(question, compare, sums, turn.nanos(), turn));
     return known.isPresent();
   }
 
-  /// Whether the partition is still in the epoch of this state.
-  private boolean isCurrent(SyncState state) {
-    return table.find(state.partition).filter(now -> now == state).isPresent();
+  /// Tells another voter which of its replicas are equal here, without reading the disk. This node
+  /// then counts as synced with the asker in those partitions, too. It does nothing about the
+  /// others, because the asker will open a session for each of them.
+  public void compareMany(Peer from, CompareMany request, StabilizationTurn turn) {
+    List<Integer> equal = new ArrayList<>();
+    for (Fingerprint theirs : request.replicas()) {
+      sourceFor(from, theirs.partition(), theirs.epoch(), turn)
+          .filter(state -> table.fingerprintOf(state).equals(Optional.of(theirs)))
+          .ifPresent(
+              state -> {
+                observeRun(state, from, request.run(), turn);
+                sessions.foundEqual(state, from.id(), turn.nanos());
+                sessions.synced(state, from.id(), request.run(), turn);
+                equal.add(state.partition);
+              });
+    }
+    turn.send(from, new ComparedMany(request.number(), settings.run(), equal));
+  }
+
+  private void observeRun(SyncState state, Peer asker, long run, StabilizationTurn turn) {
+    if (state.observedRun(asker.id(), run)) {
+      queue.catchingUp(turn);
+    }
   }
 
   /// Handles another voter's request for a page of registers.
@@ -146,17 +168,22 @@ public final class SyncServer {
   /// this method sends an [EpochMismatch] and returns empty.
   private Optional<SyncState> stateFor(
       Peer from, StabilizationMessage message, int partition, long epoch, StabilizationTurn turn) {
-    Optional<SyncState> fitting =
-        table
-            .find(partition, epoch)
-            .filter(state -> directory.mayVote(turn.now()))
-            .filter(state -> state.set.contains(from.id()))
-            .filter(state -> !local.isDamaged(state.partition));
+    Optional<SyncState> fitting = sourceFor(from, partition, epoch, turn);
     if (fitting.isEmpty()) {
       long own = table.find(partition).map(state -> state.set.epoch()).orElse(0L);
       turn.send(from, new EpochMismatch(message.number(), directory.mayVote(turn.now()) ? own : 0));
     }
     return fitting;
+  }
+
+  /// The state of a replica, if this node may be the asker's source for it.
+  private Optional<SyncState> sourceFor(
+      Peer asker, int partition, long epoch, StabilizationTurn turn) {
+    return table
+        .find(partition, epoch)
+        .filter(state -> directory.mayVote(turn.now()))
+        .filter(state -> state.set.contains(asker.id()))
+        .filter(state -> !local.isDamaged(state.partition));
   }
 
   private void enqueue(Question question, StabilizationTurn turn) {
@@ -172,7 +199,7 @@ public final class SyncServer {
   public void fill(StabilizationTurn turn) {
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<Question> next = waiting.iterator();
-    while (next.hasNext() && working.size() < settings.sessions()) {
+    while (next.hasNext() && working.size() < settings.policy().sessions()) {
       Question question = next.next();
       WorkKind kind = question.kind();
       if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
@@ -180,7 +207,7 @@ public final class SyncServer {
         continue;
       }
       next.remove();
-      if (!isCurrent(question.state())) {
+      if (!table.isCurrent(question.state())) {
         answer(question, new EpochMismatch(question.message().number(), 0), turn);
         continue;
       }
@@ -192,8 +219,8 @@ public final class SyncServer {
           }
         }
         case Fetch fetch -> sendPage(question, fetch, turn);
-        case Compared _, Page _, EpochMismatch _ ->
-            Check.that(false, "only questions are worked on");
+        case Compared _, CompareMany _, ComparedMany _, Page _, EpochMismatch _ ->
+            Check.that(false, "only requests that need the disk are queued");
       }
     }
   }
@@ -303,7 +330,7 @@ public final class SyncServer {
     scanner.read(
         selection,
         (registers, last, later) -> {
-          if (isCurrent(question.state())) {
+          if (table.isCurrent(question.state())) {
             pacer.worked(question.kind(), turn.nanos(), later.now());
             part.read(registers, last, later);
           } else {
