@@ -66,7 +66,7 @@ class PackageRulesTest {
       api                : core.model core.operation runtime service
       resp               : core.model core.operation redis runtime service
       client             :
-      cli                : client files core.model core.operation runtime simulation
+      cli                : client files core.model core.operation core.ring runtime simulation
       """
           .lines()
           .toList();

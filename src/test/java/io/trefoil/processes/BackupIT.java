@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.backup.LargeCluster;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
@@ -39,7 +40,8 @@ class BackupIT {
   /// Between two writes, because the machine has other work.
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private static final String PARTITIONS = "trefoil.cluster.partitions=512";
+  private static final int PARTITION_COUNT = 512;
+  private static final String PARTITIONS = "trefoil.cluster.partitions=" + PARTITION_COUNT;
 
   /// A restore repeats a write only while the nodes remember it, whatever its retry timeout.
   private static final String REPEATS =
@@ -158,6 +160,7 @@ class BackupIT {
     for (int i = 0; i < RECORDS; i++) {
       lines.add("key/" + i + "\t" + "v".repeat(random.nextInt(2_000)) + i);
     }
+    LargeCluster.keys(PARTITION_COUNT).forEach(key -> lines.add(key + "\tv"));
     return Files.write(folder.resolve("records.tsv"), lines);
   }
 

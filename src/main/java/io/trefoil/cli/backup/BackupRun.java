@@ -23,8 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Makes a backup of a running cluster. It lists the keys of each partition, or those of a prefix,
-/// and reads each of them.
+/// Makes a backup of a running cluster. It lists the keys ([BackupKeys]), and reads each of them.
 ///
 /// Each record is the result of a linearizable read during the backup. Different keys are read at
 /// different times, so the backup is not a snapshot. A key that has a value the whole time is
@@ -97,10 +96,11 @@ final class BackupRun {
 
   private void saveAll(SourceCluster origin, List<PartitionRange> partitionRanges)
       throws IOException, InterruptedException {
+    BackupKeys keys = BackupKeys.in(cluster, origin.partitions(), prefix);
     try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         for (PartitionRange partitionRange : partitionRanges) {
-          workers.submit(() -> saveUnlessDone(origin, partitionRange, readers));
+          workers.submit(() -> saveUnlessDone(origin, partitionRange, keys, readers));
         }
       } finally {
         workers.finish();
@@ -109,36 +109,36 @@ final class BackupRun {
   }
 
   private void saveUnlessDone(
-      SourceCluster origin, PartitionRange partitionRange, ExecutorService readers)
+      SourceCluster origin, PartitionRange partitionRange, BackupKeys keys, ExecutorService readers)
       throws IOException, InterruptedException {
     Optional<FileSummary> before = folder.saved(partitionRange, origin);
     if (before.isPresent()) {
       saved.put(partitionRange, before.get());
       progress.partitions(partitionRange.to() - partitionRange.from());
     } else {
-      save(origin, partitionRange, readers);
+      save(origin, partitionRange, keys.of(partitionRange), readers);
     }
   }
 
-  private void save(SourceCluster origin, PartitionRange partitionRange, ExecutorService readers)
+  private void save(
+      SourceCluster origin,
+      PartitionRange partitionRange,
+      List<BackupKeys.KeyPages> listings,
+      ExecutorService readers)
       throws IOException, InterruptedException {
     try (RecordsWriter writer =
         RecordsWriter.create(folder.file(partitionRange), origin, partitionRange)) {
-      int step = prefix.isEmpty() ? 1 : origin.partitions();
-      for (int partition = partitionRange.from();
-          partition < partitionRange.to();
-          partition += step) {
+      for (BackupKeys.KeyPages listing : listings) {
         Optional<Key> after = Optional.empty();
         do {
           if (workers.haveFailed()) {
             return;
           }
-          ClusterRecords.Keys page =
-              prefix.isEmpty() ? cluster.keys(partition, after) : cluster.keys(prefix, after);
+          ClusterRecords.Keys page = listing.after(after);
           read(page.keys(), writer, readers);
           after = page.next();
         } while (after.isPresent());
-        progress.partitions(step);
+        progress.partitions((partitionRange.to() - partitionRange.from()) / listings.size());
       }
       saved.put(partitionRange, writer.finish());
     }

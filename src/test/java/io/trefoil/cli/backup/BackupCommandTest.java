@@ -108,6 +108,23 @@ class BackupCommandTest {
     assertEquals(0, run("restore", saved.toString(), "--verify"), captured.out());
   }
 
+  /// Otherwise a backup that is resumed after the cluster has grown would lack keys.
+  @Test
+  void aKeyIsInTheSameFileWhetherTheClusterIsSmallOrLarge() throws IOException {
+    load(300, i -> "spread " + i + "\tv" + i);
+    assertEquals(0, run("backup", saved.toString()), captured.err());
+    List<String> sampled = LargeCluster.keys(256);
+    load(sampled.size(), i -> sampled.get(i) + "\tv");
+    Path large = folder.resolve("large");
+
+    assertEquals(0, run("backup", large.toString(), "--json"), captured.err());
+
+    assertEquals(300 + sampled.size(), json().path("records").asInt());
+    for (Path file : recordFiles().subList(1, FILES)) {
+      assertEquals(-1, Files.mismatch(file, large.resolve(file.getFileName())), file.toString());
+    }
+  }
+
   @Test
   void aBackupAfterAnInterruptedOneHasTheValuesOfToday() throws IOException {
     assertEquals(0, run("backup", saved.toString()), captured.err());

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,6 +194,41 @@ class CopyCommandsTest {
     assertEquals(0, captured.run("restore", folder.toString(), "--check", "--token-file", missing));
   }
 
+  @Test
+  void aSmallClusterIsSavedWithFarFewerRequestsThanItHasPartitions() {
+    List<String> keys = IntStream.range(0, 2_000).mapToObj(i -> "k" + i).toList();
+    answer(store, "/v1/cluster", view("00000000000000aa", 4_096));
+    for (int partition = 0; partition < 4_096; partition++) {
+      answer(store, "/v1/cluster/partitions/" + partition + "/keys", "{\"keys\": []}");
+    }
+    answer(store, "/v1/kv?prefix=", page(keys.subList(0, 1_000), "\"k999\""));
+    answer(store, "/v1/kv?prefix=&after=k999", page(keys.subList(1_000, 2_000), "null"));
+    keys.forEach(key -> answer(store, "/v1/kv/" + key, "value"));
+
+    assertEquals(0, backup(store), captured.err());
+
+    assertTrue(store.requests().size() < 200, store.requests().size() + " requests");
+    assertTrue(captured.out().startsWith("saved 2,000 records"), captured.out());
+  }
+
+  @Test
+  void aClusterWithTooManyKeysToHoldIsListedByPartitionAfterAll() {
+    List<String> keys = IntStream.range(0, BackupKeys.MOST_HELD).mapToObj(i -> "k" + i).toList();
+    answer(store, "/v1/kv?prefix=", page(keys, "\"more\""));
+    answer(store, "/v1/cluster/partitions/0/keys", "{\"keys\": [\"z\"]}");
+    answer(store, "/v1/kv/z", "value");
+
+    assertEquals(0, backup(store), captured.err());
+
+    assertTrue(captured.out().startsWith("saved 1 records"), captured.out());
+  }
+
+  private static String page(List<String> keys, String next) {
+    return keys.stream()
+        .map(key -> "{\"key\": \"" + key + "\"}")
+        .collect(Collectors.joining(",", "{\"keys\": [", "], \"next\": " + next + "}"));
+  }
+
   private int backup(FakeStore cluster) {
     return captured.run("backup", folder.resolve("saved").toString(), "-e", cluster.endpoint());
   }
@@ -203,14 +240,20 @@ class CopyCommandsTest {
 
   private static FakeStore cluster(String id) throws IOException {
     FakeStore store = new FakeStore();
-    String view =
-        """
-        {"name": "small", "id": "%s", "epoch": 1, "partitions": {"total": 1}}
-        """;
-    store.values().put("/v1/cluster", view.formatted(id).getBytes(StandardCharsets.UTF_8));
-    store
-        .values()
-        .put("/v1/cluster/partitions/0/keys", "{\"keys\": []}".getBytes(StandardCharsets.UTF_8));
+    answer(store, "/v1/cluster", view(id, 1));
+    answer(store, "/v1/cluster/partitions/0/keys", "{\"keys\": []}");
+    answer(store, "/v1/kv?prefix=", page(List.of(), "null"));
     return store;
+  }
+
+  private static String view(String id, int partitions) {
+    return """
+        {"name": "small", "id": "%s", "epoch": 1, "partitions": {"total": %d}}
+        """
+        .formatted(id, partitions);
+  }
+
+  private static void answer(FakeStore store, String path, String body) {
+    store.values().put(path, body.getBytes(StandardCharsets.UTF_8));
   }
 }
