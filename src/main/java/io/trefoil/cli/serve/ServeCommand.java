@@ -7,6 +7,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ProcessExit;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.runtime.settings.SeedResolver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,7 @@ public final class ServeCommand extends ResultCommand {
     } catch (ConfigurationException wrong) {
       throw new CommandFailedException(ExitCode.REFUSED, wrong.getMessage());
     }
+    SeedResolver.disableJavaCache();
     if (stopWith != null) {
       stopWithProcess(stopWith);
     }

@@ -27,8 +27,11 @@ final class NodeTicker {
   private static final Logger LOG = Logger.getLogger(NodeTicker.class);
   private static final long TICK_MILLIS = 250;
 
-  /// Names are resolved every 5 s, so that a seed that has just started is found soon.
+  /// Names are resolved every 5 s, so that a seed that has moved is found soon.
   private static final long RESOLVE_TICKS = Duration.ofSeconds(5).toMillis() / TICK_MILLIS;
+
+  /// A node without a cluster map can do nothing until it finds its seeds, so it asks more often.
+  private static final long FIRST_RESOLVE_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
 
   private static final long REPEAT_TICKS = Duration.ofSeconds(30).toMillis() / TICK_MILLIS;
 
@@ -91,7 +94,7 @@ final class NodeTicker {
   }
 
   private void tick() {
-    if (ticks % RESOLVE_TICKS == 0) {
+    if (ticks % (node.map().isPresent() ? RESOLVE_TICKS : FIRST_RESOLVE_TICKS) == 0) {
       resolution.run();
     }
     ticks++;

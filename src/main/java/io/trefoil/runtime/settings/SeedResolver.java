@@ -4,6 +4,7 @@ import io.trefoil.core.model.Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +25,20 @@ public final class SeedResolver {
   public SeedResolver(List<Address> seeds, boolean prefersIpv6) {
     this.seeds = seeds;
     this.prefersIpv6 = prefersIpv6;
+  }
+
+  /// Switches off Java's own cache of host names, for the whole process. This has an effect only
+  /// before the first name is looked up.
+  ///
+  /// Java keeps an address for 30 s and a failure for 10 s, in addition to the time that the name
+  /// server keeps them. A seed that has just started or moved would be found that much later. A
+  /// node needs no such cache: it keeps the addresses that it uses, and looks them up again every
+  /// few seconds.
+  public static void disableJavaCache() {
+    // Setting a security property starts the logging, which looks up this machine's name. A second
+    // one would come too late. Only the time for failures needs one, because java.security sets it.
+    System.setProperty("sun.net.inetaddr.ttl", "0");
+    Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
   /// The result of resolving.
