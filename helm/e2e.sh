@@ -21,7 +21,8 @@ processors, lower resources.requests.cpu in a file for --values.
   --keep                  leave everything there afterwards
   --help
 
-Exit code 0: nothing was lost. 1: something was, or a step failed. 2: it cannot be run like this.
+Exit code 0: nothing was lost. 1: something was, a step failed, or the cluster was not stable when the
+rollout of a scale-up completed. 2: it cannot be run like this.
 END
 }
 
@@ -89,6 +90,8 @@ cleanup() {
   if $keep; then
     echo "e2e: left in the namespace $namespace"
   else
+    # While the release exists, its pods would wait for each other before they stop.
+    h uninstall "$release" >/dev/null || true
     kubectl "${in_context[@]}" delete namespace "$namespace" --wait=false >/dev/null || true
   fi
   exit "$code"
@@ -139,9 +142,12 @@ check() {
   done
 }
 
+# A new pod is ready only when it holds its share, so the cluster is stable as soon as the rollout is complete.
 five() {
   upgrade --set replicas=5 --set-string "podAnnotations.e2e=$annotation"
   settle
+  trefoil "$set_name-0" await-stable --wait 0 ||
+    { echo "e2e: the rollout is complete, but the cluster is not stable" >&2; exit 1; }
   check
 }
 

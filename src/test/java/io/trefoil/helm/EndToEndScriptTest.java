@@ -115,6 +115,20 @@ class EndToEndScriptTest {
     assertTrue(said.text().contains("FAILED"), said.text());
   }
 
+  @Test
+  void aRolloutThatCompletesBeforeTheClusterIsStableFailsIt() throws Exception {
+    HelmProgram.require("kubectl");
+    standInForACluster("'await-stable --wait 0'");
+
+    Said said = run(IMAGE + "--records 3");
+
+    assertEquals(1, said.exit(), said.text());
+    assertTrue(said.text().contains("but the cluster is not stable"), said.text());
+    String afterScaling = calls().substring(calls().indexOf("replicas=5"));
+    assertTrue(afterScaling.lines().toList().get(1).contains("rollout status"), afterScaling);
+    assertTrue(afterScaling.lines().toList().get(2).endsWith("--wait 0"), afterScaling);
+  }
+
   /// Answers as a cluster does whose releases have as many pods as helm was told last. The real
   /// kubectl parses every question, so that one that it would refuse is refused here too.
   ///
@@ -163,7 +177,10 @@ class EndToEndScriptTest {
     assertEquals(1, said.exit(), said.text());
     assertTrue(said.text().contains("FAILED"), said.text());
     assertTrue(calls().contains("kubectl create namespace trefoil-e2e\n"), calls());
-    assertTrue(calls().endsWith("kubectl delete namespace trefoil-e2e --wait=false\n"), calls());
+    String uninstall = "helm -n trefoil-e2e uninstall e2e\n";
+    assertTrue(
+        calls().endsWith(uninstall + "kubectl delete namespace trefoil-e2e --wait=false\n"),
+        calls());
   }
 
   @Test
