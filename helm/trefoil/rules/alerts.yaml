@@ -104,6 +104,13 @@
   annotations:
     summary: "Members are suspected again and again: packets are lost, or nodes are too slow."
     runbook_url: "@RUNBOOKS@/TrefoilMembersFlapping.md"
+- alert: TrefoilPeerBlocked
+  expr: trefoil_peer_blocked{job="@JOB@",namespace="@NAMESPACE@"} > 0
+  for: 2m
+  labels: {severity: warning}
+  annotations:
+    summary: "The network blocks {{ $labels.protocol }} from {{ $labels.pod }} to {{ $labels.peer }}."
+    runbook_url: "@RUNBOOKS@/TrefoilPeerBlocked.md"
 - alert: TrefoilClockOff
   expr: abs(trefoil_clock_offset_ms{job="@JOB@",namespace="@NAMESPACE@"}) > 500
   for: 5m

@@ -495,6 +495,7 @@ paths:
                 outdated: []
                 awaited: []
                 silent: []
+                blocked: []
                 members:
                   - name: node-1
                     id: 5f1c9e0a77b3d214
@@ -1577,7 +1578,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, silent, partitions, members, activities]
+        damaged, outdated, awaited, silent, blocked, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1643,6 +1644,24 @@ components:
           description: Names of the live members that were asked for their load, and have not answered in time.
           type: array
           items: {type: string}
+        blocked:
+          description: The paths between live members that do not work, as their senders have reported.
+          type: array
+          items:
+            type: object
+            required: [from, to, protocol]
+            properties:
+              from: {type: string, description: The name of the sender.}
+              to:
+                description: The names of the members that its packets do not reach.
+                type: array
+                items: {type: string}
+              protocol:
+                description: |
+                  `tcp` if these members answer datagrams, but large packets do not reach them. `udp`
+                  if they answer no datagram of the sender.
+                type: string
+                enum: [tcp, udp]
         partitions:
           description: How many partitions are in each state.
           type: object

@@ -185,6 +185,11 @@ public final class Session {
     return services.settings();
   }
 
+  /// Whether the client has sent MULTI or WATCH, and has not ended that transaction.
+  public boolean hasTransaction() {
+    return transaction != null;
+  }
+
   /// Whether commands are queued until EXEC.
   public boolean isInMulti() {
     return transaction != null && transaction.isQueueing();

@@ -80,6 +80,10 @@ final class PeerChannel {
     return idle;
   }
 
+  void resetStream() {
+    stream.reset();
+  }
+
   void close() {
     stream.close();
   }

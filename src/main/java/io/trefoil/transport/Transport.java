@@ -1,6 +1,7 @@
 package io.trefoil.transport;
 
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.transport.message.AddressCache;
@@ -27,10 +28,12 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /// The sockets of one node: datagrams for messages up to 1,200 bytes, streams for larger ones, both
@@ -39,7 +42,7 @@ import org.jboss.logging.Logger;
 /// Messages that one iteration of the event loop sends to one peer leave together at its end
 /// ([PeerChannel]). Delivery is not guaranteed: a message may be lost, duplicated or late. Invalid
 /// packets are counted and dropped.
-public final class Transport {
+public final class Transport implements PeerStreams {
 
   private static final Logger LOG = Logger.getLogger(Transport.class);
   private static final int CONNECT_MILLIS = 1_000;
@@ -221,6 +224,16 @@ public final class Transport {
   private void sweep() {
     channels.values().removeIf(PeerChannel::isIdle);
     addresses.sweep();
+  }
+
+  @Override
+  public Optional<Duration> sinceLargePacket(NodeId sender) {
+    return incoming.sinceLargePacket(sender);
+  }
+
+  @Override
+  public void resetStream(Address destination) {
+    Optional.ofNullable(channels.get(destination)).ifPresent(PeerChannel::resetStream);
   }
 
   /// What was sent and received so far. Can be called on any thread.

@@ -37,13 +37,18 @@ class MonitoringTest {
   private static final Pattern RUNBOOK =
       Pattern.compile("(?s)# \\w+\n.*\n## Means\n.*\n## Look at\n.*\n## Do\n.*");
 
-  /// With their types, those that this node does not have: one is registered when it first happens,
-  /// and TlsTest has a node with the others.
+  /// With their types, those that this node does not have: two are registered when they first
+  /// happen, and TlsTest has a node with the others.
   private static final Map<String, String> LATE =
       Map.of(
-          "trefoil_packets_rejected_total", "counter",
-          "trefoil_certificate_expiry_seconds", "gauge",
-          "trefoil_reload_failed", "gauge");
+          "trefoil_packets_rejected_total",
+          "counter",
+          "trefoil_peer_blocked",
+          "gauge",
+          "trefoil_certificate_expiry_seconds",
+          "gauge",
+          "trefoil_reload_failed",
+          "gauge");
 
   @Test
   void everyMetricOfAnAlertIsOneThatANodeTells() {

@@ -21,6 +21,8 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.report.BlockedPeer;
+import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
@@ -51,6 +53,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Random valid messages of every kind, from a seed. Each kind is followed by another, in a ring
@@ -96,6 +99,13 @@ public final class RandomMessages {
                       values.bits(), values.count(0), values.count(0), values.count(0)));
           case Message.OfReport(ReportMessage.ReportWanted _) -> new Message.OfReport(nodeReport());
           case Message.OfReport(ReportMessage.NodeReport _) ->
+              new Message.OfReport(new ReportMessage.PathPadding(20));
+          case Message.OfReport(ReportMessage.PathPadding _) ->
+              new Message.OfReport(new ReportMessage.PathQuery(values.bits()));
+          case Message.OfReport(ReportMessage.PathQuery _) ->
+              new Message.OfReport(
+                  new ReportMessage.PathReply(values.bits(), OptionalLong.of(values.count(0))));
+          case Message.OfReport(ReportMessage.PathReply _) ->
               new Message.OfRegister(new RegisterMessage.Accepted(roundId()));
         };
     return last;
@@ -118,7 +128,10 @@ public final class RandomMessages {
         List.of(counts),
         List.of(entry),
         values.count(0),
-        new NodeLoad(6_000, 5, 4, 3, 95, 100, 300 << 20, 8L << 30));
+        new NodeLoad(6_000, 5, 4, 3, 95, 100, 300 << 20, 8L << 30),
+        List.of(
+            new BlockedPeer(values.node(), IpProtocol.TCP),
+            new BlockedPeer(values.node(), IpProtocol.UDP)));
   }
 
   /// The next message with a header of its own.

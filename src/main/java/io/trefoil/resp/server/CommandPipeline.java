@@ -59,6 +59,10 @@ final class CommandPipeline {
   private final boolean isPerKey;
   private final Deque<Entry> open = new ArrayDeque<>(2);
   private final List<Key> running = new ArrayList<>();
+
+  /// Null while commands are run.
+  private ProblemException refusal;
+
   private boolean isAloneRunning;
   private boolean wasReplyLarge;
   private boolean isClosed;
@@ -128,6 +132,14 @@ final class CommandPipeline {
     }
   }
 
+  /// From now on, commands on one key that have not begun fail at once. Hundreds may wait, and each
+  /// could otherwise take its whole timeout.
+  ///
+  /// @param why a temporary problem
+  void refuseWaiting(ProblemException why) {
+    refusal = why;
+  }
+
   /// Begins what may run now.
   void start() {
     Entry first = open.peekFirst();
@@ -175,7 +187,10 @@ final class CommandPipeline {
     group.forEach(entry -> commands.add(entry.onKey().command()));
     running.add(key);
     await(
-        () -> session.authenticated(() -> new ProgramCall(session, commands).neighbours()),
+        () ->
+            refusal != null
+                ? Uni.createFrom().<List<Reply>>failure(refusal)
+                : session.authenticated(() -> new ProgramCall(session, commands).neighbours()),
         replies -> {
           running.remove(key);
           for (int i = 0; i < replies.size(); i++) {

@@ -16,6 +16,9 @@ import io.trefoil.resp.codec.FramingException;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.impl.ContextInternal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +34,10 @@ import org.jboss.logging.Logger;
 ///
 /// Clients repeat unanswered commands when a connection closes. So a connection that must end first
 /// answers all that is in its pipeline. Only one whose client does not read is dropped.
+///
+/// A Redis client looks for another node only when its connection closes. So the connection ends
+/// when the node has been unable to serve for a while (decision 0085). No error announces that: a
+/// client would take it for the reply to its next command, or for a protocol error.
 final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
@@ -42,6 +49,13 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   /// How long a reply waits for later ones, to be sent with them.
   private static final long FLUSH_MILLIS = 1;
+
+  /// After so many seconds of an outage, the connection ends as soon as its client waits for
+  /// nothing. A shorter outage, and the first seconds of a new connection, only bring errors.
+  static final int LEAVE_SECONDS = 10;
+
+  /// After so many seconds, it also ends in a transaction or a pipeline, between two commands.
+  static final int FORCED_LEAVE_SECONDS = 20;
 
   private final Channel channel;
   private final ContextInternal context;
@@ -69,6 +83,11 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   /// Null unless the client must do something in time.
   private Future<?> deadline;
 
+  /// For how many seconds in a row this connection has seen that the node cannot serve, and why.
+  private int outageSeconds;
+
+  private String outageReason;
+
   private boolean hasInputEnded;
   private boolean isMoving;
   private boolean hasWork;
@@ -88,6 +107,18 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   CompletableFuture<Void> stop() {
     later(() -> end(null));
     return answered;
+  }
+
+  /// Notes one more second in which the node could not serve. For any thread.
+  ///
+  /// @param seconds how long that has lasted; 0 if it is over
+  /// @param reason why the node is not ready, as a message
+  void outageLasts(int seconds, String reason) {
+    later(
+        () -> {
+          outageSeconds = Math.min(outageSeconds + 1, seconds);
+          outageReason = reason;
+        });
   }
 
   @Override
@@ -203,6 +234,13 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private void decode() {
     try {
       while (phase == Phase.OPEN && pipeline.hasRoom()) {
+        if (isTimeToLeave()) {
+          pipeline.refuseWaiting(
+              new ProblemException(
+                  Problem.of(ProblemKind.NOT_READY, outageReason + " Nothing was done.")));
+          end(null);
+          return;
+        }
         Optional<ReceivedCommand> next = session.hasQuit() ? Optional.empty() : inbox.next();
         if (next.isEmpty()) {
           if (hasInputEnded || session.hasQuit()) {
@@ -223,6 +261,16 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     } catch (FramingException malformed) {
       end("ERR " + malformed.getMessage());
     }
+  }
+
+  /// Some libraries reconnect without telling the application. They would send the rest of a
+  /// transaction without its MULTI or WATCH, so an open transaction gets more time.
+  private boolean isTimeToLeave() {
+    if (outageSeconds < LEAVE_SECONDS || inbox.hasHalfCommand()) {
+      return false;
+    }
+    return outageSeconds >= FORCED_LEAVE_SECONDS
+        || pipeline.isEmpty() && inbox.bytes() == 0 && !session.hasTransaction();
   }
 
   private void send() {

@@ -17,7 +17,9 @@ import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.quarkus.vertx.http.runtime.options.HttpServerOptionsUtils;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SessionServices;
+import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.observe.ClientConnections;
+import io.trefoil.runtime.view.Readiness;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.impl.ContextInternal;
@@ -58,6 +60,7 @@ public class RespPort {
   private static final WriteBufferWaterMark BEHIND = new WriteBufferWaterMark(4 << 10, 8 << 10);
 
   private final SessionServices services;
+  private final NodeFacade node;
   private final PortCommands table;
   private final ClientConnections gauge;
   private final VertxHttpConfig http;
@@ -65,10 +68,18 @@ public class RespPort {
   private final Set<RespConnection> connections = ConcurrentHashMap.newKeySet();
   private final AtomicLong ids = new AtomicLong();
 
+  /// For how many seconds in a row the node could not serve.
+  private int outageSeconds;
+
   @Inject
   RespPort(
-      SessionServices services, PortCommands table, ClientConnections gauge, VertxHttpConfig http) {
+      SessionServices services,
+      NodeFacade node,
+      PortCommands table,
+      ClientConnections gauge,
+      VertxHttpConfig http) {
     this.services = services;
+    this.node = node;
     this.table = table;
     this.gauge = gauge;
     this.http = http;
@@ -105,6 +116,22 @@ public class RespPort {
     }
     options.setHost(http.host()).setPort(port.getAsInt() == 0 ? ANY_PORT : port.getAsInt());
     listen((VertxInternal) vertx, options.setTcpKeepAlive(true));
+    vertx.setPeriodic(1_000, _ -> secondPassed());
+  }
+
+  /// Tells the connections while the node cannot serve, and once when it can again.
+  void secondPassed() {
+    Readiness readiness = node.readiness();
+    if (readiness.canServe() && outageSeconds == 0) {
+      return;
+    }
+    outageSeconds = readiness.canServe() ? 0 : outageSeconds + 1;
+    if (outageSeconds == RespConnection.LEAVE_SECONDS && !connections.isEmpty()) {
+      LOG.warnf(
+          "Connections of the Redis protocol are closed, so that their clients try another node. %s",
+          readiness.reason());
+    }
+    connections.forEach(connection -> connection.outageLasts(outageSeconds, readiness.reason()));
   }
 
   void listen(VertxInternal vertx, NetServerOptions options) {

@@ -184,10 +184,7 @@ public final class NodeVerticle extends AbstractVerticle {
     watches = new WatchHub(notice -> host.deliver(notice));
     reports =
         new ClusterReports(
-            node,
-            this::sendReport,
-            NodeMetrics.overloaded(services.meters()),
-            configuration.memory().total());
+            node, this::sendReport, transport, services.meters(), configuration.memory().total());
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = this::fail;
     host =

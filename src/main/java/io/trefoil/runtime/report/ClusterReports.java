@@ -1,26 +1,33 @@
 package io.trefoil.runtime.report;
 
-import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.model.report.ReportMessage.PathQuery;
+import io.trefoil.core.model.report.ReportMessage.PathReply;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.CommandResult;
+import io.trefoil.runtime.observe.BlockedPeerReporter;
 import io.trefoil.runtime.observe.NodeListener;
+import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterViewBuilder;
 import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.transport.PeerStreams;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -36,6 +43,8 @@ public final class ClusterReports implements NodeListener {
 
   private final Node node;
   private final ReportExchange exchange;
+  private final PathChecker paths;
+  private final BlockedPeerReporter blockedPeers;
   private final LoadMeter meter;
   private final NodeChronicle own;
   private final ClusterChronicle common;
@@ -52,14 +61,23 @@ public final class ClusterReports implements NodeListener {
   /// Reports for a node that has just started. The ids of its timeline begin at the time in
   /// microseconds, so that they are above those of its earlier runs.
   ///
-  /// @param overloaded the metric that counts what this node refuses for overload
+  /// @param meters the node's metrics
   /// @param memoryBytes the total of the node's memory plan
   public ClusterReports(
-      Node node, BiConsumer<Peer, ReportMessage> network, Counter overloaded, long memoryBytes) {
+      Node node,
+      BiConsumer<Peer, ReportMessage> network,
+      PeerStreams streams,
+      MeterRegistry meters,
+      long memoryBytes) {
     this.node = node;
+    paths = new PathChecker(node.id(), network, streams, new SecureRandom());
+    blockedPeers = new BlockedPeerReporter(meters, node.membership()::claimOf);
     meter =
         new LoadMeter(
-            overloaded, ProcessUsage::cpuNanos, new ProcessUsage(Path.of("/")), memoryBytes);
+            NodeMetrics.overloaded(meters),
+            ProcessUsage::cpuNanos,
+            new ProcessUsage(Path.of("/")),
+            memoryBytes);
     String name = node.membership().self().metadata().name();
     exchange =
         new ReportExchange(
@@ -81,6 +99,9 @@ public final class ClusterReports implements NodeListener {
   @Override
   public void announced(Event event) {
     switch (event) {
+      case Event.ReportHeard(NodeId from, PathQuery query) -> paths.queried(from, query);
+      case Event.ReportHeard(NodeId from, PathReply reply) ->
+          paths.replied(from, reply, now().nanos());
       case Event.ReportHeard(NodeId from, var message) -> {
         exchange.heard(from, message, now());
         answerIfGathered();
@@ -100,6 +121,7 @@ public final class ClusterReports implements NodeListener {
   public void tick(Stability stability) {
     long nanos = now().nanos();
     updateIfDue();
+    paths.tick(nanos);
     if (!waiting.isEmpty()) {
       // A question or its answer may have been lost.
       exchange.look(now());
@@ -141,7 +163,8 @@ public final class ClusterReports implements NodeListener {
             progress.activities(now.nanos()))
         .loads(
             member -> exchange.loadOf(member, now).map(MemberLoad::of),
-            member -> exchange.isSilent(member, now));
+            member -> exchange.isSilent(member, now))
+        .blocked(member -> exchange.blockedAt(member, now));
   }
 
   /// Answers with the operations of all members, after [#gather].
@@ -172,7 +195,12 @@ public final class ClusterReports implements NodeListener {
     if (nanos >= updateNanos) {
       updateNanos = nanos + UPDATE_NANOS;
       meter.sample(nanos);
-      exchange.update(node.membership().members(), node.clock().skewMillis());
+      List<Claim> members = node.membership().members();
+      exchange.update(members, node.clock().skewMillis());
+      paths.update(members, node.membership().isIsolated(), nanos);
+      List<BlockedPeer> blocked = paths.blocked();
+      exchange.setOwnBlocked(blocked);
+      blockedPeers.update(blocked);
     }
   }
 

@@ -5,10 +5,15 @@ import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.BlockedPeer;
+import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.ReportMessage.PathPadding;
+import io.trefoil.core.model.report.ReportMessage.PathQuery;
+import io.trefoil.core.model.report.ReportMessage.PathReply;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
 import io.trefoil.runtime.view.Release;
 import io.trefoil.runtime.view.StatsView;
@@ -59,6 +64,7 @@ final class ReportExchange {
   private final Timeline timeline;
   private OperationHistory operations = new OperationHistory();
   private Map<NodeId, Source> sources = new HashMap<>();
+  private List<BlockedPeer> ownBlocked = List.of();
   private long roundNanos = Long.MIN_VALUE / 2;
   private long roundInterval;
   private long clockOffsetMillis;
@@ -69,6 +75,7 @@ final class ReportExchange {
     Optional<ReportWanted> question = Optional.empty();
     Optional<String> release = Optional.empty();
     Optional<NodeLoad> load = Optional.empty();
+    List<BlockedPeer> blocked = List.of();
 
     /// Since when this node has been asking, round after round, without an answer.
     OptionalLong askedNanos = OptionalLong.empty();
@@ -124,6 +131,11 @@ final class ReportExchange {
   /// The entries of all nodes.
   Timeline timeline() {
     return timeline;
+  }
+
+  /// Sets the members that this node reports as blocked.
+  void setOwnBlocked(List<BlockedPeer> blocked) {
+    ownBlocked = blocked;
   }
 
   /// Follows membership and the clock, and asks each new process for its release.
@@ -197,9 +209,19 @@ final class ReportExchange {
   Optional<NodeLoad> loadOf(NodeId member, Now now) {
     return member.equals(self)
         ? Optional.of(ownLoad.apply(now.nanos()))
-        : Optional.ofNullable(sources.get(member))
-            .filter(source -> source.mayAnswer() && isRecent(source.heardNanos, LOAD_NANOS, now))
-            .flatMap(source -> source.load);
+        : lately(member, now).flatMap(source -> source.load);
+  }
+
+  /// The members that a member cannot reach, if it has told them lately.
+  List<BlockedPeer> blockedAt(NodeId member, Now now) {
+    return member.equals(self)
+        ? ownBlocked
+        : lately(member, now).map(source -> source.blocked).orElse(List.of());
+  }
+
+  private Optional<Source> lately(NodeId member, Now now) {
+    return Optional.ofNullable(sources.get(member))
+        .filter(source -> source.mayAnswer() && isRecent(source.heardNanos, LOAD_NANOS, now));
   }
 
   /// Handles a message, whoever has sent it.
@@ -215,6 +237,9 @@ final class ReportExchange {
               .question
               .filter(open -> open.nonce() == report.nonce())
               .ifPresent(open -> take(source, open, report, now));
+      case PathPadding _, PathQuery _, PathReply _ -> {
+        // They belong to the PathChecker.
+      }
     }
   }
 
@@ -273,12 +298,15 @@ final class ReportExchange {
     send(source, wanted);
   }
 
+  /// A member that takes no stream from this node gets no intervals and no entries, so that the
+  /// report fits into a datagram. It asks for them again, and gets them when the stream works.
   private void serve(Source source, ReportWanted wanted, Now now) {
     if (now.nanos() - source.servedNanos < SECOND / 2) {
       return;
     }
     source.servedNanos = now.nanos();
-    long until = Math.min(wanted.until(), intervalOf(now));
+    boolean isShort = ownBlocked.contains(new BlockedPeer(source.claim.subject(), IpProtocol.TCP));
+    long until = isShort ? 0 : Math.min(wanted.until(), intervalOf(now));
     var intervals = ownOperations.counts(Math.max(0, wanted.from()), until);
     var entries = ownEntries.after(wanted.after()).stream().map(Timeline.Line::entry).toList();
     send(
@@ -289,9 +317,10 @@ final class ReportExchange {
             clockOffsetMillis,
             until,
             intervals,
-            entries,
-            ownEntries.last(),
-            ownLoad.apply(now.nanos())));
+            isShort ? List.of() : entries,
+            isShort ? wanted.after() : ownEntries.last(),
+            ownLoad.apply(now.nanos()),
+            ownBlocked.stream().limit(BlockedPeer.MAX_REPORTED).toList()));
   }
 
   private void take(Source source, ReportWanted wanted, NodeReport report, Now now) {
@@ -304,6 +333,7 @@ final class ReportExchange {
     source.question = Optional.empty();
     source.askedNanos = OptionalLong.empty();
     source.load = Optional.of(report.load());
+    source.blocked = report.blocked();
     source.release = Optional.of(report.release());
     source.clockOffsetMillis = report.clockOffsetMillis();
     source.until = Math.max(source.until, until);

@@ -36,8 +36,11 @@ public record ClusterSummary(String level, String message, String reason, String
                         .isPresent())
             .toList();
     Optional<UnservedRequests> unserved = UnservedRequests.ifMany(view.members());
+    Optional<ClusterSummary> blocked = BlockedPathText.of(view.blocked());
     return unavailable(view)
         .or(() -> full(members))
+        .map(worse -> blocked.map(worse::and).orElse(worse))
+        .or(() -> blocked.map(paths -> away(members).map(paths::and).orElse(paths)))
         .map(cause -> unserved.map(cause::withNumbers).orElse(cause))
         .or(() -> unserved.map(requests -> unserved(requests, members)))
         .or(() -> away(members))
@@ -99,9 +102,17 @@ public record ClusterSummary(String level, String message, String reason, String
             "Delete keys, enlarge the disks, or add nodes.");
   }
 
-  /// An outage or a full disk explains why requests fail, so it stays the headline.
+  /// Adds a second problem, which would otherwise be hidden. This one stays the headline.
+  private ClusterSummary and(ClusterSummary other) {
+    String state = other.message.substring(0, other.message.indexOf(';'));
+    String more = other.advice.equals(WAIT) ? "" : " " + other.advice;
+    return new ClusterSummary(level, message, reason + " Also, " + state + ".", advice + more);
+  }
+
+  /// An outage, a full disk or a blocked path explains why requests fail, so it stays the headline.
   private ClusterSummary withNumbers(UnservedRequests requests) {
-    return new ClusterSummary(level, message, reason + " " + requests.numbers(), advice);
+    String worst = level.equals("critical") ? level : requests.level();
+    return new ClusterSummary(worst, message, reason + " " + requests.numbers(), advice);
   }
 
   /// A member that is away is named too, because requests may have waited for it. A suspect that

@@ -36,6 +36,7 @@ import java.util.function.Predicate;
 ///   disks hold is brought in when they return
 /// @param silent the names of the live members that were asked for their load, and have not
 ///   answered in time
+/// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
 @JsonPropertyOrder("summary")
@@ -55,6 +56,7 @@ public record ClusterView(
     List<String> outdated,
     List<String> awaited,
     List<String> silent,
+    List<BlockedPath> blocked,
     List<Member> members,
     List<Activity> activities) {
 

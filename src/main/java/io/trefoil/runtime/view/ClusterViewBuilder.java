@@ -9,13 +9,18 @@ import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
+import io.trefoil.core.model.report.BlockedPeer;
+import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +45,7 @@ public final class ClusterViewBuilder {
   private Function<NodeId, Optional<Long>> clockOffsets = _ -> Optional.empty();
   private Function<NodeId, Optional<MemberLoad>> loads = _ -> Optional.empty();
   private Predicate<NodeId> isSilent = _ -> false;
+  private Function<NodeId, List<BlockedPeer>> blockedAt = _ -> List.of();
   private List<Activity> moves = List.of();
 
   /// A builder that knows nothing from the council.
@@ -102,6 +108,12 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds the members that each member has reported as blocked.
+  public ClusterViewBuilder blocked(Function<NodeId, List<BlockedPeer>> blockedAt) {
+    this.blockedAt = blockedAt;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -127,6 +139,7 @@ public final class ClusterViewBuilder {
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
         silent(),
+        blockedPaths(),
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
             .toList());
@@ -152,6 +165,26 @@ public final class ClusterViewBuilder {
         .map(claim -> claim.metadata().name())
         .sorted()
         .toList();
+  }
+
+  private List<BlockedPath> blockedPaths() {
+    List<BlockedPath> paths = new ArrayList<>();
+    for (Claim sender : claims.values()) {
+      for (IpProtocol protocol : IpProtocol.values()) {
+        List<String> to =
+            blockedAt.apply(sender.subject()).stream()
+                .filter(each -> each.protocol() == protocol && claims.containsKey(each.peer()))
+                .map(each -> claims.get(each.peer()).metadata().name())
+                .sorted()
+                .toList();
+        if (!to.isEmpty()) {
+          paths.add(
+              new BlockedPath(
+                  sender.metadata().name(), to, protocol.name().toLowerCase(Locale.ROOT)));
+        }
+      }
+    }
+    return paths.stream().sorted(Comparator.comparing(BlockedPath::from)).toList();
   }
 
   private String nameOf(NodeId node) {

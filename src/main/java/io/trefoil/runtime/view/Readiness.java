@@ -55,6 +55,12 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     return new Readiness(ready, reason, data);
   }
 
+  /// Whether the node can serve clients: it is ready, or it is only still joining. A joining node
+  /// with a lease passes all requests on to the replicas, as any other node does.
+  public boolean canServe() {
+    return ready || data.containsKey("partitionsInShare") && Boolean.TRUE.equals(data.get("lease"));
+  }
+
   /// The readiness of the same node during its shutdown: it is never ready.
   public Readiness draining() {
     Map<String, Object> details = new LinkedHashMap<>(data);

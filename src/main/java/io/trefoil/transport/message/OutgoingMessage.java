@@ -1,6 +1,7 @@
 package io.trefoil.transport.message;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.wire.codec.WireLimits;
@@ -40,15 +41,16 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
 
   /// Whether the message may overtake queued data. That applies to the few messages that keep a
   /// node in the cluster: a late membership message looks like a failure, and a late map message
-  /// can cost a lease.
+  /// can cost a lease. It also applies to the messages that tell of a blocked stream: they must not
+  /// be dropped from a full queue, or be sent over that stream for lack of a token.
   public boolean isUrgent() {
     return switch (envelope.message()) {
       case Message.OfMembership _, Message.OfMap _ -> true;
+      case Message.OfReport(var inner) -> !(inner instanceof NodeReport report) || report.isShort();
       case Message.OfRegister _,
           Message.OfStabilization _,
           Message.OfListing _,
-          Message.OfWatch _,
-          Message.OfReport _ ->
+          Message.OfWatch _ ->
           false;
     };
   }

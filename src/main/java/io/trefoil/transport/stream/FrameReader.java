@@ -1,10 +1,12 @@
 package io.trefoil.transport.stream;
 
+import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.packet.PacketCodec;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalLong;
 
 /// Splits the bytes of a stream into packets. Each byte is copied once, into the packet's own
 /// array.
@@ -22,6 +24,7 @@ public final class FrameReader {
   private int packetBytes;
   private int packetRead;
   private long packetSince;
+  private OptionalLong largeNanos = OptionalLong.empty();
 
   /// A reader for a new stream.
   ///
@@ -45,6 +48,12 @@ public final class FrameReader {
   /// When the present packet began, by [System#nanoTime].
   long packetSince() {
     return packetSince;
+  }
+
+  /// When bytes beyond the first [WireLimits#SEGMENT_BYTES] of a packet last arrived, by
+  /// [System#nanoTime]; empty if none have. The packet need not be complete.
+  OptionalLong largeNanos() {
+    return largeNanos;
   }
 
   /// Reads the next bytes.
@@ -83,6 +92,9 @@ public final class FrameReader {
     int count = Math.min(bytes.length() - at, packet.length - packetRead);
     bytes.getBytes(at, at + count, packet, packetRead);
     packetRead += count;
+    if (packetRead > WireLimits.SEGMENT_BYTES) {
+      largeNanos = OptionalLong.of(System.nanoTime());
+    }
     if (packetRead == packetBytes) {
       byte[] complete = packet;
       packet = null;

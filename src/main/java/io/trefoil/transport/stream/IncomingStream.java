@@ -9,6 +9,7 @@ import io.trefoil.wire.packet.DecodedPacket;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// A stream that a peer opened. Its first packet must be a hello, with the sender and the address
 /// for answers. A stream that begins otherwise, or that cannot be split into packets, is closed.
@@ -56,6 +57,11 @@ public final class IncomingStream {
   /// When that packet began, by [System#nanoTime].
   long packetSince() {
     return frames.packetSince();
+  }
+
+  /// When data of a large packet last arrived, as in [FrameReader#largeNanos].
+  OptionalLong largeNanos() {
+    return frames.largeNanos();
   }
 
   /// Reads the next bytes.

@@ -5,6 +5,7 @@ import io.trefoil.transport.message.PacketReceiver;
 import io.trefoil.transport.message.TransportCounters;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,8 +35,7 @@ public final class IncomingStreams {
 
   /// @param packetReceiver takes the packets
   /// @param mostBytes the most memory for packets that have arrived in part
-  /// @param mostStreams the most streams; each peer keeps at most one open, and closes it when it
-  ///   is idle
+  /// @param mostStreams the most streams; each peer keeps at most one open
   public IncomingStreams(
       PacketReceiver packetReceiver,
       TransportCounters transportCounters,
@@ -136,6 +136,17 @@ public final class IncomingStreams {
     packetReceiver.reject(reason);
     forget(socket);
     socket.close();
+  }
+
+  /// How long ago data of a large packet last arrived from a node; empty if none of its open
+  /// streams has carried one.
+  public Optional<Duration> sinceLargePacket(NodeId sender) {
+    long now = System.nanoTime();
+    return streams.values().stream()
+        .filter(stream -> stream.sender().equals(Optional.of(sender)))
+        .flatMapToLong(stream -> stream.largeNanos().stream())
+        .mapToObj(nanos -> Duration.ofNanos(now - nanos))
+        .min(Comparator.naturalOrder());
   }
 
   /// Closes all streams.

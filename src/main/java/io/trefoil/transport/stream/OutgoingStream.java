@@ -1,5 +1,7 @@
 package io.trefoil.transport.stream;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.trefoil.core.model.Address;
 import io.trefoil.transport.message.AddressCache;
 import io.trefoil.transport.message.OutgoingMessage;
@@ -107,6 +109,19 @@ public final class OutgoingStream {
     closed = true;
     drop("closed");
     socket.ifPresent(OutgoingStream::abort);
+  }
+
+  /// Gives up the connection, with the data that the operating system still holds for it. The next
+  /// message opens a new one.
+  public void reset() {
+    socket.ifPresent(
+        connection -> {
+          Channel channel = ((NetSocketInternal) connection).channelHandlerContext().channel();
+          if (channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            abort(connection);
+          }
+        });
   }
 
   /// Disconnects at once. [NetSocket#close] would first wait until all data is written, which never

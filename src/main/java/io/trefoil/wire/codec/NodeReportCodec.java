@@ -2,17 +2,25 @@ package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import com.google.protobuf.ByteString;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.report.BlockedPeer;
+import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
+import io.trefoil.core.model.report.ReportMessage.PathPadding;
+import io.trefoil.core.model.report.ReportMessage.PathQuery;
+import io.trefoil.core.model.report.ReportMessage.PathReply;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.report.TimelineEntry.Severity;
 import io.trefoil.wire.proto.ReportProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /// Encodes and decodes the reports of nodes, and limits their size.
@@ -34,17 +42,31 @@ public final class NodeReportCodec {
                   .setUntil(until)
                   .setAfter(after));
       case NodeReport report -> wire.setReport(encodeReport(report));
+      case PathPadding(int bytes) ->
+          wire.setPadding(
+              ReportProto.PathPadding.newBuilder()
+                  .setContent(ByteString.copyFrom(new byte[bytes])));
+      case PathQuery(long nonce) ->
+          wire.setQuery(ReportProto.PathQuery.newBuilder().setNonce(nonce));
+      case PathReply(long nonce, OptionalLong ageMillis) -> {
+        var reply = ReportProto.PathReply.newBuilder().setNonce(nonce);
+        ageMillis.ifPresent(reply::setAgeMillis);
+        wire.setReply(reply);
+      }
     }
     return wire.build();
   }
 
-  /// Decodes a request for a node's report, or the report.
+  /// Decodes a message.
   ///
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static ReportMessage decode(ReportProto.ReportMessage wire) throws UndecodableException {
     return switch (wire.getBodyCase()) {
       case WANTED -> decode(wire.getWanted());
       case REPORT -> decode(wire.getReport());
+      case PADDING -> new PathPadding(wire.getPadding().getContent().size());
+      case QUERY -> new PathQuery(wire.getQuery().getNonce());
+      case REPLY -> decode(wire.getReply());
       case BODY_NOT_SET -> throw UndecodableException.newer();
     };
   }
@@ -59,7 +81,16 @@ public final class NodeReportCodec {
         .addAllEntries(report.entries().stream().map(NodeReportCodec::encode).toList())
         .setLast(report.last())
         .setLoad(encode(report.load()))
+        .addAllTcpBlocked(blocked(report, IpProtocol.TCP))
+        .addAllUdpBlocked(blocked(report, IpProtocol.UDP))
         .build();
+  }
+
+  private static List<Long> blocked(NodeReport report, IpProtocol protocol) {
+    return report.blocked().stream()
+        .filter(each -> each.protocol() == protocol)
+        .map(each -> each.peer().bits())
+        .toList();
   }
 
   private static ReportProto.NodeLoad encode(NodeLoad load) {
@@ -99,10 +130,25 @@ public final class NodeReportCodec {
     return new ReportWanted(wire.getNonce(), wire.getFrom(), wire.getUntil(), wire.getAfter());
   }
 
+  private static PathReply decode(ReportProto.PathReply wire) throws UndecodableException {
+    unless(wire.getAgeMillis() >= 0, "age");
+    return new PathReply(
+        wire.getNonce(),
+        wire.hasAgeMillis() ? OptionalLong.of(wire.getAgeMillis()) : OptionalLong.empty());
+  }
+
   private static NodeReport decode(ReportProto.NodeReport wire) throws UndecodableException {
     unless(wire.getRelease().length() <= MAX_RELEASE_LENGTH, "release");
     unless(wire.getIntervalsCount() <= IntervalCounts.KEPT, "intervals");
     unless(wire.getEntriesCount() <= NodeReport.MAX_ENTRIES, "entries");
+    unless(
+        wire.getTcpBlockedCount() + wire.getUdpBlockedCount() <= BlockedPeer.MAX_REPORTED,
+        "blocked");
+    var blocked = new ArrayList<BlockedPeer>();
+    wire.getTcpBlockedList()
+        .forEach(id -> blocked.add(new BlockedPeer(new NodeId(id), IpProtocol.TCP)));
+    wire.getUdpBlockedList()
+        .forEach(id -> blocked.add(new BlockedPeer(new NodeId(id), IpProtocol.UDP)));
     var intervals = new ArrayList<IntervalCounts>();
     for (var each : wire.getIntervalsList()) {
       intervals.add(decode(each));
@@ -119,7 +165,8 @@ public final class NodeReportCodec {
         intervals,
         entries,
         wire.getLast(),
-        decode(wire.getLoad()));
+        decode(wire.getLoad()),
+        blocked);
   }
 
   private static NodeLoad decode(ReportProto.NodeLoad wire) throws UndecodableException {

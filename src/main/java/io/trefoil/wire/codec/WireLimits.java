@@ -8,6 +8,10 @@ public final class WireLimits {
   /// The longest datagram. It fits the MTU of every path, including the IPv6 minimum.
   public static final int DATAGRAM_BYTES = 1_200;
 
+  /// More than a TCP segment carries, also with jumbo frames. A longer packet is *large*: it needs
+  /// at least one segment of full size.
+  public static final int SEGMENT_BYTES = 9_216;
+
   /// What encryption adds to a packet: key id, sender, run, counter and tag.
   public static final int ENCRYPTION_BYTES = 44;
 

@@ -83,6 +83,7 @@ class ClusterResourceTest extends ApiTest {
         .body("outdated", contains("node-c"))
         .body("awaited", contains("node-b"))
         .body("silent", contains("node-d"))
+        .body("blocked[0].to", contains("node-b"))
         .body("members[0].load.refused", equalTo(2))
         .body("members[0].load.cpuCores", equalTo(0.25f))
         .body("members[0].load.memoryBytes", equalTo(300))

@@ -85,6 +85,7 @@ class OperatorResourceTest extends ApiTest {
         view.outdated(),
         view.awaited(),
         view.silent(),
+        view.blocked(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());
   }

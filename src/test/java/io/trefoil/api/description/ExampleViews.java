@@ -11,6 +11,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.view.Activity;
+import io.trefoil.runtime.view.BlockedPath;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -56,6 +57,7 @@ public final class ExampleViews {
           List.of("node-c"),
           List.of("node-b"),
           List.of("node-d"),
+          List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           List.of(
               new Member(
                   "node-a",
@@ -140,6 +142,7 @@ public final class ExampleViews {
           List.of(),
           Optional.empty(),
           0,
+          List.of(),
           List.of(),
           List.of(),
           List.of(),

@@ -12,12 +12,17 @@ import java.util.List;
 /// not apply to it.
 ///
 /// To lose the packets from one node to another, they are sent to a network card that does not
-/// exist. This works in one direction only, and the sender gets no error. This process can always
-/// reach every node. Needs root on Linux.
+/// exist. This works in one direction only, and the sender gets no error. This process can reach
+/// every node. Needs root on Linux.
 public final class SplitNetwork implements AutoCloseable {
 
   private static final String NOBODY = "02:00:00:00:00:01";
   private static final int HERE = 254;
+
+  /// The number of a routing table that loses all packets, and of the router that it names.
+  private static final int VOID = 253;
+
+  private static final int MTU = 1_500;
 
   /// Makes the names and addresses differ from those of all other running tests.
   private static final int RUN = Ports.block();
@@ -86,10 +91,31 @@ public final class SplitNetwork implements AutoCloseable {
     lose(other, side);
   }
 
+  /// From now on, TCP segments from one node to a port of another node are lost, also those of open
+  /// connections.
+  public void loseTcp(int sender, int receiver, int port) {
+    String at = "-n " + space(sender);
+    ip(at + " neigh replace " + address(VOID) + " lladdr " + NOBODY + " dev wire nud permanent");
+    ip(at + " route replace default via " + address(VOID) + " table " + VOID);
+    ip(at + " rule add to " + address(receiver) + " ipproto tcp dport " + port + " table " + VOID);
+  }
+
+  /// From now on, the switch loses packets above 1,300 bytes to and from a node, and tells nobody:
+  /// an MTU black hole. This process, too, gets only short answers from that node.
+  public void loseLargePackets(int node) {
+    for (int each = 1; each <= size; each++) {
+      // Otherwise many segments travel as one packet, to which no MTU applies.
+      ip("-n " + space(each) + " link set dev wire gso_max_segs 1");
+    }
+    ip("-n " + HUB + " link set dev wire" + node + " mtu 1300");
+  }
+
   /// From now on, no packets are lost.
   public void heal() {
     for (int node = 1; node <= size; node++) {
       ip("-n " + space(node) + " neigh flush dev wire nud permanent");
+      ip("-n " + space(node) + " rule flush table " + VOID);
+      ip("-n " + HUB + " link set dev wire" + node + " mtu " + MTU);
     }
   }
 

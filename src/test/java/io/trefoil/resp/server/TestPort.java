@@ -52,7 +52,7 @@ abstract class TestPort {
       changed.put("trefoil." + each.split("=")[0], each.split("=")[1]);
     }
     services = TestServices.of(vertx, node, TestServices.settings(changed));
-    port = new RespPort(services, new PortCommands(), new ClientConnections(), null);
+    port = new RespPort(services, node, new PortCommands(), new ClientConnections(), null);
     port.listen(vertx, new NetServerOptions().setHost("127.0.0.1").setPort(-1));
     return connect();
   }

@@ -13,6 +13,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
@@ -90,6 +91,28 @@ class ReportExchangeTest {
     round();
     assertEquals(
         List.of(1.0, 1.5, 1.0), List.of(sample().reads(), sample().writes(), sample().failures()));
+  }
+
+  @Test
+  void overABlockedStreamTheReportIsShortAndTheRestFollowsLater() {
+    var blocked = List.of(new BlockedPeer(A, BlockedPeer.IpProtocol.TCP));
+    read(b, 2, 1);
+    note("kept");
+    b.setOwnBlocked(blocked);
+
+    var report = (NodeReport) reportOfB();
+    a.heard(B, report, now);
+
+    assertTrue(report.isShort());
+    assertEquals(blocked, a.blockedAt(B, now));
+    assertEquals(Optional.of(load), a.loadOf(B, now));
+
+    b.setOwnBlocked(List.of());
+    round();
+
+    assertEquals(List.of(), a.blockedAt(B, now));
+    assertEquals(1, sample().reads());
+    assertEquals(1, a.timeline().after(0).size());
   }
 
   @Test
@@ -244,7 +267,10 @@ class ReportExchangeTest {
     reportOfB();
     var future = new IntervalCounts(INTERVAL + IntervalCounts.KEPT + 1, 9, 9, 9, List.of());
     a.heard(
-        B, new NodeReport(nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0, load), now);
+        B,
+        new NodeReport(
+            nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0, load, List.of()),
+        now);
     assertEquals(Optional.of("x"), a.releaseOf(B));
     assertEquals(1, sample().reads());
   }

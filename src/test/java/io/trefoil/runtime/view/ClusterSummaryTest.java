@@ -109,6 +109,62 @@ class ClusterSummaryTest {
     assertTrue(summary.advice().startsWith("Start the members"), summary.advice());
   }
 
+  @Test
+  void blockedPathsAreNamedInAnIdleCluster() {
+    var summary =
+        summary(List.of(idle(1), idle(2), idle(3)), 0, 0, tcp("n1", "n2"), tcp("n3", "n1", "n2"));
+
+    assertEquals("warning", summary.level());
+    assertEquals(
+        "TCP is blocked from n3 to n1 and n2, from n1 to n2; large values, listings and copying may fail.",
+        summary.message());
+    assertTrue(summary.advice().contains("MTU"), summary.advice());
+  }
+
+  @Test
+  void ofManyBlockedPathsTheSenderWithMostIsNamedFirst() {
+    var summary =
+        summary(
+            List.of(idle(1)),
+            0,
+            0,
+            tcp("a", "e"),
+            tcp("b", "e"),
+            tcp("c", "e"),
+            tcp("d", "e"),
+            tcp("e", "a", "b", "c", "d"));
+
+    assertTrue(
+        summary
+            .message()
+            .startsWith(
+                "TCP is blocked from e to 4 members, from a to e, from b to e, and from 2 more;"),
+        summary.message());
+  }
+
+  @Test
+  void aBlockedPathExplainsFailuresAndHidesNoMemberThatIsAway() {
+    var summary = summary(List.of(loaded(1, 0, 0, 10, 0), idle(2), dead(3)), 0, 0, tcp("n1", "n2"));
+
+    assertEquals("critical", summary.level());
+    assertTrue(summary.message().startsWith("TCP is blocked from n1 to n2;"), summary.message());
+    assertTrue(summary.reason().contains("Also, n3 is dead. Of 10 requests"), summary.reason());
+  }
+
+  @Test
+  void anOutageHidesNoBlockedPath() {
+    var summary =
+        summary(List.of(idle(1), idle(2)), 0, 3, new BlockedPath("n1", List.of("n2"), "udp"));
+
+    assertEquals("30 % of the keys are unavailable.", summary.message());
+    assertTrue(summary.reason().endsWith("Also, UDP is blocked from n1 to n2."), summary.reason());
+    assertTrue(summary.advice().contains("Allow UDP and TCP"), summary.advice());
+  }
+
+  private static BlockedPath tcp(String from, String... to) {
+    return new BlockedPath(from, List.of(to), "tcp");
+  }
+
   private static ClusterView.Member idle(int n) {
     return loaded(n, 0, 0, 0, 0);
   }
@@ -145,7 +201,7 @@ class ClusterSummaryTest {
   }
 
   private static ClusterSummary summary(
-      List<ClusterView.Member> members, int moving, int unavailable) {
+      List<ClusterView.Member> members, int moving, int unavailable, BlockedPath... blocked) {
     var partitions =
         new ClusterView.PartitionCounts(10, 10 - unavailable, 0, moving, 0, unavailable, 0);
     return ClusterSummary.of(
@@ -165,6 +221,7 @@ class ClusterSummaryTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(blocked),
             members,
             List.of()));
   }

@@ -62,6 +62,7 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             List.of(
                 new Member(
                     "n1",

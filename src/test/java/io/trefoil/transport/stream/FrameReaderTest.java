@@ -19,6 +19,19 @@ class FrameReaderTest {
       new FrameReader(packets::add, WireLimits.ENCRYPTED_PACKET_BYTES);
 
   @Test
+  void onlyBytesBeyondTheFirstSegmentOfOnePacketCountAsLarge() {
+    var reader = new FrameReader(_ -> {}, 1 << 20);
+    for (int i = 0; i < 100; i++) {
+      reader.read(Buffer.buffer().appendInt(1_000).appendBytes(new byte[1_000]));
+    }
+    reader.read(Buffer.buffer().appendInt(1 << 20).appendBytes(new byte[WireLimits.SEGMENT_BYTES]));
+    assertTrue(reader.largeNanos().isEmpty());
+
+    reader.read(Buffer.buffer(new byte[1]));
+    assertTrue(reader.largeNanos().isPresent());
+  }
+
+  @Test
   void packetsComeOutWholeHoweverTheStreamIsCut() {
     var random = new Random(1);
     List<byte[]> sent = new ArrayList<>();

@@ -1,8 +1,10 @@
 package io.trefoil.core.model.report;
 
 import java.util.List;
+import java.util.OptionalLong;
 
-/// A request for a node's statistics, timeline and load, or the answer to it (decision 0070).
+/// A request for a node's statistics, timeline and load, or the answer to it (decision 0070); or a
+/// part of the check of the network path between two nodes (decision 0085).
 public sealed interface ReportMessage {
 
   /// Asks a node for the part of its report that the sender does not have yet.
@@ -21,6 +23,7 @@ public sealed interface ReportMessage {
   /// @param entries the node's timeline entries, oldest first
   /// @param last the number of the node's latest entry in this run
   /// @param load the node's last few seconds, whichever intervals were wanted
+  /// @param blocked the members that the node cannot reach, those over TCP first
   record NodeReport(
       long nonce,
       String release,
@@ -29,10 +32,31 @@ public sealed interface ReportMessage {
       List<IntervalCounts> intervals,
       List<TimelineEntry> entries,
       long last,
-      NodeLoad load)
+      NodeLoad load,
+      List<BlockedPeer> blocked)
       implements ReportMessage {
 
     /// The maximum number of timeline entries in one report.
     public static final int MAX_ENTRIES = 100;
+
+    /// Whether it has neither intervals nor entries, so that it fits into a datagram.
+    public boolean isShort() {
+      return intervals.isEmpty() && entries.isEmpty();
+    }
   }
+
+  /// Makes a large packet, which travels over a stream. Its receiver ignores it.
+  ///
+  /// @param bytes its size
+  record PathPadding(int bytes) implements ReportMessage {}
+
+  /// Asks a node when it last received data of a large packet from the sender.
+  ///
+  /// @param nonce a random number, which the answer repeats
+  record PathQuery(long nonce) implements ReportMessage {}
+
+  /// Answers [PathQuery].
+  ///
+  /// @param ageMillis how long ago that was; empty if no open stream has carried a large packet
+  record PathReply(long nonce, OptionalLong ageMillis) implements ReportMessage {}
 }
