@@ -69,8 +69,8 @@ class ProxyConfigurationsTest {
     return fromNode(() -> request.put(proxy.url() + "/v1/kv/" + key)).statusCode();
   }
 
-  /// A read must reach the live node at once. Only HAProxy takes a node for down if one health
-  /// check is slow, and then has none left.
+  /// A read must reach the live node at once. Only HAProxy takes a node for down if its health
+  /// checks are slow, and then has none left.
   private static Response read(RunningProxy proxy, String key, RequestSpecification request) {
     String url = proxy.url() + "/v1/kv/" + key;
     return proxy.kind == RunningProxy.Kind.HAPROXY

@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/// A proxy that runs with the configuration of docs/guides/proxies.md, in front of one node. The
-/// two other nodes of that configuration are down.
+/// A proxy that runs with a configuration of the manual.
 final class RunningProxy implements AutoCloseable {
 
   /// A proxy program, and what its configuration needs around the part in the document.
@@ -98,17 +97,28 @@ final class RunningProxy implements AutoCloseable {
   private final int port = Ports.free(1, 1);
   private final Process process;
 
+  /// Starts a proxy with the configuration of proxies.md, and waits until it listens.
+  ///
+  /// @param node the HTTP port of the node that works; the two other nodes are down
+  RunningProxy(Kind kind, int node, Path folder) throws IOException {
+    this(
+        kind,
+        documented(kind, "proxies.md")
+            .replace("10.0.0.1:8080", "127.0.0.1:" + node)
+            .replace("10.0.0.2:8080", "127.0.0.1:1")
+            .replace("10.0.0.3:8080", "127.0.0.1:2"),
+        folder);
+  }
+
   /// Starts a proxy, and waits until it listens.
   ///
-  /// @param node the HTTP port of the node that works
-  RunningProxy(Kind kind, int node, Path folder) throws IOException {
+  /// @param example a configuration of the manual, with the addresses of real nodes
+  RunningProxy(Kind kind, String example, Path folder) throws IOException {
     this.kind = kind;
     Path configuration = folder.resolve("configuration");
     String documented =
-        documented(kind)
-            .replace("10.0.0.1:8080", "127.0.0.1:" + node)
-            .replace("10.0.0.2:8080", "127.0.0.1:1")
-            .replace("10.0.0.3:8080", "127.0.0.1:2")
+        example
+            .replace("bind 127.0.0.1:6400", "bind 127.0.0.1:" + port)
             .replace("listen 80;", "listen 127.0.0.1:" + port + ";")
             .replace("bind :80", "bind 127.0.0.1:" + port)
             .replace("*:80", "*:" + port);
@@ -134,8 +144,9 @@ final class RunningProxy implements AutoCloseable {
     }
   }
 
-  private static String documented(Kind kind) throws IOException {
-    String document = Files.readString(Path.of("docs/guides/proxies.md"));
+  /// The configuration for a proxy in a page of docs/guides.
+  static String documented(Kind kind, String page) throws IOException {
+    String document = Files.readString(Path.of("docs/guides", page));
     int begin = document.indexOf(kind.fence) + kind.fence.length();
     return document.substring(begin, document.indexOf("```", begin));
   }
@@ -147,6 +158,11 @@ final class RunningProxy implements AutoCloseable {
     } catch (IOException _) {
       return false;
     }
+  }
+
+  /// The port for clients.
+  int port() {
+    return port;
   }
 
   /// The address for clients.
