@@ -36,10 +36,7 @@ public final class AtomicFile {
   public static void rename(Path file) throws IOException {
     Files.move(
         temporary(file), file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    try (FileChannel folder =
-        FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      folder.force(true);
-    }
+    Folders.syncParent(file);
   }
 
   /// Writes a small file atomically.

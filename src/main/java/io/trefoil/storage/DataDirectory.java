@@ -2,6 +2,7 @@ package io.trefoil.storage;
 
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.Folders;
 import io.trefoil.files.LockFile;
 import io.trefoil.files.OwnerOnly;
 import java.io.IOException;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 /// | `lock` | nothing; it is locked while a process uses the folder |
 /// | `synced` | how far the database's log was synced |
 /// | `store/` | the database |
+/// | `damaged` | why the next start must repair the database; usually absent |
+/// | `repair/` | the damaged database, while it is being repaired |
+/// | `set-aside/` | what repairs could not copy, until other nodes are known to have the data |
 /// | `spare` | nothing of value: space that the store gives up when the disk is full |
 /// | `native/` | RocksDB's library, copied once |
 ///
@@ -87,6 +91,30 @@ public final class DataDirectory implements AutoCloseable {
   /// The file that says how far the database's log was synced.
   public Path watermarkFile() {
     return path.resolve("synced");
+  }
+
+  /// The file whose presence says that the database is damaged.
+  public Path damageFile() {
+    return path.resolve("damaged");
+  }
+
+  /// The folder of a damaged database while it is being repaired.
+  public Path repairFolder() {
+    return path.resolve("repair");
+  }
+
+  /// The folder of all databases that were set aside.
+  public Path setAsideFolder() {
+    return path.resolve("set-aside");
+  }
+
+  /// Moves a damaged database into the [#setAsideFolder].
+  ///
+  /// @return its new place
+  public Path setAside(Path database) throws IOException {
+    Path place = Folders.unusedIn(Files.createDirectories(setAsideFolder()));
+    Folders.move(database, place);
+    return place;
   }
 
   /// The folder for the copy of RocksDB's library.

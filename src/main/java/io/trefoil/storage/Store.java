@@ -7,6 +7,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +65,22 @@ public interface Store extends AutoCloseable {
   ///
   /// @throws IOException if it cannot be measured
   DiskSpace space() throws IOException;
+
+  /// Whether a damaged file was found since the store was opened. The next opening repairs the
+  /// store.
+  default boolean isDamaged() {
+    return false;
+  }
+
+  /// The folder with the damaged files that repairs have set aside; empty if there is none.
+  default Optional<Path> setAside() {
+    return Optional.empty();
+  }
+
+  /// Deletes the folder of [#setAside]; may wait for the disk.
+  ///
+  /// @throws IOException if some of it remains
+  default void deleteSetAside() throws IOException {}
 
   /// The bytes that its cache and its write buffers take outside the heap; 0 once it is closed.
   default long memoryBytes() {

@@ -5,20 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.Ports;
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.SingleNode;
+import io.trefoil.storage.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A packaged node whose disk refuses writes.
+/// A packaged node whose disk refuses writes, or damages a file.
 @Timeout(900)
 class FailingDiskIT {
 
@@ -64,6 +67,29 @@ class FailingDiskIT {
         assertEquals(VALUE_BYTES, captured.outBytes().length);
       }
     }
+    assertEquals(0, captured.run("check-disk", folder.resolve("data").toString()), captured.out());
+  }
+
+  /// The node has no supervisor. The second start writes the tables, that of the index last.
+  @Test
+  void aNodeWhoseStoreFailsOfDamageRepairsItAndServesAgainInTheSameProcess() throws Exception {
+    for (int start = 0; start < 2; start++) {
+      try (SingleNode node = new SingleNode(folder, peerPort)) {
+        node.awaitReady();
+      }
+    }
+    FileDamage.FIRST_BIT.applyTo(FileDamage.files(folder.resolve("data"), ".sst").getLast());
+
+    try (SingleNode node = new SingleNode(folder, peerPort)) {
+      Awaitility.await()
+          .atMost(WaitLimit.MAX_WAIT)
+          .until(() -> captured.run("list", "-e", node.endpoint()) == 0);
+
+      assertEquals("ready", captured.out().strip());
+      assertTrue(node.process().isAlive());
+    }
+    String log = Files.readString(folder.resolve("out"));
+    assertTrue(log.contains("The node restarts to repair its store."), log);
     assertEquals(0, captured.run("check-disk", folder.resolve("data").toString()), captured.out());
   }
 

@@ -53,6 +53,10 @@ public final class TestCluster implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
 
   public final List<String> operations = new CopyOnWriteArrayList<>();
+
+  /// The nodes that have asked to be restarted.
+  public final List<String> restarts = new CopyOnWriteArrayList<>();
+
   public final List<String> broken = new CopyOnWriteArrayList<>();
   public final Map<String, SimpleMeterRegistry> meters = new LinkedHashMap<>();
   public final Map<String, NodeStatus> statuses = new LinkedHashMap<>();
@@ -109,7 +113,8 @@ public final class TestCluster implements AutoCloseable {
             meters.get(name),
             tracer,
             operations::add,
-            why -> broken.add(why));
+            why -> broken.add(why),
+            () -> restarts.add(name));
     deployments.put(name, wait(vertx.deployVerticle(new NodeVerticle(plan(name), services))));
   }
 

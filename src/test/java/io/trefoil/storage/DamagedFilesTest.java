@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.node.Write;
+import io.trefoil.core.register.protocol.PartitionReplica;
+import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.rocks.RocksDatabase;
 import io.trefoil.storage.rocks.RocksLibrary;
 import io.trefoil.storage.rocks.RocksStore;
@@ -20,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +35,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 
 /// Truncates and changes the files of a real store in every region. Then either all synced data is
-/// there, or the start is refused, or the register is reported as damaged. Wrong data is never
+/// there, or the store is set aside, or the register is reported as damaged. Wrong data is never
 /// returned.
 @Tag("slow")
 class DamagedFilesTest {
@@ -51,6 +55,10 @@ class DamagedFilesTest {
     Path used = folder.resolve("used");
     original = folder.resolve("original");
     try (RocksStore store = open(used)) {
+      var replicas = IntStream.range(0, 4).mapToObj(p -> PartitionReplica.entering(p, 1)).toList();
+      store.commit(
+          List.of(new Write.OfRegister(new RegisterWrite.ReplicasChanged(replicas, List.of()))),
+          true);
       commit(store, 1, COMMITS / 2);
     }
     flush(used);
@@ -82,7 +90,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void aLogThatWasCutShortBelowWhatWasSyncedIsRefused() throws IOException {
+  void aLogThatWasCutShortBelowWhatWasSyncedIsSetAside() throws IOException {
     Path log = largest(".log");
     long whole = Files.size(original.resolve(log));
     for (int region = 0; region < REGIONS; region++) {
@@ -112,32 +120,32 @@ class DamagedFilesTest {
   }
 
   @Test
-  void aLogThatWasChangedAnywhereIsRefusedOrWhole() throws IOException {
+  void aLogThatWasChangedAnywhereIsSetAsideOrWhole() throws IOException {
     Path log = largest(".log");
-    int refused = 0;
+    int setAside = 0;
     for (int region = 0; region < 4 * REGIONS; region++) {
       Path copy = fresh("flip" + region);
       flip(copy.resolve(log), region, 4 * REGIONS);
       try (RocksStore store = open(copy)) {
-        assertEquals(0, damagedOrRight(store), "region " + region);
-      } catch (UnusableDirectoryException _) {
-        refused++;
+        if (isSetAside(store)) {
+          setAside++;
+        } else {
+          assertEquals(0, damagedOrRight(store), "region " + region);
+        }
       }
     }
-    assertTrue(refused > 3 * REGIONS, "refused: " + refused);
+    assertTrue(setAside > 3 * REGIONS, "set aside: " + setAside);
   }
 
   @Test
-  void aTableThatWasChangedAnywhereIsRefusedOrNamesWhatIsDamaged() throws IOException {
+  void aTableThatWasChangedAnywhereIsSetAsideOrNamesWhatIsDamaged() throws IOException {
     int found = 0;
     for (Path table : files(".sst")) {
       for (int region = 0; region < REGIONS; region++) {
         Path copy = fresh(table.getFileName() + "-" + region);
         flip(copy.resolve(table), region, REGIONS);
         try (RocksStore store = open(copy)) {
-          found += damagedOrRight(store) > 0 ? 1 : 0;
-        } catch (UnusableDirectoryException _) {
-          found++;
+          found += isSetAside(store) || damagedOrRight(store) > 0 ? 1 : 0;
         }
       }
     }
@@ -147,15 +155,16 @@ class DamagedFilesTest {
   /// The files that say which others belong to the store, and how far they go.
   @ParameterizedTest
   @ValueSource(strings = {"format", "synced", "store/CURRENT", "store/MANIFEST"})
-  void anotherFileThatWasChangedAnywhereIsRefusedOrDoesNoHarm(String name) throws IOException {
+  void anotherFileThatWasChangedAnywhereIsNoticedOrDoesNoHarm(String name) throws IOException {
     Path file = name.endsWith("MANIFEST") ? largest("MANIFEST") : Path.of(name);
     int regions = (int) Math.min(REGIONS, size(original.resolve(file)));
     for (int region = 0; region < regions; region++) {
       Path copy = fresh("other" + region);
       flip(copy.resolve(file), region, regions);
       try (RocksStore store = open(copy)) {
-        assertEquals(0, damagedOrRight(store), "region " + region);
+        assertTrue(isSetAside(store) || damagedOrRight(store) == 0, "region " + region);
       } catch (UnusableDirectoryException refused) {
+        assertEquals("format", name, refused.getMessage());
         assertTrue(refused.getMessage().contains(copy.toString()), refused.getMessage());
       }
     }
@@ -180,7 +189,11 @@ class DamagedFilesTest {
     int damaged = 0;
     for (int commit = 1; commit <= COMMITS; commit++) {
       try {
-        assertEquals(Samples.register(commit), store.load(commit % 4, new Key("key" + commit)));
+        if (store.recovered().damaged().contains(commit % 4)) {
+          damaged++;
+        } else {
+          assertEquals(Samples.register(commit), store.load(commit % 4, new Key("key" + commit)));
+        }
       } catch (DamagedRegisterException _) {
         damaged++;
       }
@@ -206,12 +219,15 @@ class DamagedFilesTest {
     return RocksStore.open(new StoreSettings(directory, "orchard", 0), codecs, new SecureRandom());
   }
 
-  private boolean opens(Path directory) {
+  private boolean opens(Path directory) throws IOException {
     try (RocksStore store = open(directory)) {
-      return store.recovered().run() > 1;
-    } catch (IOException _) {
-      return false;
+      return !isSetAside(store);
     }
+  }
+
+  /// Whether the node starts as a new one, and has kept the old store.
+  private static boolean isSetAside(RocksStore store) {
+    return store.recovered().run() == 1 && store.setAside().isPresent();
   }
 
   private void flip(Path file, int region, int regions) throws IOException {

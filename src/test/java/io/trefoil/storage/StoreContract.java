@@ -309,7 +309,8 @@ public abstract class StoreContract {
         new RegisterWrite.Changed(
             1,
             new Key(key),
-            new Indexed(beforeMillis == 0 ? Indexed.Listed.NO : Indexed.Listed.YES, beforeMillis),
+            new Indexed(
+                beforeMillis == 0 ? Indexed.Listed.NO : Indexed.Listed.YES, beforeMillis, 0),
             register));
   }
 

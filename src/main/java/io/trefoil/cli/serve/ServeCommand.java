@@ -1,5 +1,7 @@
 package io.trefoil.cli.serve;
 
+import io.quarkus.runtime.ApplicationLifecycleManager;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.trefoil.cli.console.CommandFailedException;
@@ -8,6 +10,7 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ProcessExit;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.runtime.settings.SeedResolver;
+import io.trefoil.runtime.host.NodeLauncher;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +165,15 @@ public final class ServeCommand extends ResultCommand {
     if (thrown != null) {
       StartFailure.print(console, thrown, isJson());
     }
+    if (code == NodeLauncher.RESTART && mayRestart()) {
+      ProcessRestart.with(List.of(), Map.of());
+    }
     ProcessExit.with(code);
+  }
+
+  /// A signal that arrived while the node was stopping must still end the process.
+  private static boolean mayRestart() {
+    return LaunchMode.current() == LaunchMode.NORMAL
+        && !ApplicationLifecycleManager.isVmShuttingDown();
   }
 }

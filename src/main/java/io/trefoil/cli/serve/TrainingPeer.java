@@ -64,6 +64,9 @@ final class TrainingPeer {
             _ -> {},
             reason -> {
               throw new IllegalStateException(name + " failed: " + reason);
+            },
+            () -> {
+              throw new IllegalStateException(name + " has a damaged store");
             });
     deployment =
         vertx

@@ -43,17 +43,22 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
     return new StoredRegister(
         key,
         new Register(register.promised(), register.accepted(), record, dedupState),
-        valueBytes());
+        valueBytes(register));
   }
 
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
 
-    return FRAME_BYTES + key.bytes() + valueBytes() + register.dedupState().bytes();
+    return key.bytes() + bytesOf(register);
   }
 
-  private int valueBytes() {
+  private static int valueBytes(Register register) {
     return register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
+  }
+
+  /// The same as [#bytes], without the key.
+  public static int bytesOf(Register register) {
+    return FRAME_BYTES + valueBytes(register) + register.dedupState().bytes();
   }
 
   /// The sum of [#bytes] of some registers.

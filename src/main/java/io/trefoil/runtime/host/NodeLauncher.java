@@ -50,9 +50,13 @@ import org.jboss.logging.Logger;
 
 /// Starts this process's node, and stops it when the application stops. The settings are checked
 /// before HTTP is served. The node starts afterwards, so probes are answered while its store is
-/// opened. If the node fails later, the process ends with exit code 1.
+/// opened. If the node fails later, the process ends with exit code 1. If its store is damaged, the
+/// application ends with [#RESTART] instead.
 @Singleton
 public class NodeLauncher {
+
+  /// The code with which the application ends if the process shall start again (`EX_TEMPFAIL`).
+  public static final int RESTART = 75;
 
   private static final Logger LOG = Logger.getLogger(NodeLauncher.class);
 
@@ -132,7 +136,8 @@ public class NodeLauncher {
             meters,
             settings.tracing().endpoint().map(_ -> telemetry.getTracer("io.trefoil")),
             Logger.getLogger(OperationLog.CATEGORY)::info,
-            NodeLauncher::exit);
+            NodeLauncher::exit,
+            NodeLauncher::restart);
     try {
       node = NodeLoop.start(vertx, new NodeVerticle(configuration, services));
     } catch (CompletionException failed) {
@@ -263,6 +268,11 @@ public class NodeLauncher {
     LOG.fatalf("The node has stopped: %s", reason);
     endSoon(1);
     Thread.ofPlatform().daemon().start(() -> Quarkus.asyncExit(1));
+  }
+
+  private static void restart() {
+    LOG.warn("The node restarts to repair its store.");
+    Thread.ofPlatform().daemon().start(() -> Quarkus.asyncExit(RESTART));
   }
 
   private static HttpPort http() {

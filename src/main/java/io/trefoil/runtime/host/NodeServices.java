@@ -15,10 +15,12 @@ import java.util.function.Consumer;
 /// @param operations takes the lines of the operation log
 /// @param onFailure takes a message with the reason when the node has failed and the process must
 ///   end
+/// @param restart stops the node and starts it again, so that its store is repaired
 public record NodeServices(
     String address,
     NodeStatus status,
     MeterRegistry meters,
     Optional<Tracer> tracer,
     Consumer<String> operations,
-    Consumer<String> onFailure) {}
+    Consumer<String> onFailure,
+    Runnable restart) {}

@@ -49,6 +49,7 @@ final class NodeTicker {
   private final EventPublisher publisher;
   private final BlockingTask<SeedResolver.Resolved> resolution;
   private final DiskWatch disk;
+  private final DamageWatch damage;
   private final ClusterReports reports;
   private long timer = -1;
   private long ticks;
@@ -68,6 +69,7 @@ final class NodeTicker {
       NodeMetrics metrics,
       SeedResolver resolver,
       DiskWatch disk,
+      DamageWatch damage,
       ClusterReports reports) {
     this.vertx = vertx;
     this.node = node;
@@ -79,6 +81,7 @@ final class NodeTicker {
         new BlockingTask<>(
             vertx, resolver::resolve, this::resolved, "The seeds cannot be resolved");
     this.disk = disk;
+    this.damage = damage;
     this.reports = reports;
   }
 
@@ -100,6 +103,7 @@ final class NodeTicker {
     ticks++;
     status.heartbeat();
     disk.measure();
+    damage.tick();
     if (System.nanoTime() - surveyDueNanos >= 0) {
       survey();
     }
@@ -121,7 +125,7 @@ final class NodeTicker {
   /// Updates the node's epoch and readiness. To be called whenever they may have changed.
   void report() {
     status.setEpoch(node.maps().epoch());
-    Readiness readiness = Readiness.of(node, seeds);
+    Readiness readiness = damage.explain(Readiness.of(node, seeds));
     status.setReadiness(readiness);
     log(readiness);
   }
@@ -142,7 +146,7 @@ final class NodeTicker {
 
   private void resolved(SeedResolver.Resolved found) {
     seeds = Optional.of(found);
-    host.deliver(new Notice.SeedsResolved(found.addresses()));
+    host.deliver(new Notice.SeedsResolved(damage.seeds(found.addresses())));
   }
 
   /// Logs the node's readiness. "Ready" is logged at once, and only once. A reason for not being

@@ -186,7 +186,7 @@ public final class NodeVerticle extends AbstractVerticle {
         new ClusterReports(
             node, this::sendReport, transport, services.meters(), configuration.memory().total());
     NodeListener listener = new NodeListeners(listeners(metrics));
-    Consumer<String> onFailure = this::fail;
+    Consumer<String> onFailure = reason -> failOrRepair(store, reason);
     host =
         new NodeHost(
             node,
@@ -204,7 +204,10 @@ public final class NodeVerticle extends AbstractVerticle {
     List<Address> seeds = settings.seeds();
     SeedResolver resolver = new SeedResolver(seeds, settings.address().host().contains(":"));
     DiskWatch disk = new DiskWatch(vertx, store, host, metrics);
-    ticker = new NodeTicker(vertx, node, host, services.status(), metrics, resolver, disk, reports);
+    var damage = new DamageWatch(vertx, node, settings, store, commands, services.restart());
+    ticker =
+        new NodeTicker(
+            vertx, node, host, services.status(), metrics, resolver, disk, damage, reports);
     ticker.start();
     services.status().setBound(node.id());
   }
@@ -324,6 +327,17 @@ public final class NodeVerticle extends AbstractVerticle {
 
   private String nameOf(NodeId id) {
     return node.map().flatMap(map -> map.member(id)).map(MapMember::name).orElse(id.toString());
+  }
+
+  /// A damaged store that has failed cannot wait for the steward's permission to stop.
+  private void failOrRepair(Store store, String reason) {
+    if (store.isDamaged()) {
+      LOG.error(reason);
+      services.status().fail(reason);
+      services.restart().run();
+    } else {
+      fail(reason);
+    }
   }
 
   private void fail(String reason) {

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -33,9 +32,6 @@ final class IndexTable {
 
   static final byte KEYS = 'k';
   static final byte EXPIRIES = 'e';
-
-  /// How many rows are written at once when the index is built.
-  private static final int BUILT_AT_ONCE = 10_000;
 
   private final RocksDatabase database;
 
@@ -78,18 +74,23 @@ final class IndexTable {
 
   /// Adds the deletion of all rows of a partition whose registers go. If these cannot be read,
   /// which may be why they go, the rows are searched in the whole index.
-  void erase(WriteBatch batch, int partition, Function<byte[], Register> decode)
+  ///
+  /// @return the approximate size in bytes of the registers that could be read
+  long erase(WriteBatch batch, int partition, Function<byte[], Register> decode)
       throws RocksDBException {
     var all = new Selection.OfPartition(partition, Optional.empty());
+    long bytes = 0;
     try (RegisterScan scan = new RegisterScan(database.db(), decode, all)) {
       while (scan.hasNext()) {
         StoredRegister stored = scan.next();
         update(batch, partition, stored.key(), Indexed.of(stored.register()), Indexed.NOT);
+        bytes += stored.bytes();
       }
       scan.check();
     } catch (RocksDBException | IllegalArgumentException _) {
       search(batch, partition);
     }
+    return bytes;
   }
 
   private void search(WriteBatch batch, int partition) throws RocksDBException {
@@ -106,31 +107,6 @@ final class IndexTable {
   /// The partition in the value of a row.
   static int partitionOf(byte... value) {
     return ByteBuffer.wrap(value).getInt();
-  }
-
-  /// Rebuilds the index from the registers. Those that cannot be decoded are left out; their
-  /// partitions will be found damaged when they are read.
-  void build(Function<byte[], Register> decode) throws RocksDBException {
-    ColumnFamilyHandle index = database.index();
-    try (WriteBatch batch = new WriteBatch();
-        RocksIterator each = database.db().newIterator(database.registers())) {
-      batch.deleteRange(index, new byte[] {0}, new byte[] {(byte) 0xff});
-      for (each.seekToFirst(); each.isValid(); each.next()) {
-        try {
-          Indexed indexed = Indexed.of(decode.apply(each.value()));
-          int partition = ByteBuffer.wrap(each.key()).getInt();
-          update(batch, partition, RegisterKey.at(each.key()), Indexed.NOT, indexed);
-        } catch (IllegalArgumentException _) {
-          // Its partition is damaged.
-        }
-        if (batch.count() >= BUILT_AT_ONCE) {
-          database.write(batch, false);
-          batch.clear();
-        }
-      }
-      each.status();
-      database.write(batch, true);
-    }
   }
 
   /// Opens a scan of a selection over several partitions.

@@ -49,17 +49,20 @@ final class NodeStateTable {
   /// The name of the mark that the content is void.
   static final byte[] VOID = name("void");
 
-  /// The name of the mark that the index must be rebuilt.
-  static final byte[] NO_INDEX = name("no-index");
+  /// The name of the partition below which the [StoreRepair] that made this database is done.
+  static final byte[] REPAIRED = name("repaired");
+
+  /// The name of the bytes by which the data has shrunk, for the [SpaceReclaimer].
+  static final byte[] SHRUNK = name("shrunk");
 
   /// The highest run number that fits into a ballot.
   static final long MAX_RUN = (1L << 24) - 1;
 
   /// The names of damaged partitions begin with this; four bytes of partition follow.
-  private static final byte[] DAMAGED = name("damaged/");
+  static final byte[] DAMAGED = name("damaged/");
 
   /// The names of replicas begin with this; four bytes of partition follow.
-  private static final byte[] REPLICA = name("copy/");
+  static final byte[] REPLICA = name("copy/");
 
   /// The names of what is remembered of other nodes begin with this; eight bytes of node id follow.
   private static final byte[] STORE = name("store/");
@@ -83,7 +86,7 @@ final class NodeStateTable {
   RecoveredState start(String cluster, RandomGenerator random)
       throws RocksDBException, UnusableDirectoryException {
     if (get(VOID) != null) {
-      database.clear();
+      clear();
     }
     byte[] id = get(NODE);
     if (id == null) {
@@ -104,17 +107,22 @@ final class NodeStateTable {
     return state;
   }
 
+  /// Deletes everything. However much is copied afterwards, the old tables are compacted.
+  private void clear() throws RocksDBException {
+    database.clear();
+    database.db().put(database.node(), SHRUNK, bytes(Long.MAX_VALUE / 2));
+  }
+
   private RecoveredState state(byte[] id, long run) throws RocksDBException {
-    byte[] writes = get(WRITES);
     return new RecoveredState(
         new NodeId(number(id)),
         run,
-        writes == null ? 0 : number(writes),
+        number(database, WRITES),
         true,
         votes(),
         map(),
         replicas(),
-        damaged(),
+        partitions(database, DAMAGED),
         Optional.ofNullable(get(SAVED)).map(codecs.saved().decode()));
   }
 
@@ -192,9 +200,18 @@ final class NodeStateTable {
         .array();
   }
 
-  private List<Integer> damaged() throws RocksDBException {
+  /// What is stored under the name of [#damage].
+  static byte[] reason(Exception failure) {
+    return String.valueOf(failure.getMessage()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// The partitions in the names that begin with [#DAMAGED] or [#REPLICA], in rising order.
+  static List<Integer> partitions(RocksDatabase database, byte... prefix) throws RocksDBException {
     List<Integer> partitions = new ArrayList<>();
-    each(DAMAGED, entry -> partitions.add(ByteBuffer.wrap(entry.key()).getInt(DAMAGED.length)));
+    each(
+        database,
+        prefix,
+        entry -> partitions.add(ByteBuffer.wrap(entry.key()).getInt(prefix.length)));
     return partitions;
   }
 
@@ -205,17 +222,18 @@ final class NodeStateTable {
 
   private List<Remembered> stores() throws RocksDBException {
     List<Remembered> stores = new ArrayList<>();
-    each(STORE, entry -> stores.add(codecs.stores().decode().apply(entry.value())));
+    each(database, STORE, entry -> stores.add(codecs.stores().decode().apply(entry.value())));
     return stores;
   }
 
   private List<PartitionReplica> replicas() throws RocksDBException {
     List<PartitionReplica> replicas = new ArrayList<>();
-    each(REPLICA, entry -> replicas.add(codecs.replicas().decode().apply(entry.value())));
+    each(database, REPLICA, entry -> replicas.add(codecs.replicas().decode().apply(entry.value())));
     return replicas;
   }
 
-  private void each(byte[] prefix, Consumer<RocksIterator> reader) throws RocksDBException {
+  private static void each(RocksDatabase database, byte[] prefix, Consumer<RocksIterator> reader)
+      throws RocksDBException {
     try (RocksIterator names = database.db().newIterator(database.node())) {
       for (names.seek(prefix); begins(names, prefix); names.next()) {
         reader.accept(names);
@@ -238,6 +256,12 @@ final class NodeStateTable {
 
   static byte[] bytes(long number) {
     return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  /// The number that is stored under a name; 0 if there is none.
+  static long number(RocksDatabase database, byte... name) throws RocksDBException {
+    byte[] stored = database.db().get(database.node(), name);
+    return stored == null ? 0 : number(stored);
   }
 
   private static long number(byte[] bytes) {

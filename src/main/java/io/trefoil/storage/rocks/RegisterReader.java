@@ -9,7 +9,6 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.StoreCodecs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -28,16 +27,22 @@ final class RegisterReader implements IndexScan.Source {
   private final RocksDatabase database;
   private final StoreCodecs codecs;
   private final IndexTable index;
+  private final DamageMark mark;
 
   /// The partitions that the node knows to be damaged.
   private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
 
   /// @param damaged the partitions that are known to be damaged
   RegisterReader(
-      RocksDatabase database, StoreCodecs codecs, IndexTable index, List<Integer> damaged) {
+      RocksDatabase database,
+      StoreCodecs codecs,
+      IndexTable index,
+      DamageMark mark,
+      List<Integer> damaged) {
     this.database = database;
     this.codecs = codecs;
     this.index = index;
+    this.mark = mark;
     this.damaged.addAll(damaged);
   }
 
@@ -70,7 +75,7 @@ final class RegisterReader implements IndexScan.Source {
       byte[] stored = database.db().get(database.memoryOnly(), RegisterKey.of(partition, key));
       return Optional.of(decode(stored));
     } catch (RocksDBException | IllegalArgumentException failure) {
-      if (isDamage(failure) || code(failure) == Status.Code.Incomplete) {
+      if (isDamage(failure) || DamageMark.code(failure) == Status.Code.Incomplete) {
         return Optional.empty();
       }
       throw unreadable(key, failure);
@@ -124,7 +129,7 @@ final class RegisterReader implements IndexScan.Source {
     }
   }
 
-  /// A damaged index is rebuilt at the next start.
+  /// A damaged index fails the store, whose repair builds a new one.
   private ScanPage scanIndex(Selection selection, int most, int maxBytes) throws IOException {
     try (IndexScan scan = index.scan(selection, this)) {
       ScanPage scanPage = ScanPage.takeKeys(scan, most, maxBytes);
@@ -133,12 +138,9 @@ final class RegisterReader implements IndexScan.Source {
     } catch (DamagedPlaceException damage) {
       throw damage.cause;
     } catch (RocksDBException failure) {
-      mark(NodeStateTable.NO_INDEX, failure);
+      mark.note(failure);
       throw new IOException(
-          "The index of the keys is damaged: "
-              + failure.getMessage()
-              + ". It is rebuilt when this node starts again.",
-          failure);
+          "The index of the keys cannot be read: " + failure.getMessage(), failure);
     }
   }
 
@@ -199,23 +201,13 @@ final class RegisterReader implements IndexScan.Source {
 
   /// Whether only a part of the store is damaged, not all of it.
   private static boolean isDamage(Exception failure) {
-    return failure instanceof IllegalArgumentException || code(failure) == Status.Code.Corruption;
-  }
-
-  static Status.Code code(Exception failure) {
-    return failure instanceof RocksDBException cause && cause.getStatus() != null
-        ? cause.getStatus().getCode()
-        : Status.Code.Undefined;
+    return failure instanceof IllegalArgumentException || DamageMark.isDamage(failure);
   }
 
   private void recordDamage(int partition, Exception failure) throws IOException {
-    mark(NodeStateTable.damage(partition), failure);
-  }
-
-  private void mark(byte[] name, Exception failure) throws IOException {
+    mark.note(failure);
     try (WriteBatch batch = new WriteBatch()) {
-      byte[] reason = String.valueOf(failure.getMessage()).getBytes(StandardCharsets.UTF_8);
-      batch.put(database.node(), name, reason);
+      batch.put(database.node(), NodeStateTable.damage(partition), NodeStateTable.reason(failure));
       database.write(batch, true);
     } catch (RocksDBException second) {
       throw new IOException("The store cannot be written: " + second.getMessage(), second);

@@ -1,14 +1,18 @@
 package io.trefoil.storage.rocks;
 
+import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.StoreSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -20,11 +24,14 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -63,6 +70,12 @@ public final class RocksDatabase implements AutoCloseable {
   /// Reading [#MAX_LOG_BYTES] of log takes seconds, so this is ample.
   private static final Duration MAX_OPEN_TIME = Duration.ofMinutes(2);
 
+  /// The [ManifestChecksum] reads the whole file, so RocksDB begins a new one early.
+  private static final long MAX_MANIFEST_BYTES = 4L << 20;
+
+  /// A deleted table takes space as long as it is open. So a repair keeps few of them open.
+  private static final int REPAIR_OPEN_FILES = 32;
+
   private static final double BLOOM_BITS_PER_KEY = 10;
 
   /// The share of a write buffer that holds a Bloom filter of its keys, so that most reads need not
@@ -79,6 +92,10 @@ public final class RocksDatabase implements AutoCloseable {
 
   private static final int PART_DELETIONS = 64;
 
+  /// The file that names the MANIFEST. A database exists as soon as this file does.
+  private static final String CURRENT = "CURRENT";
+
+  private static final String BACKGROUND_ERRORS = "rocksdb.background-errors";
   private static final String NEW_DELETIONS = "rocksdb.num-deletes-active-mem-table";
 
   private final List<AutoCloseable> natives;
@@ -90,6 +107,10 @@ public final class RocksDatabase implements AutoCloseable {
   private final WriteOptions withSync = new WriteOptions().setSync(true);
   private final WriteOptions withoutSync = new WriteOptions();
   private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
+  private final CompactRangeOptions wholly =
+      new CompactRangeOptions()
+          .setExclusiveManualCompaction(false)
+          .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   private final SyncWatermark watermark;
 
   private RocksDatabase(
@@ -114,7 +135,7 @@ public final class RocksDatabase implements AutoCloseable {
   public static RocksDatabase open(DataDirectory directory, long memoryBytes)
       throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
-    return open(directory, synced, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
+    return open(directory.databaseFolder(), synced, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
   }
 
   /// Opens the database of a directory for reading. Nothing is changed: not even the log is
@@ -123,7 +144,52 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException as [#open]
   static RocksDatabase openReadOnly(DataDirectory directory) throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.readOnly(directory.watermarkFile());
-    return open(directory, synced, RocksDB::openReadOnly, MAX_OPEN_TIME, StoreSettings.TOOL_BYTES);
+    return open(directory.databaseFolder(), synced, RocksDB::openReadOnly);
+  }
+
+  /// Opens a database for reading, although tables may be damaged or missing. Reading from these
+  /// fails.
+  ///
+  /// @param watermark the file of its [SyncWatermark]
+  /// @throws RocksDBException if its log or its MANIFEST is damaged
+  static RocksDatabase openDamaged(Path folder, Path watermark)
+      throws RocksDBException, IOException {
+    if (Files.notExists(folder.resolve(CURRENT))) {
+      throw missingCurrent();
+    }
+    verifyLog(folder);
+    return open(
+        folder,
+        SyncWatermark.readOnly(watermark),
+        (options, path, families, handles) ->
+            RocksDB.openReadOnly(
+                options
+                    .setParanoidChecks(false)
+                    .setMaxOpenFiles(REPAIR_OPEN_FILES)
+                    .setTableCacheNumshardbits(0),
+                path,
+                families,
+                handles));
+  }
+
+  /// The option that lets RocksDB open a database with a missing table also lets it skip damaged
+  /// entries of the log silently. So an empty database reads that log first, without the option.
+  private static void verifyLog(Path folder) throws RocksDBException, IOException {
+    Path empty = folder.resolve("empty");
+    SyncWatermark none = SyncWatermark.readOnly(empty.resolve("none"));
+    Folders.delete(empty);
+    try {
+      open(empty, none, RocksDB::open).close();
+      open(
+              empty,
+              none,
+              (options, path, families, handles) ->
+                  RocksDB.openReadOnly(
+                      options.setWalDir(folder.toString()), path, families, handles))
+          .close();
+    } finally {
+      Folders.delete(empty);
+    }
   }
 
   /// A way to open a database.
@@ -141,20 +207,22 @@ public final class RocksDatabase implements AutoCloseable {
   public static RocksDatabase open(DataDirectory directory, Opener opener, Duration limit)
       throws RocksDBException, IOException {
     return open(
-        directory,
+        directory.databaseFolder(),
         SyncWatermark.open(directory.watermarkFile()),
         opener,
         limit,
         StoreSettings.TOOL_BYTES);
   }
 
-  private static RocksDatabase open(
-      DataDirectory directory,
-      SyncWatermark synced,
-      Opener opener,
-      Duration limit,
-      long memoryBytes)
+  private static RocksDatabase open(Path folder, SyncWatermark synced, Opener opener)
       throws RocksDBException, IOException {
+    return open(folder, synced, opener, MAX_OPEN_TIME, StoreSettings.TOOL_BYTES);
+  }
+
+  private static RocksDatabase open(
+      Path folder, SyncWatermark synced, Opener opener, Duration limit, long memoryBytes)
+      throws RocksDBException, IOException {
+    checkFiles(folder, synced);
     Cache cache = new LRUCache(memoryBytes, BLOCK_CACHE_PART_BITS);
     var buffers = new WriteBufferManager(memoryBytes / 2, cache);
     BloomFilter filter = new BloomFilter(BLOOM_BITS_PER_KEY);
@@ -181,7 +249,7 @@ public final class RocksDatabase implements AutoCloseable {
             new ColumnFamilyDescriptor("index".getBytes(StandardCharsets.US_ASCII), indexFamily));
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try {
-      String path = directory.databaseFolder().toString();
+      String path = folder.toString();
       RocksDB db = within(limit, () -> opener.open(options, path, families, handles));
       RocksDatabase database = new RocksDatabase(db, cache, handles, natives, synced);
       database.checkEnd();
@@ -190,6 +258,29 @@ public final class RocksDatabase implements AutoCloseable {
       closeAll(natives);
       throw failure;
     }
+  }
+
+  /// Finds the damage after which RocksDB would open an empty or an earlier database, and delete
+  /// the tables that this one does not have.
+  private static void checkFiles(Path folder, SyncWatermark synced)
+      throws RocksDBException, IOException {
+    if (Files.notExists(folder.resolve(CURRENT)) && (synced.read() > 0 || hasData(folder))) {
+      throw missingCurrent();
+    }
+    new ManifestChecksum(folder).verify();
+  }
+
+  private static boolean hasData(Path folder) throws IOException {
+    if (Files.notExists(folder)) {
+      return false;
+    }
+    try (var files = Files.newDirectoryStream(folder, "*.{sst,log}")) {
+      return files.iterator().hasNext();
+    }
+  }
+
+  private static RocksDBException missingCurrent() {
+    return DamageMark.damage("the file " + CURRENT + " is missing");
   }
 
   /// Opens the database on a thread of its own. With a damaged MANIFEST, RocksDB can search for
@@ -272,15 +363,63 @@ public final class RocksDatabase implements AutoCloseable {
     }
   }
 
+  /// The size of the tables in bytes.
+  ///
+  /// @param aboveLastLevel the part that may hide older rows
+  record TableBytes(long all, long aboveLastLevel) {}
+
+  TableBytes tableBytes() {
+    int lastLevel = db.numberLevels() - 1;
+    long all = 0;
+    long above = 0;
+    for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
+      all += table.size();
+      above += table.level() < lastLevel ? table.size() : 0;
+    }
+    return new TableBytes(all, above);
+  }
+
+  /// Writes all buffers into tables, and waits for that. RocksDB then deletes the log.
+  void flush() throws RocksDBException {
+    try (FlushOptions options = new FlushOptions()) {
+      db.flush(options, List.of(registers, node, index));
+    }
+  }
+
+  /// Rewrites all tables without their replaced and deleted rows, a few tables at a time.
+  ///
+  /// @throws RocksDBException also after [#cancelCompaction]
+  void compact() throws RocksDBException {
+    for (ColumnFamilyHandle family : List.of(registers, node, index)) {
+      db.compactRange(family, null, null, wholly);
+    }
+  }
+
+  /// Ends the running call of [#compact] soon, and all later ones at once.
+  void cancelCompaction() {
+    wholly.setCanceled(true);
+  }
+
+  /// Throws the failure of a flush or a compaction that RocksDB began by itself, if there was one.
+  /// RocksDB tells it only to the next write.
+  void checkBackgroundWork() throws RocksDBException {
+    if (db.getLongProperty(BACKGROUND_ERRORS) > 0) {
+      try (WriteBatch nothing = new WriteBatch()) {
+        write(nothing, false);
+      }
+    }
+  }
+
   /// The bytes in the cache. The write buffers count against it.
   long memoryBytes() {
     return cache.getUsage();
   }
 
   /// Whether no register is stored.
-  boolean isEmpty() {
+  boolean isEmpty() throws RocksDBException {
     try (RocksIterator first = db.newIterator(registers)) {
       first.seekToFirst();
+      first.status();
       return !first.isValid();
     }
   }
@@ -291,6 +430,7 @@ public final class RocksDatabase implements AutoCloseable {
       try (WriteBatch batch = new WriteBatch();
           RocksIterator last = db.newIterator(family)) {
         last.seekToLast();
+        last.status();
         if (last.isValid()) {
           batch.deleteRange(family, new byte[0], last.key());
           batch.delete(family, last.key());
@@ -306,7 +446,7 @@ public final class RocksDatabase implements AutoCloseable {
     node.close();
     index.close();
     db.close();
-    closeAll(List.of(withSync, withoutSync, memoryOnly));
+    closeAll(List.of(withSync, withoutSync, memoryOnly, wholly));
     closeAll(natives);
   }
 
@@ -314,13 +454,18 @@ public final class RocksDatabase implements AutoCloseable {
     long found = db.getLatestSequenceNumber();
     if (found < watermark.read()) {
       close();
-      throw new RocksDBException(
+      throw DamageMark.damage(
           "the log ends at entry " + found + ", but was synced up to entry " + watermark.read());
     }
   }
 
+  /// The MANIFEST lists the closed logs with their sizes, so that a missing or truncated one is
+  /// noticed. Java has no method for this option.
   private static DBOptions options() {
-    return new DBOptions()
+    Properties tracking = new Properties();
+    tracking.setProperty("track_and_verify_wals_in_manifest", "true");
+    return DBOptions.getDBOptionsFromProps(tracking)
+        .setMaxManifestFileSize(MAX_MANIFEST_BYTES)
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
         .setParanoidChecks(true)

@@ -12,6 +12,7 @@ import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.DiskSpace;
 import io.trefoil.storage.DiskSpaceGuard;
@@ -20,13 +21,18 @@ import io.trefoil.storage.StoreCodecs;
 import io.trefoil.storage.StoreSettings;
 import io.trefoil.storage.UnusableDirectoryException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.jboss.logging.Logger;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /// Keeps a node's state in RocksDB, one write batch and one sync per commit.
@@ -37,11 +43,14 @@ import org.rocksdb.WriteBatch;
 /// [IndexTable].
 ///
 /// After a loss of power the last entries of the log may be incomplete. They are dropped on
-/// opening; none of them was ever reported as durable. If the log is damaged elsewhere, the node
-/// does not start. If a table is damaged, the node loses its replica of the affected partitions.
+/// opening; none of them was ever reported as durable. Any other damage sets the [DamageMark],
+/// whoever finds it, and the next opening runs the [StoreRepair].
 public final class RocksStore implements Store {
 
   private static final Logger LOG = Logger.getLogger(RocksStore.class);
+
+  /// How often the MANIFEST's checksum is recorded, and RocksDB is asked for failures.
+  private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
 
   private final DataDirectory directory;
   private final DiskSpaceGuard diskSpaceGuard;
@@ -50,6 +59,17 @@ public final class RocksStore implements Store {
   private final RecoveredState recoveredState;
   private final IndexTable index;
   private final RegisterReader reader;
+  private final DamageMark mark;
+  private final SpaceReclaimer reclaimer;
+  private final ManifestChecksum manifest;
+
+  /// Has two threads, so that a long compaction does not delay the other work.
+  private final ScheduledExecutorService maintenance =
+      Executors.newScheduledThreadPool(
+          2, Thread.ofPlatform().daemon().name("trefoil-maintenance-", 0).factory());
+
+  private final AtomicBoolean hasMaintenanceFailed = new AtomicBoolean();
+  private volatile boolean hasSetAside;
 
   /// Only the thread that commits uses it.
   private final WriteCounter writes;
@@ -62,18 +82,24 @@ public final class RocksStore implements Store {
       DiskSpaceGuard diskSpaceGuard,
       RocksDatabase database,
       StoreCodecs codecs,
-      RecoveredState recoveredState) {
+      RecoveredState recoveredState)
+      throws RocksDBException {
     this.directory = directory;
     this.diskSpaceGuard = diskSpaceGuard;
     this.database = database;
     this.codecs = codecs;
     this.recoveredState = recoveredState;
     this.index = new IndexTable(database);
-    this.reader = new RegisterReader(database, codecs, index, recoveredState.damaged());
+    this.mark = new DamageMark(directory);
+    this.reclaimer = new SpaceReclaimer(database);
+    this.manifest = new ManifestChecksum(directory.databaseFolder());
+    this.hasSetAside = Files.exists(directory.setAsideFolder());
+    this.reader = new RegisterReader(database, codecs, index, mark, recoveredState.damaged());
     this.writes = new WriteCounter(recoveredState.writes());
   }
 
-  /// Opens a data directory and counts the start; creates the directory if it is missing.
+  /// Opens a data directory and counts the start; creates the directory if it is missing. A damaged
+  /// store is repaired first, which takes as long as copying it.
   ///
   /// @param random makes the identity at first use; must not be predictable from another node's
   /// @throws UnusableDirectoryException with a message for the operator
@@ -81,44 +107,84 @@ public final class RocksStore implements Store {
       throws UnusableDirectoryException {
     Path path = settings.directory();
     DataDirectory directory = DataDirectory.open(path);
-    RocksDatabase database = null;
     try {
       DiskSpaceGuard diskSpaceGuard =
           new DiskSpaceGuard(path, settings.reserveBytes(), System::nanoTime);
       diskSpaceGuard.check();
       RocksLibrary.load(directory.libraryFolder());
-      database = RocksDatabase.open(directory, settings.memoryBytes());
-      RecoveredState recoveredState =
-          new NodeStateTable(path, database, codecs).start(settings.cluster(), random);
-      RocksStore store =
-          new RocksStore(directory, diskSpaceGuard, database, codecs, recoveredState);
-      store.completeIndex();
-      return store;
-    } catch (RocksDBException | IOException | RuntimeException failure) {
-      if (database != null) {
-        database.close();
+      var mark = new DamageMark(directory);
+      StoreRepair.runIfDue(directory, codecs, settings.memoryBytes());
+      try {
+        return start(directory, diskSpaceGuard, settings, codecs, random);
+      } catch (RocksDBException failure) {
+        mark.note(failure);
+        if (!mark.isSet()) {
+          throw failure;
+        }
       }
+      StoreRepair.runIfDue(directory, codecs, settings.memoryBytes());
+      return start(directory, diskSpaceGuard, settings, codecs, random);
+    } catch (RocksDBException | IOException | RuntimeException failure) {
       directory.close();
       throw failure instanceof UnusableDirectoryException unusable
           ? unusable
-          : new UnusableDirectoryException(path, "cannot be opened" + adviceFor(failure), failure);
+          : new UnusableDirectoryException(path, "cannot be opened", failure);
     }
   }
 
-  private static String adviceFor(Exception failure) {
-    return RegisterReader.code(failure) == Status.Code.Corruption
-        ? ". If the other nodes are healthy, move it away: this node then starts as a new one."
-            + " It is damaged"
-        : "";
+  private static RocksStore start(
+      DataDirectory directory,
+      DiskSpaceGuard diskSpaceGuard,
+      StoreSettings settings,
+      StoreCodecs codecs,
+      RandomGenerator random)
+      throws RocksDBException, IOException {
+    RocksDatabase database = RocksDatabase.open(directory, settings.memoryBytes());
+    try {
+      RecoveredState recoveredState =
+          new NodeStateTable(settings.directory(), database, codecs)
+              .start(settings.cluster(), random);
+      var store = new RocksStore(directory, diskSpaceGuard, database, codecs, recoveredState);
+      store.manifest.update(database.db());
+      store.repeat(CHECK_PERIOD, store::check);
+      store.repeat(SpaceReclaimer.PERIOD, store.reclaimer::run);
+      return store;
+    } catch (RocksDBException | IOException | RuntimeException failure) {
+      database.close();
+      throw failure;
+    }
   }
 
-  /// Builds the index if it was found damaged.
-  private void completeIndex() throws RocksDBException, IOException {
-    boolean isMissing = database.db().get(database.node(), NodeStateTable.NO_INDEX) != null;
-    if (isMissing) {
-      index.build(reader::decode);
-      database.db().delete(database.node(), NodeStateTable.NO_INDEX);
+  /// Background work of the store.
+  private interface MaintenanceTask {
+    void run() throws RocksDBException, IOException;
+  }
+
+  private void repeat(Duration period, MaintenanceTask task) {
+    long millis = period.toMillis();
+    maintenance.scheduleWithFixedDelay(() -> attempt(task), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /// A failure would be repeated every second, so only the first one is logged.
+  private void attempt(MaintenanceTask task) {
+    try {
+      task.run();
+    } catch (RocksDBException | IOException | RuntimeException failure) {
+      mark.note(failure);
+      if (!mark.isSet() && !maintenance.isShutdown() && !hasMaintenanceFailed.getAndSet(true)) {
+        LOG.warnf("Background work of the store has failed: %s", failure.getMessage());
+      }
     }
+  }
+
+  private void check() throws RocksDBException, IOException {
+    database.checkBackgroundWork();
+    manifest.update(database.db());
+  }
+
+  /// Gives disk space back, for tests that do not wait for [SpaceReclaimer#PERIOD].
+  SpaceReclaimer reclaimer() {
+    return reclaimer;
   }
 
   @Override
@@ -139,8 +205,10 @@ public final class RocksStore implements Store {
         writes.add(write);
       }
       batch.put(database.node(), NodeStateTable.WRITES, NodeStateTable.bytes(writes.counted()));
+      reclaimer.record(batch);
       database.write(batch, durable);
     } catch (RocksDBException failure) {
+      mark.note(failure);
       throw new IOException("The store cannot be written: " + failure.getMessage(), failure);
     }
   }
@@ -150,6 +218,7 @@ public final class RocksStore implements Store {
     try {
       database.sync();
     } catch (RocksDBException failure) {
+      mark.note(failure);
       throw new IOException("The store cannot be synced: " + failure.getMessage(), failure);
     }
   }
@@ -210,6 +279,22 @@ public final class RocksStore implements Store {
   }
 
   @Override
+  public boolean isDamaged() {
+    return mark.isSet();
+  }
+
+  @Override
+  public Optional<Path> setAside() {
+    return Optional.of(directory.setAsideFolder()).filter(_ -> hasSetAside);
+  }
+
+  @Override
+  public void deleteSetAside() throws IOException {
+    Folders.delete(directory.setAsideFolder());
+    hasSetAside = false;
+  }
+
+  @Override
   public synchronized long memoryBytes() {
     return isClosed ? 0 : database.memoryBytes();
   }
@@ -221,7 +306,14 @@ public final class RocksStore implements Store {
 
   @Override
   public synchronized void close() {
+    if (isClosed) {
+      return;
+    }
     isClosed = true;
+    maintenance.shutdown();
+    database.cancelCompaction();
+    maintenance.close();
+    attempt(this::check);
     database.close();
     directory.close();
   }
@@ -259,17 +351,17 @@ public final class RocksStore implements Store {
     switch (write) {
       case RegisterWrite.Changed(int partition, Key key, Indexed before, Register register) -> {
         batch.put(RegisterKey.of(partition, key), codecs.registers().encode().apply(register));
-        index.update(batch, partition, key, before, Indexed.of(register));
+        update(batch, partition, key, before, Indexed.of(register));
       }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
         batch.delete(RegisterKey.of(replica.partition(), key));
-        index.update(batch, replica.partition(), key, before, Indexed.NOT);
+        update(batch, replica.partition(), key, before, Indexed.NOT);
         put(batch, replica);
       }
       case RegisterWrite.Unlisted(_, Key key) -> index.unlist(batch, key);
       case RegisterWrite.ReplicasChanged(List<PartitionReplica> kept, List<Integer> erased) -> {
         for (int partition : erased) {
-          index.erase(batch, partition, reader::decode);
+          reclaimer.count(index.erase(batch, partition, reader::decode), 0);
           reader.erased(partition);
           batch.deleteRange(RegisterKey.first(partition), RegisterKey.first(partition + 1));
           batch.delete(database.node(), NodeStateTable.replica(partition));
@@ -280,6 +372,17 @@ public final class RocksStore implements Store {
         }
       }
     }
+  }
+
+  /// Tells the index and the reclaimer that a register changes.
+  private void update(WriteBatch batch, int partition, Key key, Indexed before, Indexed after)
+      throws RocksDBException {
+    index.update(batch, partition, key, before, after);
+    reclaimer.count(bytes(key, before), bytes(key, after));
+  }
+
+  private static int bytes(Key key, Indexed register) {
+    return register.bytes() == 0 ? 0 : key.bytes() + register.bytes();
   }
 
   private void put(WriteBatch batch, PartitionReplica replica) throws RocksDBException {

@@ -155,24 +155,6 @@ class RocksStoreTest extends StoreContract {
   }
 
   @Test
-  void damageInTheMiddleOfTheLogRefusesTheStart() throws IOException {
-    for (int draw = 1; draw <= 3; draw++) {
-      store.commit(List.of(Samples.write(1, "key" + draw, draw)), true);
-    }
-    Path copy = copy(folder.resolve("one"), folder.resolve("hurt"));
-    Path log = log(copy);
-    byte[] bytes = Files.readAllBytes(log);
-    bytes[bytes.length / 2] ^= 0x40;
-    Files.write(log, bytes);
-
-    UnusableDirectoryException refusal =
-        assertThrows(UnusableDirectoryException.class, () -> open(copy));
-    assertTrue(refusal.getMessage().contains("cannot be opened"), refusal.getMessage());
-    assertTrue(refusal.getMessage().contains("move it away"), refusal.getMessage());
-    assertTrue(refusal.getMessage().contains("checksum mismatch"), refusal.getMessage());
-  }
-
-  @Test
   void theNumberOfWritesIsThereAfterReopening() throws IOException {
     store.commit(List.of(new Write.OfMap(new MapWrite.Confirmed())), true);
     store.commit(List.of(Samples.write(1, "apple", 1), Samples.write(1, "pear", 2)), true);
@@ -232,29 +214,6 @@ class RocksStoreTest extends StoreContract {
             + " belongs to the cluster 'orchard', but trefoil.cluster.name is 'meadow'.",
         refusal.getMessage());
     assertEquals(2, reopen().recovered().run());
-  }
-
-  @Test
-  void aDamagedIndexIsRebuilt() throws Exception {
-    store.commit(List.of(Samples.write(3, "apple", 1)), true);
-    store.close();
-    withoutIndex();
-    store = open(folder.resolve("one"));
-    assertEquals(List.of(), keys());
-    store.close();
-    try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
-        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
-      files.db().put(files.node(), NodeStateTable.NO_INDEX, new byte[0]);
-    }
-    store = open(folder.resolve("one"));
-    assertEquals(List.of("apple"), keys());
-  }
-
-  private void withoutIndex() throws Exception {
-    try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
-        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
-      files.db().deleteRange(files.index(), new byte[] {0}, new byte[] {(byte) 0xff});
-    }
   }
 
   private List<String> keys() throws IOException {

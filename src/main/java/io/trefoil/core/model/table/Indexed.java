@@ -3,6 +3,7 @@ package io.trefoil.core.model.table;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
 
 /// A key's entry in the store's index, which serves listings and the expiry sweep. Each write
 /// carries the key's previous entry, so the store can tell without a read whether the index
@@ -10,17 +11,12 @@ import io.trefoil.core.model.Register;
 ///
 /// @param listed whether a listing finds the key
 /// @param expiresAtMillis when the sweep must look at the key, as in [Expiry#atMillis]; 0 for never
-public record Indexed(Listed listed, long expiresAtMillis) {
+/// @param bytes the approximate size of the register without its key; 0 if it has no record. The
+///   store adds these up, to know how much of its disk is taken by replaced values
+public record Indexed(Listed listed, long expiresAtMillis, int bytes) {
 
   /// The key has no record, or is a row of an idempotency table.
-  public static final Indexed NOT = new Indexed(Listed.NO, 0);
-
-  /// The key has a tombstone. It stays in the index until the deletion is known to be chosen,
-  /// because a listing must weigh the tombstone against another voter's older value.
-  private static final Indexed DELETED = new Indexed(Listed.UNTIL_CHOSEN, 0);
-
-  /// The key has a value.
-  private static final Indexed FOR_EVER = new Indexed(Listed.YES, 0);
+  public static final Indexed NOT = new Indexed(Listed.NO, 0, 0);
 
   /// How long the usual removal of a tombstone may take, once nothing needs the tombstone.
   private static final long REMOVAL_MILLIS = 3_000;
@@ -29,7 +25,8 @@ public record Indexed(Listed listed, long expiresAtMillis) {
   public enum Listed {
     /// It has no record, or is a row of an idempotency table.
     NO,
-    /// It is deleted. The index has it until the deletion is known to be chosen.
+    /// It is deleted. The index has it until the deletion is known to be chosen, because a listing
+    /// must weigh the tombstone against another voter's older value.
     UNTIL_CHOSEN,
     /// It has a value.
     YES
@@ -42,15 +39,16 @@ public record Indexed(Listed listed, long expiresAtMillis) {
     }
     Record record = register.record().get();
     long expiry = record.expiresAtMillis();
-    if (expiry == 0) {
-      return record.value().isEmpty() ? DELETED : FOR_EVER;
-    }
+    int bytes = StoredRegister.bytesOf(register);
     if (record.value().isPresent()) {
-      return new Indexed(Listed.YES, expiry);
+      return new Indexed(Listed.YES, expiry, bytes);
+    }
+    if (expiry == 0) {
+      return new Indexed(Listed.UNTIL_CHOSEN, 0, bytes);
     }
     return IdempotencyRow.isRow(record)
-        ? new Indexed(Listed.NO, Expiry.REMAINS + expiry)
-        : new Indexed(Listed.UNTIL_CHOSEN, Expiry.REMAINS + leftOverMillis(register));
+        ? new Indexed(Listed.NO, Expiry.REMAINS + expiry, bytes)
+        : new Indexed(Listed.UNTIL_CHOSEN, Expiry.REMAINS + leftOverMillis(register), bytes);
   }
 
   /// The time from which the tombstone of an expired value counts as left over.

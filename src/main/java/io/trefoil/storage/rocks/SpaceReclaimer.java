@@ -1,0 +1,131 @@
+package io.trefoil.storage.rocks;
+
+import java.time.Duration;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/// Gives disk space back that RocksDB would keep until further writes arrive.
+///
+/// RocksDB compacts when a level is full. A deletion or a smaller value fills nothing, so the old
+/// value stays. This class counts what the writes replace, and flushes or compacts by three rules:
+///
+/// | if | and | then |
+/// | --- | --- | --- |
+/// | 4 MiB were written or replaced since the last flush | the store is quiet | flush, which deletes the log |
+/// | the data has shrunk by a tenth of the tables | it is quiet, or this has lasted 40 s | compact |
+/// | replaced values may fill a quarter of the tables | it is quiet | compact |
+///
+/// Under a steady load the store is not quiet and the data does not shrink, so nothing is done.
+/// RocksDB's own compactions keep up with that.
+final class SpaceReclaimer {
+
+  /// The time between two calls of [#run].
+  static final Duration PERIOD = Duration.ofSeconds(10);
+
+  /// The store is quiet if fewer bytes were written or replaced in a period.
+  private static final long QUIET_BYTES = 256L << 10;
+
+  private static final long FLUSH_BYTES = 4L << 20;
+
+  /// Less than this is not worth a compaction, nor worth recording.
+  private static final long MIN_BYTES = 1L << 20;
+
+  private static final int SHRUNK_DIVISOR = 10;
+  private static final int REPLACED_DIVISOR = 4;
+
+  /// For how many periods a busy store may grow back before it is compacted.
+  private static final int BUSY_PERIODS = 4;
+
+  private final RocksDatabase database;
+
+  /// How far the data is below its largest size since the last compaction, in bytes.
+  private long shrunk;
+
+  /// The value of [#shrunk] that the next start would find.
+  private long recorded;
+
+  /// The bytes that were replaced or deleted since the last compaction.
+  private long replaced;
+
+  private long changedInPeriod;
+  private long changedSinceFlush;
+  private int shrunkPeriods;
+
+  /// What one period calls for.
+  enum Action {
+    NONE,
+    FLUSH,
+    COMPACT
+  }
+
+  SpaceReclaimer(RocksDatabase database) throws RocksDBException {
+    this.database = database;
+    this.shrunk = NodeStateTable.number(database, NodeStateTable.SHRUNK);
+    this.recorded = shrunk;
+  }
+
+  /// Counts a write.
+  ///
+  /// @param before the bytes that it replaces or deletes
+  /// @param after the bytes that it stores
+  synchronized void count(long before, long after) {
+    shrunk = Math.max(0, shrunk + before - after);
+    replaced += before;
+    changedInPeriod += before + after;
+    changedSinceFlush += before + after;
+  }
+
+  /// Adds to a batch how far the data has shrunk, so that a restart does not forget it.
+  synchronized void record(WriteBatch batch) throws RocksDBException {
+    if (Math.abs(shrunk - recorded) >= MIN_BYTES) {
+      recorded = shrunk;
+      batch.put(database.node(), NodeStateTable.SHRUNK, NodeStateTable.bytes(shrunk));
+    }
+  }
+
+  /// Ends a period, and does what is due. A compaction rewrites all tables before this returns.
+  Action run() throws RocksDBException {
+    RocksDatabase.TableBytes tables = database.tableBytes();
+    Action due;
+    long shrunkBefore;
+    synchronized (this) {
+      due = endPeriod(tables);
+      shrunkBefore = shrunk;
+    }
+    if (due != Action.NONE) {
+      database.flush();
+    }
+    if (due == Action.COMPACT) {
+      database.compact();
+      synchronized (this) {
+        shrunk = Math.max(0, shrunk - shrunkBefore);
+      }
+    }
+    return due;
+  }
+
+  /// A value that was replaced by one of its size takes space only as long as the new one is above
+  /// the last level.
+  private Action endPeriod(RocksDatabase.TableBytes tables) {
+    boolean isQuiet = changedInPeriod < QUIET_BYTES;
+    changedInPeriod = 0;
+    shrunkPeriods = isShare(shrunk, SHRUNK_DIVISOR, tables) ? shrunkPeriods + 1 : 0;
+    long stale = Math.min(replaced, tables.aboveLastLevel());
+    if (shrunkPeriods >= (isQuiet ? 1 : BUSY_PERIODS)
+        || isQuiet && isShare(stale, REPLACED_DIVISOR, tables)) {
+      shrunkPeriods = 0;
+      replaced = 0;
+      changedSinceFlush = 0;
+      return Action.COMPACT;
+    }
+    if (isQuiet && changedSinceFlush >= FLUSH_BYTES) {
+      changedSinceFlush = 0;
+      return Action.FLUSH;
+    }
+    return Action.NONE;
+  }
+
+  private static boolean isShare(long bytes, int divisor, RocksDatabase.TableBytes tables) {
+    return bytes >= Math.max(MIN_BYTES, tables.all() / divisor);
+  }
+}
