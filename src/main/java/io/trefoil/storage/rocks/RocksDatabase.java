@@ -1,6 +1,5 @@
 package io.trefoil.storage.rocks;
 
-import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.StoreSettings;
@@ -157,7 +156,6 @@ public final class RocksDatabase implements AutoCloseable {
     if (Files.notExists(folder.resolve(CURRENT))) {
       throw missingCurrent();
     }
-    verifyLog(folder);
     return open(
         folder,
         SyncWatermark.readOnly(watermark),
@@ -170,26 +168,6 @@ public final class RocksDatabase implements AutoCloseable {
                 path,
                 families,
                 handles));
-  }
-
-  /// The option that lets RocksDB open a database with a missing table also lets it skip damaged
-  /// entries of the log silently. So an empty database reads that log first, without the option.
-  private static void verifyLog(Path folder) throws RocksDBException, IOException {
-    Path empty = folder.resolve("empty");
-    SyncWatermark none = SyncWatermark.readOnly(empty.resolve("none"));
-    Folders.delete(empty);
-    try {
-      open(empty, none, RocksDB::open).close();
-      open(
-              empty,
-              none,
-              (options, path, families, handles) ->
-                  RocksDB.openReadOnly(
-                      options.setWalDir(folder.toString()), path, families, handles))
-          .close();
-    } finally {
-      Folders.delete(empty);
-    }
   }
 
   /// A way to open a database.
@@ -260,23 +238,28 @@ public final class RocksDatabase implements AutoCloseable {
     }
   }
 
-  /// Finds the damage after which RocksDB would open an empty or an earlier database, and delete
-  /// the tables that this one does not have.
+  /// Finds the damage that RocksDB handles badly. It would hang, or open an empty or an earlier
+  /// database, and delete the tables that this one does not have.
   private static void checkFiles(Path folder, SyncWatermark synced)
       throws RocksDBException, IOException {
-    if (Files.notExists(folder.resolve(CURRENT)) && (synced.read() > 0 || hasData(folder))) {
+    if (Files.notExists(folder.resolve(CURRENT))
+        && (synced.read() > 0 || !files(folder, "*.{sst,log}").isEmpty())) {
       throw missingCurrent();
     }
     new ManifestChecksum(folder).verify();
+    for (Path log : files(folder, "*.log")) {
+      LogCheck.verify(log);
+    }
   }
 
-  private static boolean hasData(Path folder) throws IOException {
-    if (Files.notExists(folder)) {
-      return false;
+  private static List<Path> files(Path folder, String glob) throws IOException {
+    List<Path> found = new ArrayList<>();
+    if (Files.exists(folder)) {
+      try (var files = Files.newDirectoryStream(folder, glob)) {
+        files.forEach(found::add);
+      }
     }
-    try (var files = Files.newDirectoryStream(folder, "*.{sst,log}")) {
-      return files.iterator().hasNext();
-    }
+    return found;
   }
 
   private static RocksDBException missingCurrent() {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,14 +90,17 @@ public final class StoreCheck {
         throw new UnusableDirectoryException(path, "cannot be opened", failure);
       }
       try (RocksDatabase database = RocksDatabase.openReadOnly(directory)) {
-        return new StoreCheck(database, codecs, progress).run(path);
+        return new StoreCheck(database, codecs, progress).run(path, directory);
       } catch (RocksDBException | IOException failure) {
         throw new UnusableDirectoryException(path, "cannot be opened", failure);
       }
     }
   }
 
-  private Result run(Path path) throws RocksDBException {
+  private Result run(Path path, DataDirectory directory) throws RocksDBException {
+    if (Files.exists(directory.damageFile()) || Files.exists(directory.repairFolder())) {
+      report("the store was found damaged, and is not repaired yet: the next start does that");
+    }
     checkNode(path);
     checkRegisters();
     checkIndex();

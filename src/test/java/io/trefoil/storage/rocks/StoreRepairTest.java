@@ -23,6 +23,8 @@ import io.trefoil.storage.Samples;
 import io.trefoil.storage.StoreCodecs;
 import io.trefoil.storage.StoreSettings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +80,10 @@ class StoreRepairTest {
     assertFalse(filled.store.isDamaged());
     assertThrows(DamagedRegisterException.class, () -> assertKeysAreThereExcept(List.of()));
     assertTrue(filled.store.isDamaged());
+    filled.close();
+    var check = StoreCheck.of(filled.path, WireStoreCodecs.create(), _ -> {});
+    assertTrue(
+        check.messages().getFirst().contains("not repaired yet"), check.messages().toString());
 
     List<Integer> damaged = assertRepaired();
 
@@ -156,6 +162,18 @@ class StoreRepairTest {
     FileDamage.HALF_CUT_OFF.applyTo(table("node"));
 
     assertSetAside(registers);
+  }
+
+  /// With this type, RocksDB takes the record for one of a log that is used again, and hangs.
+  @Test
+  void aBitInTheTypeOfALogRecordDoesNotHangTheStart() throws Exception {
+    Path log = FileDamage.largest(filled.path, ".log");
+    byte[] bytes = Files.readAllBytes(log);
+    int second = 7 + ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getShort(4);
+    bytes[second + 6] ^= 4;
+    Files.write(log, bytes);
+
+    assertSetAside(FileDamage.largest(filled.path, ".sst"));
   }
 
   /// The last entry is sound, and RocksDB fails at the table before it reads the log.
