@@ -69,12 +69,22 @@
     summary: "{{ $value }} partitions have had too few complete replicas for 15 minutes."
     runbook_url: "@RUNBOOKS@/TrefoilUnderReplicated.md"
 - alert: TrefoilNotStable
-  expr: max(trefoil_stable{job="@JOB@",namespace="@NAMESPACE@"}) == 0
+  # A join may take longer than an hour. TrefoilJoinBlocked reports one that does not advance.
+  expr: >-
+    max(trefoil_stable{job="@JOB@",namespace="@NAMESPACE@"}) == 0
+    unless max(trefoil_join_share{job="@JOB@",namespace="@NAMESPACE@"}) > 0
   for: 1h
   labels: {severity: warning}
   annotations:
     summary: "For an hour the cluster has never had all replicas of every partition complete and equal."
     runbook_url: "@RUNBOOKS@/TrefoilNotStable.md"
+- alert: TrefoilJoinBlocked
+  expr: trefoil_join_blocked{job="@JOB@",namespace="@NAMESPACE@"} > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.pod }} cannot finish joining: it does not receive its share of the data."
+    runbook_url: "@RUNBOOKS@/TrefoilJoinBlocked.md"
 - alert: TrefoilForcedRecovery
   expr: max by (kind) (increase(trefoil_forced_recoveries_total{job="@JOB@",namespace="@NAMESPACE@"}[1h])) > 0
   labels: {severity: critical}

@@ -1588,12 +1588,12 @@ components:
             level:
               description: |
                 `critical` if keys are unavailable, a disk is full, or half of the requests are refused or fail.
-                `warning` if anything else is amiss.
+                `warning` if anything else is amiss. A normal join is `ok`.
               type: string
               enum: [ok, warning, critical]
             message: {type: string, description: 'The state, and what it means for the keys.'}
-            reason: {type: [string, 'null'], description: Why it is so; null if all is well.}
-            advice: {type: [string, 'null'], description: What to do; null if all is well.}
+            reason: {type: [string, 'null'], description: Why it is so; null if the cluster is stable and all is well.}
+            advice: {type: [string, 'null'], description: What to do; null if the reason is null.}
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
@@ -1685,15 +1685,16 @@ components:
     Activity:
       description: Something that is under way, as the answering node has followed it.
       type: object
-      required: [kind, message, member, done, total, unit, secondsLeft]
+      required: [kind, message, member, done, total, unit, secondsLeft, obstacle]
       properties:
-        kind: {type: string, description: 'copying, decommission, eviction or recovery.'}
+        kind: {type: string, description: 'join, copying, decommission, eviction or recovery.'}
         message: {type: string, description: The same for people.}
         member: {type: [string, 'null'], description: The name of the member that it is about.}
         done: {type: integer, format: int64, description: How much is done.}
         total: {type: integer, format: int64, description: How much there is in all. It may grow.}
         unit: {type: string, description: partitions or seconds.}
         secondsLeft: {type: [integer, 'null'], format: int64, description: An estimate; null while there is none.}
+        obstacle: {type: [string, 'null'], description: 'Why a join does not advance; null while it does, and for other kinds.'}
     Stats:
       description: The operations of the whole cluster.
       type: object

@@ -20,6 +20,9 @@ class MetricsTest {
       List.of(
           "trefoil_map_epoch",
           "trefoil_stable",
+          "trefoil_join_share",
+          "trefoil_join_left",
+          "trefoil_join_blocked",
           "trefoil_members{state=\"alive\"}",
           "trefoil_members{state=\"restarting\"}",
           "trefoil_partitions{state=\"fully_replicated\"}",

@@ -182,6 +182,7 @@ public final class DataLossGuard {
             .map(MapMember::id)
             .toList()
             .equals(running.stream().map(Host::id).sorted().toList())
+        && map.members().stream().noneMatch(MapMember::isJoining)
         && running.stream().allMatch(host -> reportsStable(host, map.epoch()));
   }
 

@@ -218,7 +218,14 @@ public final class RandomValues {
 
   ReplicaReport progress() {
     return new ReplicaReport(
-        count(0), partitions(), partitions(), partitions(), partitions(), count(0), count(0));
+        count(0),
+        partitions(),
+        partitions(),
+        partitions(),
+        partitions(),
+        partitions(),
+        count(0),
+        count(0));
   }
 
   /// How far a store has come.
@@ -260,7 +267,13 @@ public final class RandomValues {
 
   MapMember member() {
     return new MapMember(
-        node(), text(255), text(255), size(1), address(), oneOf(MemberStatus.values()));
+        node(),
+        text(255),
+        text(255),
+        size(1),
+        address(),
+        oneOf(MemberStatus.values()),
+        random.nextBoolean());
   }
 
   /// A sound map: most partitions alike, some moving, some with fewer voters.

@@ -46,8 +46,30 @@ final class ClusterText {
     }
     lines.addAll(members(view.path("members").deepCopy()).fittedLines());
     lines.add("");
+    List<String> joins = joins(view.path("activities"));
+    if (!joins.isEmpty()) {
+      lines.addAll(joins);
+      lines.add("");
+    }
     lines.addAll(JsonTable.lines(facts(view.deepCopy()), FIELDS));
     return lines;
+  }
+
+  /// One paragraph for each joining member, because the summary may be about something worse.
+  private static List<String> joins(JsonNode activities) {
+    return activities
+        .valueStream()
+        .filter(activity -> activity.path("kind").asText().equals("join"))
+        .map(
+            join ->
+                "%s Partitions left: %d of %d."
+                    .formatted(
+                        JsonTable.text(join.path("message")),
+                        join.path("total").asLong() - join.path("done").asLong(),
+                        join.path("total").asLong()))
+        .sorted()
+        .flatMap(text -> TextWidth.wrap("", text).stream())
+        .toList();
   }
 
   /// A column that would tell the members apart no further is left out.

@@ -28,6 +28,7 @@ import io.trefoil.core.map.council.CouncilRecovery;
 import io.trefoil.core.map.council.MapPuller;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapAlarm.AttemptDue;
 import io.trefoil.core.map.protocol.MapAlarm.GenesisDue;
@@ -186,7 +187,14 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// State of all replicas. A council member computes it from the reports; any other node repeats
   /// the steward's last answer.
   public ReplicationHealth summary() {
-    return council.isSeated() ? council.summary() : councilClient.summary();
+    return council
+        .joins()
+        .carriedOver(council.isSeated() ? council.summary() : councilClient.summary());
+  }
+
+  /// How far each joining member has come, in order of node id.
+  public List<JoinProgress> joins() {
+    return council.joins().progress();
   }
 
   /// The steward, as far as this node knows.
@@ -327,6 +335,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
         turn.wake(due, ROUND);
         council.round(lateNanos > ROUND.toNanos() || !isConfirmed(), turn);
         councilClient.round(adminCommandClient.isWaiting(), turn);
+        council.joins().round(summary(), turn.now());
         adminCommandClient.round(steward(), turn);
       }
       case AttemptDue _ -> council.attemptDue(turn);

@@ -71,9 +71,12 @@ final class MapDirectory implements ClusterDirectory {
     return membership.claimOf(node).filter(claim -> claim.metadata().isFull()).isPresent();
   }
 
-  /// Whether the map lists this node.
-  boolean isListed() {
-    return maps.map().filter(map -> map.contains(self.id())).isPresent();
+  /// Whether the map lists this node as a member that is not joining.
+  boolean hasJoined() {
+    return maps.map()
+        .flatMap(map -> map.member(self.id()))
+        .filter(member -> !member.isJoining())
+        .isPresent();
   }
 
   private Address address(NodeId node) {

@@ -15,6 +15,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.map.MapMachine;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
@@ -83,7 +84,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private Now last = new Now(0, 0);
   private final long start;
   private long writes;
-  private boolean hasBeenReady;
   private boolean isStopped;
 
   /// A node for one run.
@@ -191,15 +191,17 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   /// Whether this node should get requests from clients.
   ///
-  /// It first becomes ready when it is in the map, holds a lease, and has completely copied the
-  /// partitions that it joined after the cluster was founded. From then on, copying no longer
-  /// matters, so that a change of the map does not take healthy nodes out of service. It stops
-  /// being ready only while it has no lease, is isolated, or [is a second
+  /// It must be a member that is not joining, and hold a lease. The map says whether it is joining,
+  /// so a restart neither shortens a join nor begins one, and data that moves later takes no member
+  /// out of service. It is not ready either while it is isolated, or [is a second
   /// cluster][#isSecondCluster].
   public boolean isReady() {
-    hasBeenReady =
-        hasBeenReady || mayVote() && directory.isListed() && stabilizer.partitionsToCopy() == 0;
-    return hasBeenReady && mayVote() && !membership.isIsolated() && !isSecondCluster();
+    return directory.hasJoined() && mayVote() && !membership.isIsolated() && !isSecondCluster();
+  }
+
+  /// How far this node has come, while it is joining.
+  public Optional<JoinProgress> join() {
+    return maps.joins().stream().filter(join -> join.member().id().equals(id())).findAny();
   }
 
   /// Whether this node has founded a cluster of its own, although it has met another cluster with

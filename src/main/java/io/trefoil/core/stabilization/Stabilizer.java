@@ -164,12 +164,6 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return table.find(partition).flatMap(table::sumsOf);
   }
 
-  /// The number of partitions whose replica set this node joined after the cluster was founded, and
-  /// whose replica is not complete.
-  public int partitionsToCopy() {
-    return table.partitionsToCopy();
-  }
-
   /// The approximate size in bytes of the keys with a value on this node.
   public long heldBytes() {
     return local.bytes();

@@ -155,7 +155,8 @@ final class NodeTicker {
     boolean isNew = !readiness.reason().equals(loggedReason);
     long delay = readiness.ready() ? 0 : isNew ? LOG_DELAY_TICKS : REPEAT_TICKS;
     if ((isNew || !readiness.ready()) && ticks - loggedAt >= delay) {
-      LOG.log(readiness.ready() && loggedReady ? Level.DEBUG : Level.INFO, readiness.reason());
+      Level usual = readiness.ready() && loggedReady ? Level.DEBUG : Level.INFO;
+      LOG.log(readiness.isJoinBlocked() ? Level.WARN : usual, readiness.reason());
       loggedReason = readiness.reason();
       loggedAt = ticks;
       loggedReady = readiness.ready();

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Outcome;
@@ -87,6 +88,9 @@ public final class NodeMetrics implements NodeListener {
   private final AtomicLong lease = new AtomicLong();
   private final AtomicLong damaged = new AtomicLong();
   private final AtomicLong stable = new AtomicLong();
+  private final AtomicLong joinShare = new AtomicLong();
+  private final AtomicLong joinLeft = new AtomicLong();
+  private final AtomicLong joinBlocked = new AtomicLong();
   private final AtomicLong pending = new AtomicLong();
   private final AtomicLong waiting = new AtomicLong();
   private final AtomicLong concurrencyLimit = new AtomicLong();
@@ -132,6 +136,10 @@ public final class NodeMetrics implements NodeListener {
         "trefoil.stable",
         "1 if every partition is on all its nodes with complete and equal replicas, otherwise 0",
         stable);
+    gauge(
+        "trefoil.join.share", "Partitions in this node's share while it joins, else 0", joinShare);
+    gauge("trefoil.join.left", "Partitions that this node has left to copy for its join", joinLeft);
+    gauge("trefoil.join.blocked", "1 if this node's join does not advance", joinBlocked);
     gauge("trefoil.admission.waiting", "Operations of clients that wait for their turn", waiting);
     gauge(
         "trefoil.admission.limit",
@@ -205,6 +213,9 @@ public final class NodeMetrics implements NodeListener {
     node.registers().backlog((kind, left) -> backlog.get(kind).set(left));
     node.stabilizer().backlog((kind, left) -> backlog.get(kind).set(left));
     observe(stability);
+    joinShare.set(node.join().map(JoinProgress::share).orElse(0));
+    joinLeft.set(node.join().map(JoinProgress::left).orElse(0));
+    joinBlocked.set(node.join().flatMap(JoinProgress::obstacle).isPresent() ? 1 : 0);
     localHealth.set(node.membership().localHealth());
     clockOffset.set(node.clock().skewMillis());
     clockError.set(node.clock().errorMillis());

@@ -23,7 +23,7 @@ final class ClusterChronicle {
 
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
-  private Map<NodeId, MemberStatus> statuses = Map.of();
+  private Map<NodeId, MapMember> known = Map.of();
   private Optional<Phase> told = Optional.empty();
 
   /// From good to bad.
@@ -76,29 +76,32 @@ final class ClusterChronicle {
 
   /// Tells how the members of a map differ from those of the one before.
   void mapAdopted(List<MapMember> members) {
-    Map<NodeId, MemberStatus> before = statuses;
-    statuses = new HashMap<>();
+    Map<NodeId, MapMember> before = known;
+    known = new HashMap<>();
     for (MapMember member : members) {
-      statuses.put(member.id(), member.status());
-      if (!before.isEmpty() && before.get(member.id()) != member.status()) {
-        String text =
-            switch (member.status()) {
-              case ACTIVE ->
-                  before.containsKey(member.id())
-                      ? " gets its share of the ring back."
-                      : " has joined the ring.";
-              case LEAVING -> " is being decommissioned.";
-              case EVICTED ->
-                  " was evicted, because it was dead for longer than the eviction delay.";
-              case LOST -> " was given up, with its disk.";
-            };
-        note(
-            "status",
-            member.status().isGone() ? Severity.WARNING : Severity.INFO,
-            member.name(),
-            text);
+      known.put(member.id(), member);
+      if (!before.isEmpty()) {
+        Severity severity = member.status().isGone() ? Severity.WARNING : Severity.INFO;
+        change(Optional.ofNullable(before.get(member.id())), member)
+            .ifPresent(text -> note("status", severity, member.name(), text));
       }
     }
+  }
+
+  private static Optional<String> change(Optional<MapMember> before, MapMember member) {
+    if (before.filter(earlier -> earlier.status() == member.status()).isPresent()) {
+      boolean hasJoined =
+          before.get().isJoining() && !member.isJoining() && member.status() == MemberStatus.ACTIVE;
+      return hasJoined ? Optional.of(" has joined, and holds its share.") : Optional.empty();
+    }
+    return Optional.of(
+        switch (member.status()) {
+          case ACTIVE ->
+              before.isPresent() ? " gets its share of the ring back." : " is joining the ring.";
+          case LEAVING -> " is being decommissioned.";
+          case EVICTED -> " was evicted, because it was dead for longer than the eviction delay.";
+          case LOST -> " was given up, with its disk.";
+        });
   }
 
   /// Tells when things get worse, when an outage ends, and when all is well; not each step between.

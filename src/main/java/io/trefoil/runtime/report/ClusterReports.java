@@ -131,6 +131,7 @@ public final class ClusterReports implements NodeListener {
     boolean isAnyAway =
         !stability.stable() && !membersBut(node.membership()::isReachable).isEmpty();
     progress.observe(stability.partitions(), isAnyAway, nanos);
+    progress.observe(node.maps().joins(), nanos);
     common.observe(stability);
     own.clockCompared(node.clock().skewMillis(), node.clock().errorMillis());
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);

@@ -1,23 +1,30 @@
 package io.trefoil.runtime.report;
 
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.MemberStatus;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Estimates the progress of copying and of decommissions. The size of a job is taken to be the
-/// most partitions that were ever left to do. The remaining time follows from the average speed so
-/// far.
+/// Estimates the progress of joins, of decommissions and of other copying. The size of a join is
+/// the member's share. That of any other job is taken to be the most partitions that were ever left
+/// to do. The remaining time follows from the average speed so far.
 final class MoveProgress {
+
+  private static final String UNIT = "partitions";
 
   private Optional<Job> copying = Optional.empty();
   private Map<String, Job> decommissions = Map.of();
+  private Map<JoinProgress, Job> joins = Map.of();
 
   private record Job(long sinceNanos, long total, long left) {
 
@@ -28,12 +35,15 @@ final class MoveProgress {
     }
 
     Activity show(String kind, String message, Optional<String> member, long nanos) {
+      return new Activity(
+          kind, message, member, total - left, total, UNIT, secondsLeft(nanos), Optional.empty());
+    }
+
+    Optional<Long> secondsLeft(long nanos) {
       long done = total - left;
-      Optional<Long> seconds =
-          done == 0
-              ? Optional.empty()
-              : Optional.of((long) Math.ceil((nanos - sinceNanos) / 1e9 * left / done));
-      return new Activity(kind, message, member, done, total, "partitions", seconds);
+      return done == 0
+          ? Optional.empty()
+          : Optional.of((long) Math.ceil((nanos - sinceNanos) / 1e9 * left / done));
     }
   }
 
@@ -46,6 +56,21 @@ final class MoveProgress {
         counts.moving() > 0 || isCatchingUp && !isAnyAway
             ? Optional.of(Job.after(copying, left, nanos))
             : Optional.empty();
+  }
+
+  /// A job begins again when the member's share changes, because the partitions that it no longer
+  /// needs would count as copied.
+  void observe(List<JoinProgress> now, long nanos) {
+    Map<NodeId, Map.Entry<JoinProgress, Job>> before = new HashMap<>();
+    joins.entrySet().forEach(entry -> before.put(entry.getKey().member().id(), entry));
+    joins = new LinkedHashMap<>();
+    for (JoinProgress join : now) {
+      Optional<Job> job =
+          Optional.ofNullable(before.get(join.member().id()))
+              .filter(entry -> entry.getKey().share() == join.share())
+              .map(Map.Entry::getValue);
+      joins.put(join, Job.after(job, join.left(), nanos));
+    }
   }
 
   void mapAdopted(List<MapMember> members, List<ReplicaSet> sets, long nanos) {
@@ -65,6 +90,7 @@ final class MoveProgress {
 
   List<Activity> activities(long nanos) {
     List<Activity> all = new ArrayList<>();
+    joins.forEach((join, job) -> all.add(show(join, job.secondsLeft(nanos))));
     decommissions.forEach(
         (name, job) ->
             all.add(
@@ -73,14 +99,36 @@ final class MoveProgress {
                     name + " is handing its data over to the other members.",
                     Optional.of(name),
                     nanos)));
-    copying.ifPresent(
-        job ->
-            all.add(
-                job.show(
-                    "copying",
-                    "Partitions are being copied and checked.",
-                    Optional.empty(),
-                    nanos)));
+    copying
+        .filter(_ -> joins.isEmpty())
+        .ifPresent(
+            job ->
+                all.add(
+                    job.show(
+                        "copying",
+                        "Partitions are being copied and checked.",
+                        Optional.empty(),
+                        nanos)));
     return all;
+  }
+
+  private static Activity show(JoinProgress join, Optional<Long> secondsLeft) {
+    String name = join.member().name();
+    String message =
+        join.obstacle()
+            .map(obstacle -> " cannot finish joining: " + obstacle + ".")
+            .orElse(
+                join.left() > 0
+                    ? " is joining, and copies its share of the data."
+                    : " is joining; the replicas are being checked.");
+    return new Activity(
+        Activity.JOIN,
+        name + message,
+        Optional.of(name),
+        join.share() - join.left(),
+        join.share(),
+        UNIT,
+        secondsLeft.filter(_ -> join.obstacle().isEmpty() && join.left() > 0),
+        join.obstacle());
   }
 }

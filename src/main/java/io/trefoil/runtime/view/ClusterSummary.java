@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 /// The state of the cluster in words: the worst thing that the answering node knows.
 ///
 /// @param level `critical` if keys are unavailable, a disk is full, or half of the requests are not
-///   served; `warning` if anything else is amiss; else `ok`
+///   served; `warning` if anything else is amiss; else `ok`, also while a member joins
 /// @param message the state, and what it means for the keys
-/// @param reason why it is so; null if all is well
-/// @param advice what to do; null if all is well
+/// @param reason why it is so; null if the cluster is stable and all is well
+/// @param advice what to do; null if `reason` is null
 @RegisterForReflection
 public record ClusterSummary(String level, String message, String reason, String advice) {
 
@@ -47,6 +47,7 @@ public record ClusterSummary(String level, String message, String reason, String
         .or(() -> badDisks(view))
         .or(() -> silent(view))
         .or(() -> tooFew(view, members))
+        .or(() -> joining(view))
         .or(() -> unstable(view))
         .orElseGet(
             () ->
@@ -199,6 +200,38 @@ public record ClusterSummary(String level, String message, String reason, String
             "Add nodes until the cluster has %d members.".formatted(view.replication()));
   }
 
+  /// A join is a warning only if it is blocked, or if keys lack a replica until it ends, as after a
+  /// member has lost its disk.
+  private static Optional<ClusterSummary> joining(ClusterView view) {
+    List<Activity> joins =
+        view.activities().stream().filter(each -> each.kind().equals(Activity.JOIN)).toList();
+    if (joins.isEmpty() || view.stable()) {
+      return Optional.empty();
+    }
+    List<Activity> blocked = joins.stream().filter(join -> join.obstacle().isPresent()).toList();
+    if (!blocked.isEmpty()) {
+      return warning(
+          MemberNames.of(names(blocked)) + " cannot finish joining",
+          blocked.getFirst().message(),
+          "Start members that are away, and enlarge full disks. If there are none, check the nodes' logs and the network between the nodes. 'trefoil decommission' cancels a join.");
+    }
+    long total = joins.stream().mapToLong(Activity::total).sum();
+    long left = total - joins.stream().mapToLong(Activity::done).sum();
+    String state = are(names(joins)) + " joining";
+    String reason =
+        left > 0
+            ? "A new member is ready when it holds its whole share; %d of %d partitions are left to copy."
+                .formatted(left, total)
+            : "All %d partitions are copied, and the replicas are being checked.".formatted(total);
+    return view.partitions().underReplicated() > 0
+        ? warning(state, reason + " Until then, some keys lack a replica.", WAIT)
+        : Optional.of(new ClusterSummary("ok", state + "; all keys are available.", reason, WAIT));
+  }
+
+  private static List<String> names(List<Activity> joins) {
+    return joins.stream().flatMap(join -> join.member().stream()).toList();
+  }
+
   private static Optional<ClusterSummary> unstable(ClusterView view) {
     if (view.stable()) {
       return Optional.empty();
@@ -206,7 +239,7 @@ public record ClusterSummary(String level, String message, String reason, String
     if (view.partitions().moving() > 0) {
       return warning(
           "Data is moving",
-          "A member has joined or left, or the replication factor has changed.",
+          "A member is leaving, was evicted or has returned, or the replication factor has changed.",
           WAIT);
     }
     return view.partitions().underReplicated() > 0

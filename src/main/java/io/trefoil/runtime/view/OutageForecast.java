@@ -79,7 +79,14 @@ final class OutageForecast {
     String message =
         "Keys wait for " + String.join(" and ", waitingFor()) + ", and then go on without them.";
     return new Activity(
-        "recovery", message, Optional.empty(), done, done + left, "seconds", Optional.of(left));
+        "recovery",
+        message,
+        Optional.empty(),
+        done,
+        done + left,
+        "seconds",
+        Optional.of(left),
+        Optional.empty());
   }
 
   private Activity eviction(MapMember member) {
@@ -93,7 +100,8 @@ final class OutageForecast {
         done,
         total,
         "seconds",
-        Optional.of(total - done));
+        Optional.of(total - done),
+        Optional.empty());
   }
 
   private Outage withoutCouncil() {

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.view;
 
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.Node;
 import io.trefoil.runtime.settings.SeedResolver;
@@ -12,14 +13,14 @@ import java.util.stream.Collectors;
 
 /// Whether a node is ready for clients, with the reason.
 ///
-/// @param ready whether the node is in the cluster map, holds the council's lease and has complete
-///   replicas. A ready node becomes unready only by its own isolation, by the loss of its lease or
-///   by its shutdown.
+/// @param ready whether the node is in the cluster map, has finished joining and holds the
+///   council's lease. Data that moves later, and the failure of a minority, leave a member ready.
 /// @param reason a message, also if it is ready
-/// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`,
-///   `diskUsePercent` (100 if the node takes no new values), `bytesLeft` once it is known, `lease`,
-///   `draining` during a shutdown, and while the node is not ready `waitingFor`, the silent seeds
-///   separated by commas, and `unknownHosts`; values are strings, numbers or booleans
+/// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`, during
+///   the node's join `partitionsInShare` and `joinBlocked`, `diskUsePercent` (100 if the node takes
+///   no new values), `bytesLeft` once it is known, `lease`, `draining` during a shutdown, and while
+///   the node is not ready `waitingFor`, the silent seeds separated by commas, and `unknownHosts`;
+///   values are strings, numbers or booleans
 public record Readiness(boolean ready, String reason, Map<String, Object> data) {
 
   /// The reason if members know a later run of the node.
@@ -37,11 +38,9 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("epoch", node.maps().epoch());
     data.put("lease", node.mayVote());
-    long toCopy = node.stabilizer().partitionsToCopy();
-    data.put("partitionsToCopy", toCopy);
+    putJoin(node, data);
     data.put("bytesCopied", node.stabilizer().copiedBytes());
     data.put("diskUsePercent", (long) node.membership().self().metadata().diskUse());
-    bytesLeft(node, toCopy).ifPresent(left -> data.put("bytesLeft", left));
     if (!ready) {
       data.put("waitingFor", join(node.maps().waitingFor()));
     }
@@ -61,6 +60,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     return ready || data.containsKey("partitionsInShare") && Boolean.TRUE.equals(data.get("lease"));
   }
 
+  /// Whether the node is joining, and its join does not advance.
+  public boolean isJoinBlocked() {
+    return Boolean.TRUE.equals(data.get("joinBlocked"));
+  }
+
   /// The readiness of the same node during its shutdown: it is never ready.
   public Readiness draining() {
     Map<String, Object> details = new LinkedHashMap<>(data);
@@ -69,16 +73,20 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         false, "The node is draining: it finishes its open operations and stops.", details);
   }
 
-  private static OptionalLong bytesLeft(Node node, long toCopy) {
-    if (toCopy == 0) {
-      return OptionalLong.of(0);
+  /// A node that is not a member yet does not know its share, and must not say that nothing is
+  /// left.
+  private static void putJoin(Node node, Map<String, Object> data) {
+    if (node.join().isPresent()) {
+      JoinProgress join = node.join().get();
+      data.put("partitionsInShare", (long) join.share());
+      data.put("partitionsToCopy", (long) join.left());
+      bytesLeft(join.left(), join.share() - join.left(), node.stabilizer().heldBytes())
+          .ifPresent(left -> data.put("bytesLeft", left));
+      data.put("joinBlocked", join.obstacle().isPresent());
+    } else if (node.map().filter(map -> map.contains(node.id())).isPresent()) {
+      data.put("partitionsToCopy", 0L);
+      data.put("bytesLeft", 0L);
     }
-    long voted =
-        node.map().stream()
-            .flatMap(map -> map.replicaSets().stream())
-            .filter(set -> set.contains(node.id()))
-            .count();
-    return bytesLeft(toCopy, voted - toCopy, node.stabilizer().heldBytes());
   }
 
   /// Estimates the bytes still to be copied from the size of the partitions that are already here.
@@ -138,9 +146,20 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     if (!node.mayVote()) {
       return "The node has no lease: it has not heard from a majority of the council recently.";
     }
-    return "The node is copying data: "
-        + node.stabilizer().partitionsToCopy()
-        + " partitions are left.";
+    return node.join()
+        .map(Readiness::joining)
+        .orElse("The node was evicted while it was joining, and waits to get its share back.");
+  }
+
+  private static String joining(JoinProgress join) {
+    String left = "%d of its %d partitions are left to copy".formatted(join.left(), join.share());
+    if (join.obstacle().isPresent()) {
+      return "The node cannot finish joining: " + join.obstacle().get() + "; " + left + ".";
+    }
+    return join.left() > 0
+        ? "The node is joining: " + left + "."
+        : "The node is joining: it has copied its %d partitions, and the replicas are being checked."
+            .formatted(join.share());
   }
 
   private static boolean isNameTaken(Node node) {

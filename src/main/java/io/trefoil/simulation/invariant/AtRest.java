@@ -35,6 +35,11 @@ record AtRest(List<Host> hosts, ClusterMap map) {
 
   /// The nodes on which the ring places each partition, by partition number.
   List<List<NodeId>> targets() {
+    return targets(map);
+  }
+
+  /// The same for any map.
+  static List<List<NodeId>> targets(ClusterMap map) {
     var ringMembers =
         map.members().stream()
             .filter(member -> member.status() == MemberStatus.ACTIVE)

@@ -20,6 +20,7 @@ public final class Invariants {
     world.observe(new OneWrongClockIsOutvoted(world));
     world.observe(new EpochsOnlyGrow(world));
     world.observe(new LeasesLapse(world));
+    world.observe(new ReadyMeansFilled(world));
     world.observe(new PromisesAreKept(world));
     world.observe(new SavedSumsAreTrue(world));
     world.observe(new OneRecordPerBallot(world));

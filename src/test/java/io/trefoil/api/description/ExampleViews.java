@@ -101,6 +101,7 @@ public final class ExampleViews {
                   0,
                   7,
                   "partitions",
+                  Optional.empty(),
                   Optional.empty())));
 
   /// An interval with operations, and one without.

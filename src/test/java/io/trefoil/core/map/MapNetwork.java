@@ -247,7 +247,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
 
     @Override
     public ReplicaReport progress() {
-      return new ReplicaReport(epoch(), behind, List.of(), List.of(), List.of(), keys, keys * 10);
+      return new ReplicaReport(
+          epoch(), behind, List.of(), List.of(), List.of(), List.of(), keys, keys * 10);
     }
   }
 }

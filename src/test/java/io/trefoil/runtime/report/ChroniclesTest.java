@@ -69,9 +69,16 @@ class ChroniclesTest {
     var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1));
     var b = MapMember.active(new NodeId(2), "b", "", 1, new Address("b", 1));
     cluster.mapAdopted(List.of(a));
+    cluster.mapAdopted(List.of(a, b.joining(true)));
+    cluster.mapAdopted(List.of(a, b.joining(true)));
     cluster.mapAdopted(List.of(a, b));
     cluster.mapAdopted(List.of(a.with(MemberStatus.LEAVING), b));
-    assertEquals(List.of("b has joined the ring.", "a is being decommissioned."), told);
+    assertEquals(
+        List.of(
+            "b is joining the ring.",
+            "b has joined, and holds its share.",
+            "a is being decommissioned."),
+        told);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.trefoil.runtime.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberStatus;
@@ -9,6 +10,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MoveProgressTest {
@@ -47,6 +49,22 @@ class MoveProgressTest {
     assertEquals(List.of("decommission 1/2 4"), shown(4));
     progress.mapAdopted(members, List.of(there, there), 5 * SECOND);
     assertEquals(List.of(), shown(5));
+  }
+
+  @Test
+  void aJoinIsShownWithItsWholeShareInsteadOfTheCopying() {
+    var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1)).joining(true);
+    progress.observe(new PartitionCounts(100, 20, 80, 10, 0, 0, 0), false, 0);
+    progress.observe(List.of(new JoinProgress(a, 80, 60, Optional.empty())), 0);
+    assertEquals(List.of("join 20/80 null"), shown(0));
+    progress.observe(List.of(new JoinProgress(a, 80, 40, Optional.empty())), 10 * SECOND);
+    assertEquals(List.of("join 40/80 20"), shown(10));
+    progress.observe(List.of(new JoinProgress(a, 60, 25, Optional.empty())), 11 * SECOND);
+    assertEquals(List.of("join 35/60 null"), shown(11), "a smaller share is no progress");
+    progress.observe(List.of(new JoinProgress(a, 60, 9, Optional.of("b is away"))), 30 * SECOND);
+    assertEquals(List.of("join 51/60 null"), shown(30));
+    assertEquals(
+        "a cannot finish joining: b is away.", progress.activities(0).getFirst().message());
   }
 
   private List<String> shown(long second) {

@@ -179,6 +179,34 @@ class ClusterSummaryTest {
     return member(n, MemberState.ALIVE, 9, Optional.of(load));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      0 |            | ok      | n3 is joining; all keys are available. | 6 of 10 partitions are left
+      4 |            | warning | n3 is joining; all keys are available. | some keys lack a replica
+      0 | n2 is away | warning | n3 cannot finish joining; all keys are available. | the message
+      """)
+  void aJoinIsAWarningOnlyIfItIsBlockedOrKeysLackAReplica(
+      int lacking, String obstacle, String level, String message, String reason) {
+    var join =
+        new Activity(
+            Activity.JOIN,
+            "the message",
+            Optional.of("n3"),
+            4,
+            10,
+            "partitions",
+            Optional.empty(),
+            Optional.ofNullable(obstacle));
+    var partitions = new ClusterView.PartitionCounts(10, 4, 6 - lacking, 2, lacking, 0, 0);
+    var summary = summary(List.of(idle(1), idle(2), idle(3)), partitions, List.of(join));
+    assertEquals(level, summary.level());
+    assertEquals(message, summary.message());
+    assertTrue(summary.reason().contains(reason), summary.reason());
+  }
+
   private static ClusterView.Member member(
       int n, MemberState state, int disk, Optional<MemberLoad> load) {
     return new ClusterView.Member(
@@ -204,12 +232,20 @@ class ClusterSummaryTest {
       List<ClusterView.Member> members, int moving, int unavailable, BlockedPath... blocked) {
     var partitions =
         new ClusterView.PartitionCounts(10, 10 - unavailable, 0, moving, 0, unavailable, 0);
+    return summary(members, partitions, List.of(), blocked);
+  }
+
+  private static ClusterSummary summary(
+      List<ClusterView.Member> members,
+      ClusterView.PartitionCounts partitions,
+      List<Activity> activities,
+      BlockedPath... blocked) {
     return ClusterSummary.of(
         new ClusterView(
             "c",
             Optional.of("1"),
             1,
-            moving == 0,
+            partitions.moving() == 0,
             3,
             List.of(),
             Optional.empty(),
@@ -223,6 +259,6 @@ class ClusterSummaryTest {
             List.of(),
             List.of(blocked),
             members,
-            List.of()));
+            activities));
   }
 }

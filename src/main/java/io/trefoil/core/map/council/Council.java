@@ -6,6 +6,7 @@ import io.trefoil.core.map.consensus.DurabilityBarrier;
 import io.trefoil.core.map.consensus.LeaseGrants;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
+import io.trefoil.core.map.planner.JoinTracker;
 import io.trefoil.core.map.planner.LivenessSnapshot;
 import io.trefoil.core.map.planner.LivenessTracker;
 import io.trefoil.core.map.planner.MapPlanner;
@@ -70,6 +71,7 @@ public final class Council {
   private final CouncilPaxos paxos;
   private final MapPlanner planner;
   private final TargetSets targets = new TargetSets();
+  private final JoinTracker joins;
   private final ReplicaReports reports = new ReplicaReports();
   private final LivenessTracker livenessTracker = new LivenessTracker();
   private final PendingAdminCommands pendingCommands = new PendingAdminCommands();
@@ -132,6 +134,7 @@ public final class Council {
     grants = new LeaseGrants(policy, rules);
     paxos = new CouncilPaxos(self, votes.council(), grants, barrier, outbox, rules, random);
     planner = new MapPlanner(policy, targets, rules);
+    joins = new JoinTracker(targets, view);
     this.rules = rules;
     nonce = new Nonce(random);
     stores = new RollbackDetector(self, this::isMember, votes.stores(), nonce, rules);
@@ -141,6 +144,7 @@ public final class Council {
   public void inForce(ClusterMap next, MapTurn turn) {
     finishNanos = Optional.empty();
     inForceNanos = turn.nanos();
+    joins.inForce(next, turn.now());
     if (next.council().contains(self)) {
       seatedNanos = isSeated() ? seatedNanos : turn.nanos();
       map = Optional.of(next);
@@ -152,6 +156,11 @@ public final class Council {
       map = Optional.empty();
       paxos.end();
     }
+  }
+
+  /// The joins in the map in force. They are followed even while this node is not on the council.
+  public JoinTracker joins() {
+    return joins;
   }
 
   /// Whether this node is a member of the council.
@@ -379,7 +388,9 @@ public final class Council {
   private Optional<ClusterMap> proposal(ClusterMap inForce, MapTurn turn) {
     var unfinished = paxos.unfinished();
     if (steward(inForce).equals(self)) {
-      return unfinished.or(() -> nextMap(inForce, turn));
+      return unfinished
+          .or(() -> nextMap(inForce, turn))
+          .or(() -> joins.next(plannerInput(inForce, turn.nanos()), summary(), turn.nanos()));
     }
     finishNanos = unfinished.map(_ -> finishNanos.orElseGet(() -> deadline(turn.nanos())));
     return unfinished.filter(_ -> turn.nanos() >= finishNanos.orElseThrow());

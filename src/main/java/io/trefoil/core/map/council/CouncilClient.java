@@ -50,7 +50,10 @@ public final class CouncilClient {
   private final DurabilityBarrier barrier;
   private final TreeMap<Long, Sent> sent = new TreeMap<>();
   private Optional<ClusterMap> map = Optional.empty();
-  private boolean moving;
+
+  /// Whether partitions move or members join, so that the steward needs a report in every round.
+  private boolean isChanging;
+
   private boolean held;
 
   /// The number of the last report. The first one is random for each process, so that neither a
@@ -138,7 +141,10 @@ public final class CouncilClient {
   public void inForce(ClusterMap next, MapTurn turn) {
     map = Optional.of(next);
     isVouched = isMajorityVouching(next.council());
-    moving = next.replicaSets().stream().anyMatch(ReplicaSet::isMoving);
+    isChanging =
+        next.replicaSets().stream().anyMatch(ReplicaSet::isMoving)
+            || next.members().stream()
+                .anyMatch(member -> member.isJoining() && !member.status().isGone());
     droppable = Optional.empty();
     if (!lease.isHeld(next.council(), turn.now())) {
       report(next, view.progress(), turn);
@@ -164,7 +170,8 @@ public final class CouncilClient {
                 .filter(report -> report.nonces().equals(noncesOf(map.get().council())))
                 .isPresent()
             && mayVote(turn.now());
-    boolean busy = hasAdminCommands || moving || !replicaReport.isFullyReplicated() || !unchanged;
+    boolean busy =
+        hasAdminCommands || isChanging || !replicaReport.isFullyReplicated() || !unchanged;
     if (busy || turn.nanos() - sent.lastEntry().getValue().at.nanos() >= pause.toNanos()) {
       report(map.get(), replicaReport, turn);
     }

@@ -82,16 +82,22 @@ final class MemberPlanner {
         members.named(seen.name()).stream().filter(m -> !m.id().equals(seen.id())).toList();
     if (known != null) {
       var name = namesakes.isEmpty() ? seen.name() : known.name();
-      members.put(renamed(seen, name).with(known.status()));
+      members.put(updated(known, seen, name));
     } else if (namesakes.stream().noneMatch(m -> snapshot.isAlive(m.id()))) {
       namesakes.forEach(m -> members.put(m.with(MemberStatus.LOST)));
-      members.put(seen.with(MemberStatus.ACTIVE));
+      members.put(seen.with(MemberStatus.ACTIVE).joining(true));
     }
   }
 
-  private static MapMember renamed(MapMember seen, String name) {
+  private static MapMember updated(MapMember known, MapMember seen, String name) {
     return new MapMember(
-        seen.id(), name, seen.zone(), seen.weight(), seen.address(), seen.status());
+        seen.id(),
+        name,
+        seen.zone(),
+        seen.weight(),
+        seen.address(),
+        known.status(),
+        known.isJoining());
   }
 
   private MemberStatus status(MapMember member, Members members, PlannerInput input) {

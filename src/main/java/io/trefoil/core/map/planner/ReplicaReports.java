@@ -40,7 +40,13 @@ public final class ReplicaReports {
   private Optional<ClusterMap> unreportedIn = Optional.empty();
 
   private record Heard(
-      Report report, long nanos, BitSet behind, BitSet unequal, BitSet surplus, BitSet damaged) {}
+      Report report,
+      long nanos,
+      BitSet behind,
+      BitSet rechecking,
+      BitSet unequal,
+      BitSet surplus,
+      BitSet damaged) {}
 
   /// Whether a report of this node can be stored. A node that is about to join reports as well.
   public boolean hasRoomFor(NodeId node, ClusterMap map) {
@@ -65,6 +71,7 @@ public final class ReplicaReports {
               report,
               nanos,
               bits(replicaReport.behind()),
+              bits(replicaReport.rechecking()),
               bits(replicaReport.unequal()),
               bits(replicaReport.surplus()),
               bits(replicaReport.damaged())));
@@ -166,6 +173,12 @@ public final class ReplicaReports {
     return known != null
         && known.report.replicaReport().epoch() >= epoch
         && known.behind.get(partition);
+  }
+
+  /// Whether a node reported, in this epoch or later, that its replica is not complete, and has not
+  /// been in an earlier epoch either.
+  boolean isLacking(NodeId node, int partition, long epoch) {
+    return isBehind(node, partition, epoch) && !heard.get(node).rechecking.get(partition);
   }
 
   /// The voters of a partition that have a complete replica, in ring order.

@@ -12,16 +12,29 @@ import io.trefoil.core.model.NodeId;
 /// @param weight its share of the ring relative to others, above 0
 /// @param address where its peers reached it when the map was made; membership knows later ones
 /// @param status what the cluster means to do with it
+/// @param isJoining whether it was added to a running cluster, and is still receiving its first
+///   share of the partitions. It is not ready until the steward has ended its join
 public record MapMember(
-    NodeId id, String name, String zone, int weight, Address address, MemberStatus status) {
+    NodeId id,
+    String name,
+    String zone,
+    int weight,
+    Address address,
+    MemberStatus status,
+    boolean isJoining) {
 
-  /// An active member.
+  /// An active member that is not joining.
   public static MapMember active(NodeId id, String name, String zone, int weight, Address address) {
-    return new MapMember(id, name, zone, weight, address, MemberStatus.ACTIVE);
+    return new MapMember(id, name, zone, weight, address, MemberStatus.ACTIVE, false);
   }
 
   /// The same member with another status.
   public MapMember with(MemberStatus other) {
-    return new MapMember(id, name, zone, weight, address, other);
+    return new MapMember(id, name, zone, weight, address, other, isJoining);
+  }
+
+  /// The same member, joining or not.
+  public MapMember joining(boolean value) {
+    return new MapMember(id, name, zone, weight, address, status, value);
   }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 ///
 /// @param epoch the epoch of the node's map
 /// @param behind partitions that the node votes for and whose replica is not complete
+/// @param rechecking those of `behind` whose replica was complete in an earlier epoch of this run.
+///   Such a replica is not missing: it only has to be compared again, because the voters changed
 /// @param unequal partitions that the node votes for and whose replica is complete, but not known
 ///   to be equal on all voters
 /// @param surplus partitions of which the node has a replica without voting for them
@@ -17,6 +19,7 @@ import java.util.List;
 public record ReplicaReport(
     long epoch,
     List<Integer> behind,
+    List<Integer> rechecking,
     List<Integer> unequal,
     List<Integer> surplus,
     List<Integer> damaged,
@@ -25,14 +28,15 @@ public record ReplicaReport(
 
   /// The report of a node without replicas.
   public static ReplicaReport nothing(long epoch) {
-    return new ReplicaReport(epoch, List.of(), List.of(), List.of(), List.of(), 0, 0);
+    return new ReplicaReport(epoch, List.of(), List.of(), List.of(), List.of(), List.of(), 0, 0);
   }
 
   /// Whether another report differs at most in the numbers of keys and bytes. These change with
   /// every write.
   public boolean hasSameStates(ReplicaReport other) {
     return other.equals(
-        new ReplicaReport(epoch, behind, unequal, surplus, damaged, other.keys, other.bytes));
+        new ReplicaReport(
+            epoch, behind, rechecking, unequal, surplus, damaged, other.keys, other.bytes));
   }
 
   /// Whether all replicas are complete and equal to those of the other voters, without surplus

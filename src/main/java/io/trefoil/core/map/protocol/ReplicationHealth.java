@@ -27,6 +27,12 @@ public record ReplicationHealth(
   /// Nothing is known yet.
   public static final ReplicationHealth NONE = new ReplicationHealth(0, 0, 0, 0, 0, 0, 0, 0);
 
+  /// The same numbers for the map of another epoch.
+  public ReplicationHealth in(long mapEpoch) {
+    return new ReplicationHealth(
+        mapEpoch, total, fullyReplicated, unverified, moving, underReplicated, unavailable, forced);
+  }
+
   /// Whether all partitions are fully replicated in the map of this epoch. False if this describes
   /// another map.
   public boolean isStableIn(long mapEpoch) {

@@ -216,12 +216,16 @@ public final class SyncTable {
   /// @param epoch the epoch of this node's map
   public ReplicaReport progress(long epoch) {
     List<Integer> behind = new ArrayList<>();
+    List<Integer> rechecking = new ArrayList<>();
     List<Integer> unequal = new ArrayList<>();
     List<Integer> damaged = new ArrayList<>();
     BitSet overdue = local.overdue();
     for (SyncState state : unfinishedOr(overdue)) {
       if (!isComplete(state)) {
         behind.add(state.partition);
+        if (wasComplete(state)) {
+          rechecking.add(state.partition);
+        }
       } else if (!isFullyReplicated(state, overdue)) {
         unequal.add(state.partition);
       }
@@ -230,16 +234,7 @@ public final class SyncTable {
       }
     }
     return new ReplicaReport(
-        epoch, behind, unequal, surplus(), damaged, local.keys(), local.bytes());
-  }
-
-  /// The number of partitions whose replica set this node joined after the cluster was founded, and
-  /// whose replica is not complete.
-  public int partitionsToCopy() {
-    return (int)
-        unfinishedOr(new BitSet()).stream()
-            .filter(state -> state.set.since(self) > 1 && !isComplete(state))
-            .count();
+        epoch, behind, rechecking, unequal, surplus(), damaged, local.keys(), local.bytes());
   }
 
   /// Whether a replica is [complete][SyncState#isComplete] and not damaged.

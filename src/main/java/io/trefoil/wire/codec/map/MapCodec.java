@@ -148,6 +148,7 @@ public final class MapCodec {
         .setAddress(ModelCodec.encode(member.address()))
         .setStatus(encode(member.status()))
         .setLost(member.status() == MemberStatus.LOST)
+        .setJoining(member.isJoining())
         .build();
   }
 
@@ -175,7 +176,8 @@ public final class MapCodec {
         ModelCodec.name(wire.getZone()),
         ModelCodec.weight(wire.getWeight()),
         ModelCodec.decode(wire.getAddress()),
-        wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()));
+        wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()),
+        wire.getJoining());
   }
 
   private static MapProto.GenesisPrepare encode(GenesisPrepare genesisPrepare) {

@@ -26,6 +26,7 @@ final class ReportCodec {
         .setNumber(report.number())
         .setEpoch(replicaReport.epoch())
         .setBehind(encode(replicaReport.behind()))
+        .setRechecking(encode(replicaReport.rechecking()))
         .setUnequal(encode(replicaReport.unequal()))
         .setSurplus(encode(replicaReport.surplus()))
         .setDamaged(encode(replicaReport.damaged()))
@@ -42,6 +43,7 @@ final class ReportCodec {
         new ReplicaReport(
             ModelCodec.epoch(wire.getEpoch()),
             decode(wire.getBehind()),
+            decode(wire.getRechecking()),
             decode(wire.getUnequal()),
             decode(wire.getSurplus()),
             decode(wire.getDamaged()),

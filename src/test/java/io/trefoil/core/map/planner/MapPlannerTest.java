@@ -131,7 +131,7 @@ final class MapPlannerTest {
   @Test
   void whatAMemberSaysOfItselfGoesIntoTheMap() {
     found(3);
-    there(new MapMember(id(2), "node-2", "west", 7, address(22), MemberStatus.ACTIVE));
+    there(new MapMember(id(2), "node-2", "west", 7, address(22), MemberStatus.ACTIVE, false));
     step();
     var member = map.member(id(2)).orElseThrow();
     assertEquals("west", member.zone());
@@ -421,7 +421,8 @@ final class MapPlannerTest {
 
   private void surplus(int node) {
     var replicaReport =
-        new ReplicaReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
+        new ReplicaReport(
+            map.epoch(), List.of(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
     reports.take(id(node), SampleReports.of(++number, replicaReport), 0);
   }
 
@@ -619,7 +620,8 @@ final class MapPlannerTest {
     damaged(1, map.epoch());
     for (int returned : List.of(2, 3)) {
       var replicaReport =
-          new ReplicaReport(map.epoch(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
+          new ReplicaReport(
+              map.epoch(), List.of(), List.of(), List.of(), List.of(0), List.of(), 0, 0);
       reports.take(id(returned), SampleReports.of(++number, replicaReport), 0);
     }
     step();
@@ -858,7 +860,8 @@ final class MapPlannerTest {
   }
 
   private void behind(int node, long epoch) {
-    var replicaReport = new ReplicaReport(epoch, List.of(0), List.of(), List.of(), List.of(), 0, 0);
+    var replicaReport =
+        new ReplicaReport(epoch, List.of(0), List.of(), List.of(), List.of(), List.of(), 0, 0);
     reports.take(id(node), SampleReports.of(++number, replicaReport), 0);
   }
 
@@ -868,7 +871,7 @@ final class MapPlannerTest {
 
   private void damaged(NodeId node, long epoch) {
     var zero = List.of(0);
-    var replicaReport = new ReplicaReport(epoch, zero, List.of(), List.of(), zero, 0, 0);
+    var replicaReport = new ReplicaReport(epoch, zero, List.of(), List.of(), List.of(), zero, 0, 0);
     reports.take(node, SampleReports.of(++number, replicaReport), 0);
   }
 

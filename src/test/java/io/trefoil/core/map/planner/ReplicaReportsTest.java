@@ -49,12 +49,13 @@ final class ReplicaReportsTest {
   void moreKeysAreNoChangeOfTheReplicas() {
     report(MEMBER, List.of());
     long changes = reports.changes();
-    var grown = new ReplicaReport(1, List.of(), List.of(), List.of(), List.of(), 5, 500);
+    var grown = new ReplicaReport(1, List.of(), List.of(), List.of(), List.of(), List.of(), 5, 500);
     reports.take(MEMBER, SampleReports.of(2, grown), 0);
     assertEquals(changes, reports.changes());
     assertEquals(List.of(new NodeUsage(MEMBER, 5, 500)), reports.nodeUsages());
 
-    var unequal = new ReplicaReport(1, List.of(), List.of(2), List.of(), List.of(), 5, 500);
+    var unequal =
+        new ReplicaReport(1, List.of(), List.of(), List.of(2), List.of(), List.of(), 5, 500);
     reports.take(MEMBER, SampleReports.of(3, unequal), 0);
     assertEquals(changes + 1, reports.changes());
   }
@@ -83,7 +84,7 @@ final class ReplicaReportsTest {
   @Test
   void aNodeWithANewerMapDeletesNothing() {
     report(MEMBER, List.of());
-    var newer = new ReplicaReport(2, List.of(), List.of(), List.of(3), List.of(), 0, 0);
+    var newer = new ReplicaReport(2, List.of(), List.of(), List.of(), List.of(3), List.of(), 0, 0);
     reports.take(OTHER, SampleReports.of(1, newer), 0);
     assertEquals(List.of(), reports.droppable(OTHER, MAP));
   }
@@ -106,7 +107,8 @@ final class ReplicaReportsTest {
   }
 
   private void report(NodeId from, List<Integer> surplus) {
-    var replicaReport = new ReplicaReport(1, List.of(), List.of(), surplus, List.of(), 0, 0);
+    var replicaReport =
+        new ReplicaReport(1, List.of(), List.of(), List.of(), surplus, List.of(), 0, 0);
     reports.take(from, SampleReports.of(1, replicaReport), 0);
   }
 }

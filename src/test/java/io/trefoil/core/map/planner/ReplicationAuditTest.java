@@ -72,9 +72,19 @@ final class ReplicationAuditTest {
     reports.take(
         new NodeId(2),
         SampleReports.of(
-            9, new ReplicaReport(1, List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
+            9,
+            new ReplicaReport(1, List.of(), List.of(), List.of(0, 3), List.of(), List.of(), 0, 0)),
         0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS - 2, 2, 0, 0, 0, 0), summary());
+  }
+
+  @Test
+  void aReplicaThatIsOnlyComparedAgainIsNotMissing() {
+    var report =
+        new ReplicaReport(
+            1, List.of(0, 1, 3), List.of(0, 3), List.of(), List.of(), List.of(), 0, 0);
+    reports.take(new NodeId(2), SampleReports.of(9, report), 0);
+    assertEquals(new ReplicationHealth(1, PARTITIONS, 1, 2, 0, 1, 0, 0), summary());
   }
 
   /// Membership may hold a node alive from which nothing arrives.
@@ -87,7 +97,8 @@ final class ReplicationAuditTest {
   /// It left before it had deleted its replicas, and its last report came after the map without it.
   @Test
   void theSurplusReplicasOfANodeThatIsGoneDoNotCount() {
-    var last = new ReplicaReport(1, List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
+    var last =
+        new ReplicaReport(1, List.of(), List.of(), List.of(), List.of(0, 3), List.of(), 0, 0);
     reports.take(new NodeId(4), SampleReports.of(1, last), 0);
     assertEquals(new ReplicationHealth(1, PARTITIONS, PARTITIONS, 0, 0, 0, 0, 0), summary());
   }
@@ -101,7 +112,8 @@ final class ReplicationAuditTest {
 
   private void report(int node, List<Integer> damaged) {
     long number = reports.lastOf(new NodeId(node)).map(Report::number).orElse(0L) + 1;
-    var replicaReport = new ReplicaReport(1, damaged, List.of(), List.of(), damaged, 0, 0);
+    var replicaReport =
+        new ReplicaReport(1, damaged, List.of(), List.of(), List.of(), damaged, 0, 0);
     reports.take(new NodeId(node), SampleReports.of(number, replicaReport), 0);
   }
 
