@@ -78,6 +78,7 @@ public final class DataLossGuard {
       case Fault.Wipe(int host) -> permitsLoss(host);
       case Fault.Restore(int host) -> isMissed(world.host(host)) && permitsLoss(host);
       case Fault.Twin(int host, int _) -> permitsLoss(host);
+      case Fault.Clone(int host, int _) -> permitsLoss(host);
       case Fault.Decay(int host) -> {
         boolean permitted = permitsLoss(host);
         decayed |= permitted;

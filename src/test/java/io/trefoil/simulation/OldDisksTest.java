@@ -169,19 +169,18 @@ class OldDisksTest {
     assertEquals(List.of(), cluster.world.violations());
   }
 
-  /// The copy has a newer run, and the same content. The node that serves ends because of it, and
-  /// is started again. The first one that the council confirms keeps the identity.
+  /// The copy has a newer run and the same content, but a name of its own.
   @ParameterizedTest
   @MethodSource("seeds")
-  void ofANodeAndACopyBesideItOneGetsANewIdentity(long seed) {
+  void aRenamedCopyBesideTheNodeGetsANewIdentity(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, 4));
     NodeId original = cluster.world.host(1).id();
 
     cluster.world.apply(new Fault.Twin(3, 1));
     cluster.await(SOON, "it is stable", () -> DataLossGuard.isStable(cluster.world));
 
-    var both = List.of(cluster.world.host(1).id(), cluster.world.host(3).id());
-    assertEquals(1, both.stream().filter(original::equals).count());
+    assertEquals(original, cluster.world.host(1).id());
+    assertNotEquals(original, cluster.world.host(3).id());
     assertEquals(List.of(), cluster.world.violations());
   }
 }

@@ -140,6 +140,7 @@ public final class RandomMessages {
         cluster,
         values.node(),
         values.count(1),
+        (int) values.bits(),
         new NodeId(values.bits()),
         values.count(0),
         values.time(),
@@ -454,7 +455,8 @@ public final class RandomMessages {
               values.partitions(),
               values.node(),
               values.bits());
-      case MapMessage.ReportAnswer _ -> new MapMessage.Outdated(values.bits(), values.coin());
+      case MapMessage.ReportAnswer _ ->
+          new MapMessage.Outdated(values.bits(), values.coin(), values.coin());
       case MapMessage.Outdated _ ->
           new MapMessage.ChangeStatus(
               values.count(1),

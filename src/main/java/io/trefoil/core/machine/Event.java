@@ -28,9 +28,9 @@ public sealed interface Event {
   /// Other members said that this node is dead or has left. It refuted that.
   record DeathRefuted(MemberState state) implements Event {}
 
-  /// Other members know a later run of this node, so its data directory was cloned or restored from
-  /// an older copy. The node stops voting, and the host ends the process. The next process has a
-  /// higher run, and the council then decides whether its disk is outdated.
+  /// Other members know a later run of this node at its address, so its data directory was restored
+  /// from an older copy. The node stops voting, and the host ends the process. The next process has
+  /// a higher run, and the council then decides whether its disk is outdated.
   record Replaced() implements Event {}
 
   /// A node has the name of this cluster, but belongs to one that was founded separately.

@@ -93,6 +93,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   private static final long FORCED_LEAP = 1_000;
 
   private final Peer me;
+  private final String name;
   private final NodeView view;
   private final DurabilityBarrier barrier = new DurabilityBarrier();
   private final Outbox outbox;
@@ -130,6 +131,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       Set<Rule> rules,
       RandomGenerator random) {
     me = new Peer(self.id(), self.address());
+    name = self.name();
     this.view = view;
     outbox = new Outbox(self.id(), view);
     puller = new MapPuller(self.id(), view, rules, random);
@@ -137,7 +139,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
         new Genesis(
             self, genesisSettings, persistedVotes.genesis(), puller.question(0), barrier, random);
     council = new Council(self.id(), policy, persistedVotes, view, barrier, outbox, rules, random);
-    councilClient = new CouncilClient(self.id(), policy, view, outbox, barrier, rules);
+    councilClient = new CouncilClient(self, policy, view, outbox, barrier, rules);
     adminCommandClient = new AdminCommandClient(outbox, councilClient::nonceOf);
     adopted = map;
     this.map = map;
@@ -182,6 +184,21 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// Whether a council member refuses this node: its disk is an earlier copy, or it runs twice.
   public boolean isOutdated() {
     return councilClient.isOutdated();
+  }
+
+  /// Whether this process is refused for good, because another one with its identity runs.
+  public boolean isDuplicate() {
+    return councilClient.isDuplicate();
+  }
+
+  /// Whether this node is not in the map, and a member that is not evicted or lost has its name.
+  public boolean hasNamesake() {
+    return councilClient.hasNamesake();
+  }
+
+  /// Whether that member has run at the same time as this process, which then does not replace it.
+  public boolean hasMetNamesake() {
+    return councilClient.hasMetNamesake();
   }
 
   /// State of all replicas. A council member computes it from the reports; any other node repeats
@@ -369,17 +386,23 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   }
 
   /// This node's store is an earlier copy, or another process has its identity. If the others can
-  /// do without its content, the node starts over.
+  /// do without its content, the node starts over. A duplicate does so only if it has a name of its
+  /// own, because it could not join under the name of the original.
   private void outdated(Peer from, Outdated outdated, MapTurn turn) {
     if (outdated.start() != view.store().start()) {
       return;
     }
-    councilClient.outdated(from.id());
-    if (isOutdated() && outdated.isDispensable() && !isVoid) {
+    councilClient.outdated(from.id(), outdated);
+    boolean startsOver = isDuplicate() ? isRenamed() : isOutdated() && outdated.isDispensable();
+    if (startsOver && !isVoid) {
       isVoid = true;
       barrier.write(new Voided(), turn);
       barrier.then(turn, later -> later.announce(new Event.IdentityVoid()));
     }
+  }
+
+  private boolean isRenamed() {
+    return map.orElseThrow().member(me.id()).filter(m -> !m.name().equals(name)).isPresent();
   }
 
   private void heardOfEpoch(Peer peer, long epoch, MapTurn turn) {

@@ -179,7 +179,14 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     return claimRules.isIsolated();
   }
 
-  /// Whether members know a later run of this node. It must not vote any more.
+  /// Probes a live member now, unless a probe of it is under way.
+  public void probe(NodeId member, Now now, Sink<MembershipMessage, MembershipAlarm, Void> out) {
+    if (context.ownClaim.isParticipating() && context.table.isLive(member)) {
+      detector.verifyAbsence(context.table.get(member), new MembershipTurn(now, out));
+    }
+  }
+
+  /// Whether members know a later run of this node at its address. It must not vote any more.
   public boolean isReplaced() {
     return context.ownClaim.isReplaced();
   }
@@ -379,12 +386,16 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
       }
       return;
     }
-    boolean isReplaced =
-        ack.claims().stream()
-            .anyMatch(c -> context.ownClaim.isSelf(c.subject()) && c.run() > self().run());
-    if (isReplaced && context.ownClaim.replaced()) {
+    if (ack.claims().stream().anyMatch(this::isLaterRunHere) && context.ownClaim.replaced()) {
       turn.announce(new Event.Replaced());
     }
+  }
+
+  /// A later run at another address may be a clone, which must not end this process.
+  private boolean isLaterRunHere(Claim claim) {
+    return context.ownClaim.isSelf(claim.subject())
+        && claim.run() > self().run()
+        && claim.metadata().address().equals(self().metadata().address());
   }
 
   /// Another node has the address now, so the intended member is not there any more. This counts

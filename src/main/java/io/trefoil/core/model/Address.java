@@ -35,6 +35,12 @@ public record Address(String host, int port) implements Comparable<Address> {
     throw new IllegalArgumentException("'" + text + "' does not end in a port from 1 to 65535");
   }
 
+  /// A hash that stands for this address in packet headers. It is the same on every node, and never
+  /// 0.
+  public int fingerprint() {
+    return (host.hashCode() * 65_537 + port) * 2 + 1;
+  }
+
   @Override
   public int compareTo(Address other) {
     int byHost = host.compareTo(other.host);

@@ -9,6 +9,9 @@ import io.trefoil.core.model.NodeId;
 /// @param cluster the hash of the cluster's name. Packets of another cluster are rejected
 /// @param from the sender
 /// @param run the number of the sender's current run, which rises with each start
+/// @param origin the [fingerprint][io.trefoil.core.model.Address#fingerprint] of the address that
+///   the sender advertises; 0 if it is not known. It tells a node from its clone. The source of a
+///   datagram cannot do that, because a router may have changed it
 /// @param to the receiver; [NodeId#NONE] for whichever node is at the address
 /// @param epoch the epoch of the sender's map, by which the receiver notices a newer map; 0 without
 ///   a map
@@ -19,8 +22,23 @@ public record Envelope(
     long cluster,
     NodeId from,
     long run,
+    int origin,
     NodeId to,
     long epoch,
     HybridTimestamp at,
     ClockReading clocks,
-    Message message) {}
+    Message message) {
+
+  /// An envelope without an origin.
+  public Envelope(
+      long cluster,
+      NodeId from,
+      long run,
+      NodeId to,
+      long epoch,
+      HybridTimestamp at,
+      ClockReading clocks,
+      Message message) {
+    this(cluster, from, run, 0, to, epoch, at, clocks, message);
+  }
+}

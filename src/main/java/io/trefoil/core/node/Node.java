@@ -5,6 +5,7 @@ import io.trefoil.core.listing.ListingMachine;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.machine.Check;
+import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
@@ -19,6 +20,8 @@ import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
+import io.trefoil.core.map.protocol.MapMessage.Outdated;
+import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.ReplicaReport;
@@ -29,9 +32,13 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
+import io.trefoil.core.node.CloneFilter.Standing;
 import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.operation.ListRequest;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.RegisterMachine;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -63,12 +70,17 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   /// The version of the protocol that this code speaks.
   public static final int WIRE_VERSION = 5;
 
+  private static final String REFUSED =
+      "the cluster has refused this node, which is a clone, has an old disk, or has the name of a"
+          + " living member. Use another node";
+
   private final NodeSettings settings;
   private final RecoveredState recoveredState;
   private final long cluster;
   private final Peer self;
   private final HybridClock clock;
   private final PacketFilter filter;
+  private final CloneFilter clones;
   private final Swim membership;
   private final MapMachine maps;
   private final MapDirectory directory;
@@ -128,6 +140,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             new MembershipView(self, membership, this::map, this::progress, this::store),
             rules,
             chance.of("map"));
+    this.clones = new CloneFilter(self, recoveredState.run(), membership, this::map);
     this.directory = new MapDirectory(self, maps, membership);
     RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
     var pacer = new Pacer(settings.copyPolicy().percent(), settings.copyPolicy().bytesPerSecond());
@@ -211,6 +224,17 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         && maps.map().filter(map -> map.members().size() == 1).isPresent();
   }
 
+  /// Why this process must not serve any client, although it may reach the cluster; empty if there
+  /// is no such reason.
+  public Optional<NotReady> refusal() {
+    if (maps.isOutdated()) {
+      return Optional.of(maps.isDuplicate() ? NotReady.DUPLICATE : NotReady.OUTDATED);
+    }
+    return maps.hasNamesake()
+        ? Optional.of(maps.hasMetNamesake() ? NotReady.NAME_TAKEN : NotReady.REPLACING)
+        : Optional.empty();
+  }
+
   /// Whether this node held a lease at the last input, and so may vote.
   public boolean mayVote() {
     return directory.mayVote(last);
@@ -227,7 +251,15 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   public Envelope envelope(NodeId to, Message message, Now now) {
     long run = recoveredState.run();
     return new Envelope(
-        cluster, id(), run, to, maps.epoch(), clock.read(now), clock.reading(to, now), message);
+        cluster,
+        id(),
+        run,
+        self.address().fingerprint(),
+        to,
+        maps.epoch(),
+        clock.read(now),
+        clock.reading(to, now),
+        message);
   }
 
   /// How many writes the store holds, as [WriteCounter] counts them. The council uses this number
@@ -294,15 +326,55 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           scanned(requestId, stored, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           unreadable(requestId, partition, turn);
+      case Input.Asked(long number, _, _) when refusal().isPresent() ->
+          turn.emit(new Effect.Reply<>(number, new Outcome.NotDone(refusal().orElseThrow())));
       case Input.Asked(long number, ListRequest request, _) ->
           toListings(new Input.Asked<>(number, request), turn);
       case Input.Asked(long number, Request request, var source) ->
           toRegisters(new Input.Asked<>(number, request, source), turn);
-      case Input.Told(Notice notice) -> told(notice, turn);
+      case Input.Told(Notice notice) ->
+          refusalOf(notice).ifPresentOrElse(turn::announce, () -> told(notice, turn));
     }
   }
 
+  /// The answer to a watch or an admin command, if this process is refused. A node that replaces a
+  /// lost member takes admin commands, because the cluster may need one before it can add the node.
+  private Optional<Event> refusalOf(Notice notice) {
+    if (!(notice instanceof Notice.Commanded(Command command))) {
+      return Optional.empty();
+    }
+    return switch (command) {
+      case Command.Survey _, Command.Unwatch _ -> Optional.empty();
+      case Command.Watch _ ->
+          refusal()
+              .map(why -> new Event.OfWatch(List.of(command.number()), new WatchEvent.Failed(why)));
+      case Command.OfSteward _, Command.ForceCouncil _ ->
+          refusal()
+              .filter(why -> why != NotReady.REPLACING)
+              .map(_ -> new Event.CommandAnswered(command.number(), Optional.of(REFUSED)));
+    };
+  }
+
   private void heard(Peer from, Envelope envelope, NodeTurn turn) {
+    if (maps.isDuplicate()) {
+      return;
+    }
+    switch (envelope.cluster() == cluster ? clones.judge(envelope, turn.now) : Standing.MEMBER) {
+      case MEMBER -> accept(from, envelope, turn);
+      case CONTENDER -> membership.probe(from.id(), turn.now, EffectAdapter.MEMBERSHIP.to(turn));
+      case CLONE -> refuseClone(from, envelope, turn);
+    }
+  }
+
+  /// Only a confirmed node tells a clone so. Otherwise clones could refuse an original.
+  private void refuseClone(Peer clone, Envelope envelope, NodeTurn turn) {
+    turn.announce(new Event.PacketRejected("clone"));
+    if (maps.isConfirmed() && envelope.message() instanceof Message.OfMap(Report report)) {
+      turn.send(Peer.at(clone.address()), new Message.OfMap(Outdated.duplicate(report)));
+    }
+  }
+
+  private void accept(Peer from, Envelope envelope, NodeTurn turn) {
     Optional<String> rejection = filter.rejection(envelope, turn.now);
     if (rejection.isPresent()) {
       turn.announce(new Event.PacketRejected(rejection.get()));
@@ -333,6 +405,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Message.OfRegister(var inner) -> toRegisters(new Input.Heard<>(from, inner), turn);
       case Message.OfStabilization(var inner) -> toStabilizer(new Input.Heard<>(from, inner), turn);
       case Message.OfListing(var inner) -> toListings(new Input.Heard<>(from, inner), turn);
+      case Message.OfWatch _ when refusal().isPresent() -> {
+        // A watch that was requested before the refusal must not begin or go on.
+      }
       case Message.OfWatch(var inner) -> toWatches(new Input.Heard<>(from, inner), turn);
       case Message.OfReport(var inner) -> turn.announce(new Event.ReportHeard(from.id(), inner));
     }
@@ -380,6 +455,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   }
 
   private void told(Notice notice, NodeTurn turn) {
+    if (notice instanceof Notice.Started) {
+      clones.started(turn.now);
+    }
     toMembership(new Input.Told<>(notice), turn);
     toMap(new Input.Told<>(notice), turn);
     toRegisters(new Input.Told<>(notice), turn);
@@ -457,7 +535,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       Envelope envelope = envelope(to.id(), message, now);
       if (to.id().equals(self.id())) {
         toSelf.add(envelope);
-      } else {
+      } else if (!maps.isDuplicate()) {
         out.emit(new Effect.Send<>(to, envelope));
       }
     }

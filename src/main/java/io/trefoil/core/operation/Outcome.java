@@ -132,6 +132,14 @@ public sealed interface Outcome {
       NO_MAP,
       /// The council has not confirmed the node since its start.
       NO_LEASE,
+      /// Another process with its identity runs, so this one is a clone.
+      DUPLICATE,
+      /// Its disk is an earlier copy.
+      OUTDATED,
+      /// Its name belongs to a member that has run at the same time as this process.
+      NAME_TAKEN,
+      /// It waits to take the place of the member with its name.
+      REPLACING,
       /// It is stopping.
       STOPPING,
       /// Its event loop has not begun yet, or has ended.

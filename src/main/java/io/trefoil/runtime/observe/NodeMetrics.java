@@ -44,6 +44,7 @@ public final class NodeMetrics implements NodeListener {
           "unknown",
           "wrong-target",
           "replayed",
+          "clone",
           "foreign-cluster",
           "foreign-map",
           "unsound-map",

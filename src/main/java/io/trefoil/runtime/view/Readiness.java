@@ -1,5 +1,6 @@
 package io.trefoil.runtime.view;
 
+import io.trefoil.core.map.MapMachine;
 import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.Node;
@@ -25,9 +26,8 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
 
   /// The reason if members know a later run of the node.
   public static final String REPLACED =
-      "Other nodes know a later start of this node: its data directory was copied, or replaced by"
-          + " an older copy. Start this node again, and never the copy. If its data is old, it"
-          + " starts over.";
+      "Other nodes know a later start of this node at this address: its data directory was replaced"
+          + " by an older copy. Start this node again. If its data is old, it starts over.";
 
   /// The readiness of a node now. To be called on its event loop.
   ///
@@ -105,6 +105,9 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     if (node.membership().isReplaced()) {
       return REPLACED;
     }
+    if (node.refusal().isPresent()) {
+      return refusal(node.maps());
+    }
     if (node.isSecondCluster()) {
       return "The node is a cluster of its own, while another one has the same name. If it has lost"
           + " its disk, stop it, delete its data directory, and start it again.";
@@ -133,12 +136,26 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         .orElseGet(() -> waitingForMap(node.maps().waitingFor()));
   }
 
+  private static String refusal(MapMachine maps) {
+    if (maps.isDuplicate()) {
+      return "The node is refused, and serves no client: a living member has its name and identity,"
+          + " so its data directory is a clone. Stop this process. If it shall replace the"
+          + " original, stop the original for good, and then start this node again.";
+    }
+    if (maps.isOutdated()) {
+      return "The node is refused, and serves no client: its data directory is an earlier copy. It"
+          + " starts over when the other nodes can do without its data.";
+    }
+    return maps.hasMetNamesake()
+        ? "The node is refused, and serves no client: another member has its name, and was running"
+            + " when this node started. Give this node another name (trefoil.node.name), or stop"
+            + " the other one for good and then start this node again."
+        : "The node waits to replace the member with its name, once that member is found to be away.";
+  }
+
   private static String missingStep(Node node) {
     if (node.map().flatMap(map -> map.member(node.id())).isEmpty()) {
-      return isNameTaken(node)
-          ? "The node waits to be added to the cluster map: another member has its name. Give it"
-              + " another one (trefoil.node.name), or stop the other one for good."
-          : "The node waits to be added to the cluster map.";
+      return "The node waits to be added to the cluster map.";
     }
     if (!node.maps().isConfirmed()) {
       return "The node waits for a majority of the council to confirm it.";
@@ -160,13 +177,6 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         ? "The node is joining: " + left + "."
         : "The node is joining: it has copied its %d partitions, and the replicas are being checked."
             .formatted(join.share());
-  }
-
-  private static boolean isNameTaken(Node node) {
-    String name = node.membership().self().metadata().name();
-    return node.map().stream()
-        .flatMap(map -> map.members().stream())
-        .anyMatch(member -> member.name().equals(name));
   }
 
   private static String waitingForMap(List<Address> silent) {

@@ -113,6 +113,14 @@ public final class OutcomeProblems {
       case Reason.NotReady.NO_MAP -> "This node has no cluster map yet.";
       case Reason.NotReady.NO_LEASE ->
           "This node has no lease yet: no majority of the council has confirmed it.";
+      case Reason.NotReady.DUPLICATE ->
+          "This node is a clone: a living member has its name and identity. Use another node.";
+      case Reason.NotReady.OUTDATED ->
+          "The council has refused this node: its data directory is an earlier copy.";
+      case Reason.NotReady.NAME_TAKEN ->
+          "This node is not a member of the cluster: a living member has its name.";
+      case Reason.NotReady.REPLACING ->
+          "This node is not a member yet: it waits to replace the member with its name.";
       case Reason.NotReady.STOPPING -> "This node is stopping.";
       case Reason.NotReady.NOT_RUNNING -> "This node is starting or stopping.";
       case Reason.NotReady.SILENT -> "This node did not answer in time.";

@@ -41,8 +41,8 @@ public record Forger(String cluster, Peer member, String name, long run) {
 
   /// False claims: the member left, was replaced, will be away, or cannot refute any more.
   public List<Envelope> claims() {
-    Claim left = claim(run + LATER, 0, MemberState.LEFT, member.address());
-    Claim moved = claim(run + LATER, 1, MemberState.ALIVE, NOWHERE);
+    Claim left = claim(run + LATER, 1, MemberState.LEFT, member.address());
+    Claim moved = claim(run + LATER, 0, MemberState.ALIVE, NOWHERE);
     Claim last = claim(run, Long.MAX_VALUE, MemberState.SUSPECT, member.address());
     Claim away =
         new Claim(

@@ -28,6 +28,10 @@ public sealed interface Fault {
   /// on: two processes have one identity.
   record Twin(int host, int other) implements Fault {}
 
+  /// A host becomes a clone of another machine: it gets that host's name and a copy of its disk. A
+  /// process that ran on it is killed, and none is started.
+  record Clone(int host, int original) implements Fault {}
+
   /// A process is killed and started with its disk at an unused address: the same identity at
   /// another address.
   record Move(int host) implements Fault {}

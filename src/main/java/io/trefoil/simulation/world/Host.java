@@ -69,12 +69,14 @@ public final class Host {
 
   long interruptions;
   Address address;
+  String name;
   private final int number;
   private final VirtualClock clock;
 
   Host(int number, VirtualClock clock, EventLoop eventLoop) {
     this.number = number;
     this.address = address(number);
+    this.name = "n" + number;
     this.clock = clock;
     this.sink = effect -> eventLoop.perform(this, effect);
   }
@@ -104,7 +106,7 @@ public final class Host {
 
   /// The operator's name for the node on this host.
   public String name() {
-    return "n" + number;
+    return name;
   }
 
   /// The address where its peers reach it.

@@ -248,6 +248,7 @@ public final class World {
           hosts.get(host).copy.ifPresent(copy -> startOn(copy.copy(), hosts.get(host)));
       case Fault.Twin(int host, int other) ->
           startOn(hosts.get(other).disk.copy(), hosts.get(host));
+      case Fault.Clone(int host, int original) -> cloneTo(hosts.get(host), hosts.get(original));
       case Fault.Move(int host) -> move(hosts.get(host));
       case Fault.Swap(int host, int other) -> swap(hosts.get(host), hosts.get(other));
       case Fault.Upgrade(int host) -> restartAs(Release.NEXT, hosts.get(host));
@@ -334,6 +335,12 @@ public final class World {
     eventLoop.crash(host);
     host.disk = disk;
     start(host);
+  }
+
+  private void cloneTo(Host host, Host original) {
+    eventLoop.crash(host);
+    host.disk = original.disk.copy();
+    host.name = original.name;
   }
 
   private void move(Host host) {

@@ -35,7 +35,7 @@ public final class PacketCodec {
 
   /// How many bytes of a packet are not messages, at most. This always includes the bytes for
   /// encryption, so that encryption does not change which messages share a packet.
-  public static final int OVERHEAD_BYTES = 114 + WireLimits.ENCRYPTION_BYTES;
+  public static final int OVERHEAD_BYTES = 119 + WireLimits.ENCRYPTION_BYTES;
 
   /// The size of the length before each packet on a stream.
   public static final int LENGTH_BYTES = 4;

@@ -16,6 +16,7 @@ import io.trefoil.wire.proto.PacketProto;
 /// @param cluster a hash of the cluster's name
 /// @param from the sender
 /// @param run the sender's boot counter
+/// @param origin as in [Envelope]
 /// @param to the node that it is for; [NodeId#NONE] for any node at the address
 /// @param epoch the sender's map epoch; 0 without a map
 /// @param at the sender's hybrid time
@@ -24,6 +25,7 @@ public record PacketHeader(
     long cluster,
     NodeId from,
     long run,
+    int origin,
     NodeId to,
     long epoch,
     HybridTimestamp at,
@@ -32,7 +34,7 @@ public record PacketHeader(
   /// The header of a packet that only names its sender.
   public static PacketHeader of(long cluster, NodeId from, long run) {
     return new PacketHeader(
-        cluster, from, run, NodeId.NONE, 0, HybridTimestamp.ZERO, ClockReading.NONE);
+        cluster, from, run, 0, NodeId.NONE, 0, HybridTimestamp.ZERO, ClockReading.NONE);
   }
 
   /// The header of a packet with this message.
@@ -41,6 +43,7 @@ public record PacketHeader(
         envelope.cluster(),
         envelope.from(),
         envelope.run(),
+        envelope.origin(),
         envelope.to(),
         envelope.epoch(),
         envelope.at(),
@@ -49,7 +52,7 @@ public record PacketHeader(
 
   /// A message from a packet with this header.
   public Envelope envelope(Message message) {
-    return new Envelope(cluster, from, run, to, epoch, at, clocks, message);
+    return new Envelope(cluster, from, run, origin, to, epoch, at, clocks, message);
   }
 
   PacketProto.Header encode() {
@@ -57,6 +60,7 @@ public record PacketHeader(
         .setCluster(cluster)
         .setSender(from.bits())
         .setRun(run)
+        .setOrigin(origin)
         .setTarget(to.bits())
         .setEpoch(epoch)
         .setAt(at.bits())
@@ -74,6 +78,7 @@ public record PacketHeader(
         wire.getCluster(),
         ModelCodec.node(wire.getSender()),
         wire.getRun(),
+        wire.getOrigin(),
         new NodeId(wire.getTarget()),
         ModelCodec.epoch(wire.getEpoch()),
         new HybridTimestamp(wire.getAt()),

@@ -43,7 +43,14 @@ class EncryptionHeaderTest {
   private static final ClusterKeys BOTH = keys("none", "11".repeat(32));
   private static final PacketHeader HEADER =
       new PacketHeader(
-          CLUSTER, SENDER, RUN, NodeId.NONE, 3, new HybridTimestamp(1L << 40), ClockReading.NONE);
+          CLUSTER,
+          SENDER,
+          RUN,
+          0,
+          NodeId.NONE,
+          3,
+          new HybridTimestamp(1L << 40),
+          ClockReading.NONE);
   private static final List<EncodedMessage> NACK =
       List.of(EncodedMessage.of(new Message.OfMembership(new MembershipMessage.Nack(1))));
 
@@ -206,7 +213,7 @@ class EncryptionHeaderTest {
   void anotherClustersPacketIsRefusedThoughItsKeyIsTheSame() {
     var foreign =
         new PacketHeader(
-            CLUSTER + 1, SENDER, RUN, NodeId.NONE, 3, new HybridTimestamp(1), ClockReading.NONE);
+            CLUSTER + 1, SENDER, RUN, 0, NodeId.NONE, 3, new HybridTimestamp(1), ClockReading.NONE);
 
     assertEquals(
         "foreign-cluster",
@@ -217,9 +224,10 @@ class EncryptionHeaderTest {
   void nobodyEncryptsForAnother() {
     var another =
         new PacketHeader(
-            CLUSTER, new NodeId(5), RUN, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
+            CLUSTER, new NodeId(5), RUN, 0, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
     var later =
-        new PacketHeader(CLUSTER, SENDER, RUN + 1, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
+        new PacketHeader(
+            CLUSTER, SENDER, RUN + 1, 0, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
 
     assertEquals(
         "malformed", rejected(PacketCodec.encode(packetEncryptor, another, NACK), packetOpener));
@@ -263,7 +271,8 @@ class EncryptionHeaderTest {
   void keysOfOnlySoManySendersAreKeptAndThoseOfForgersNever() {
     for (int i = 1; i <= PacketOpener.MAX_SENDER_KEYS + 10; i++) {
       var id = new NodeId(i);
-      var header = new PacketHeader(CLUSTER, id, 1, NodeId.NONE, 0, HEADER.at(), ClockReading.NONE);
+      var header =
+          new PacketHeader(CLUSTER, id, 1, 0, NodeId.NONE, 0, HEADER.at(), ClockReading.NONE);
       byte[] bytes =
           PacketCodec.encode(new PacketEncryptor(peerCipher, () -> K, id, 1, 0), header, NACK);
       assertInstanceOf(

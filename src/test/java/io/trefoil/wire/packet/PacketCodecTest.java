@@ -59,7 +59,7 @@ class PacketCodecTest {
 
   private static final PacketHeader HEADER =
       new PacketHeader(
-          CLUSTER, new NodeId(7), 1, NodeId.NONE, 3, new HybridTimestamp(1L << 40), CLOCKS);
+          CLUSTER, new NodeId(7), 1, 0, NodeId.NONE, 3, new HybridTimestamp(1L << 40), CLOCKS);
 
   private final PacketOpener packetOpener = new PacketOpener(() -> ClusterKeys.NONE);
 
@@ -131,6 +131,7 @@ class PacketCodecTest {
             -1,
             new NodeId(-1),
             Long.MAX_VALUE,
+            -1,
             new NodeId(-1),
             Long.MAX_VALUE,
             new HybridTimestamp(-1),
@@ -187,8 +188,10 @@ class PacketCodecTest {
 
   @Test
   void aHeaderWithoutASenderOrARunIsRefused() {
-    var anonymous = new PacketHeader(CLUSTER, NodeId.NONE, 1, NodeId.NONE, 0, HEADER.at(), CLOCKS);
-    var unborn = new PacketHeader(CLUSTER, new NodeId(7), 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
+    var anonymous =
+        new PacketHeader(CLUSTER, NodeId.NONE, 1, 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
+    var unborn =
+        new PacketHeader(CLUSTER, new NodeId(7), 0, 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
 
     assertEquals("node", rejected(PacketCodec.encode(UNENCRYPTED, anonymous, List.of())));
     assertEquals("run", rejected(PacketCodec.encode(UNENCRYPTED, unborn, List.of())));

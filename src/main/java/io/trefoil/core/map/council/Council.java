@@ -233,7 +233,8 @@ public final class Council {
         reports.forget(from.id());
         refuse(from, report, isDispensable(from.id()), turn);
       }
-      case DUPLICATE -> refuse(from, report, true, turn);
+      case OUTDATED_CLONE -> refuse(from, report, false, turn);
+      case DUPLICATE -> outbox.answer(from, Outdated.duplicate(report), turn);
     }
   }
 
@@ -249,7 +250,7 @@ public final class Council {
   }
 
   private void refuse(Peer from, Report report, boolean isDispensable, MapTurn turn) {
-    outbox.answer(from, new Outdated(report.store().start(), isDispensable), turn);
+    outbox.answer(from, new Outdated(report.store().start(), isDispensable, false), turn);
   }
 
   /// Stores a report, and grants a lease if that is allowed. Only reports with this member's nonce
@@ -407,6 +408,7 @@ public final class Council {
         reports,
         nodes -> grants.areSilent(nodes, nanos),
         stores::isOutdated,
+        stores::hasStayed,
         pendingCommands.byName(),
         pendingCommands.replication(inForce));
   }

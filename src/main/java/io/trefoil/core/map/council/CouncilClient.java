@@ -9,6 +9,8 @@ import io.trefoil.core.map.consensus.Outbox;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.ReportAnswer;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -17,7 +19,9 @@ import io.trefoil.core.map.protocol.MapWrite.Confirmed;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +45,12 @@ public final class CouncilClient {
   /// membership.
   private static final Duration LISTENING = Duration.ofSeconds(1);
 
+  /// The same for a node at a new address. The others ignore it for some seconds, while they find
+  /// out whether it is a clone.
+  private static final Duration LISTENING_AFTER_MOVE = Duration.ofSeconds(6);
+
   private final NodeId self;
+  private final MapMember own;
   private final Lease lease;
   private final Duration memory;
   private final Duration pause;
@@ -80,6 +89,17 @@ public final class CouncilClient {
 
   private boolean isConfirmationStored;
 
+  /// Whether the map with which this node started has another address for it.
+  private boolean hasMoved;
+
+  private boolean isDuplicate;
+
+  /// The member that has this node's name, while this node is not in the map.
+  private Optional<NodeId> namesake = Optional.empty();
+
+  /// Whether that member has run at the same time as this process.
+  private boolean hasMetNamesake;
+
   /// The highest epoch that another node has shown within the length of a lease, and when.
   private long shownEpoch;
 
@@ -101,13 +121,14 @@ public final class CouncilClient {
 
   /// @param self this node
   public CouncilClient(
-      NodeId self,
+      MapMember self,
       MapPolicy policy,
       NodeView view,
       Outbox outbox,
       DurabilityBarrier barrier,
       Set<Rule> rules) {
-    this.self = self;
+    this.self = self.id();
+    this.own = self;
     this.barrier = barrier;
     this.aloneAfter =
         rules.contains(Rule.REFUSE_OLD_DISKS)
@@ -131,6 +152,11 @@ public final class CouncilClient {
     startNanos = turn.nanos();
     number = view.store().start() >>> 2;
     earlierCouncil = found.map(this::othersOnCouncil).orElse(List.of());
+    hasMoved =
+        found
+            .flatMap(m -> m.member(self))
+            .filter(m -> !m.address().equals(own.address()))
+            .isPresent();
   }
 
   private List<NodeId> othersOnCouncil(ClusterMap of) {
@@ -146,9 +172,21 @@ public final class CouncilClient {
             || next.members().stream()
                 .anyMatch(member -> member.isJoining() && !member.status().isGone());
     droppable = Optional.empty();
+    var found = namesakeIn(next);
+    hasMetNamesake &= found.equals(namesake);
+    namesake = found;
     if (!lease.isHeld(next.council(), turn.now())) {
       report(next, view.progress(), turn);
     }
+  }
+
+  private Optional<NodeId> namesakeIn(ClusterMap next) {
+    return next.contains(self)
+        ? Optional.empty()
+        : next.members().stream()
+            .filter(member -> member.name().equals(own.name()) && !member.status().isGone())
+            .map(MapMember::id)
+            .findFirst();
   }
 
   /// Sends a report if one is due, and announces a lease that has ended. Forgets the state of all
@@ -190,6 +228,9 @@ public final class CouncilClient {
   /// Records that another node has a map of this epoch. Besides members, any node that is alive
   /// counts, because all other members may have been replaced since this node's map was made.
   public void heardOfEpoch(NodeId other, long epoch, MapTurn turn) {
+    if (!hasMetNamesake && namesake.isPresent() && namesake.get().equals(other)) {
+      hasMetNamesake = isAlive(other, turn);
+    }
     if (!wasConfirmed && map.isPresent() && (map.get().contains(other) || isAlive(other, turn))) {
       shown(epoch, turn);
     }
@@ -247,10 +288,11 @@ public final class CouncilClient {
   /// Whether another council member may still answer, or any node if this one is the whole council.
   private boolean isListening(MapTurn turn) {
     var others = othersOnCouncil(map.orElseThrow());
+    var search = hasMoved ? LISTENING_AFTER_MOVE : LISTENING;
     return others.isEmpty()
         ? !hasRunFor(LISTENING, turn)
         : !hasRunFor(memory, turn)
-            && others.stream().anyMatch(n -> !nonces.containsKey(n) && !isAway(n, LISTENING, turn));
+            && others.stream().anyMatch(n -> !nonces.containsKey(n) && !isAway(n, search, turn));
   }
 
   /// Members that have joined the council since this node started may remember nothing of it. So
@@ -332,12 +374,36 @@ public final class CouncilClient {
   }
 
   /// A node objects to this node's store.
-  public void outdated(NodeId by) {
+  public void outdated(NodeId by, Outdated objection) {
     if (isInCouncil(by)) {
       nonces.remove(by);
       isVouched = isMajorityVouching(map.orElseThrow().council());
       objecting.add(by);
+      isDuplicate |= objection.isDuplicate() && isOutdated();
     }
+  }
+
+  /// Whether this process was refused because another one with its identity runs. That is final.
+  /// Otherwise a clone would take the place of the original at the original's next restart.
+  public boolean isDuplicate() {
+    return isDuplicate;
+  }
+
+  /// Whether this node is not in the map, and a member that is not evicted or lost has its name.
+  public boolean hasNamesake() {
+    return namesake.isPresent();
+  }
+
+  /// Whether that member has run at the same time as this process.
+  public boolean hasMetNamesake() {
+    return hasMetNamesake;
+  }
+
+  /// A node that reports replaces the member with its name as soon as that member is away. If the
+  /// two have run side by side, this node is probably a mistake, and a restart of the member must
+  /// not let it in. So it does not report until the member is evicted or lost.
+  private boolean yieldsToNamesake(MapTurn turn) {
+    return namesake.filter(n -> hasMetNamesake || !isAway(n, LISTENING, turn)).isPresent();
   }
 
   /// Whether a member of the council remembers a later state of this node's store.
@@ -382,11 +448,28 @@ public final class CouncilClient {
   }
 
   private void report(ClusterMap to, ReplicaReport replicaReport, MapTurn turn) {
+    if (isDuplicate || yieldsToNamesake(turn)) {
+      return;
+    }
     sent.put(++number, new Sent(turn.now(), to.epoch()));
     sent.values().removeIf(old -> turn.nanos() - old.at.nanos() > 4 * pause.toNanos());
     var report = new Report(number, replicaReport, view.store(), noncesOf(to.council()));
     last = Optional.of(report);
     to.council().forEach(member -> outbox.send(member, report, turn));
+    if (hasMoved && !wasConfirmed) {
+      reportToListedAddresses(to, report, turn);
+    }
+  }
+
+  /// This process may be a clone, and the council members that it has found may be clones, too. So
+  /// it also reports to the addresses in the map, including its own. An original there refuses it.
+  private void reportToListedAddresses(ClusterMap to, Report report, MapTurn turn) {
+    for (NodeId member : to.council()) {
+      Address listed = to.member(member).orElseThrow().address();
+      if (!listed.equals(view.peer(member).address())) {
+        turn.send(member.equals(self) ? Peer.at(listed) : new Peer(member, listed), report);
+      }
+    }
   }
 
   private void announce(MapTurn turn) {

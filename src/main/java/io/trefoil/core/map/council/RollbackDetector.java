@@ -3,6 +3,7 @@ package io.trefoil.core.map.council;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.consensus.MapTurn;
+import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.MapWrite.Forgotten;
@@ -76,6 +77,9 @@ public final class RollbackDetector {
     CONTESTED,
     /// Its disk is an earlier copy.
     OUTDATED,
+    /// Its disk is an earlier copy, but the last process with its identity may still run at another
+    /// address. So this says nothing about the node itself.
+    OUTDATED_CLONE,
     /// The last process with its identity still runs.
     DUPLICATE
   }
@@ -189,13 +193,22 @@ public final class RollbackDetector {
           ? Verdict.CURRENT
           : Verdict.DUPLICATE;
     }
+    boolean isContested = !hasLeaseEnded && !store.address().equals(node.last.address());
     if (!told.follows(node.last.progress())) {
       boolean mayBeLate =
           told.start() == node.previous && nanos - node.sinceNanos < PACKET_LIFE.toNanos();
-      return mayBeLate ? Verdict.CONTESTED : Verdict.OUTDATED;
+      if (mayBeLate) {
+        return Verdict.CONTESTED;
+      }
+      return isContested ? Verdict.OUTDATED_CLONE : Verdict.OUTDATED;
     }
-    boolean isElsewhere = !store.address().equals(node.last.address());
-    return isElsewhere && !hasLeaseEnded ? Verdict.CONTESTED : Verdict.CURRENT;
+    return isContested ? Verdict.CONTESTED : Verdict.CURRENT;
+  }
+
+  /// Whether the last process of a member that was found current ran at the member's address.
+  boolean hasStayed(MapMember member) {
+    var node = known.get(member.id());
+    return node != null && node.last.address().equals(member.address());
   }
 
   /// Whether a node last came back with an earlier copy of its disk.

@@ -33,7 +33,7 @@ final class MemberPlanner {
     var members = new Members();
     input.map().members().forEach(members::put);
     for (MapMember alive : snapshot.alive()) {
-      if (mayJoin(alive, input)) {
+      if (mayJoin(alive, input) && !mayBeClone(alive, input)) {
         admit(alive, members, snapshot);
       }
     }
@@ -48,6 +48,17 @@ final class MemberPlanner {
     return input.map().member(node.id()).filter(m -> !m.status().isGone()).isPresent()
         || input.reports().of(node.id()).isPresent()
         || !rules.contains(Rule.ADMIT_AFTER_REPORT);
+  }
+
+  /// Whether a process claims to be a member at a new address, and the council has not accepted it
+  /// yet. The map keeps the old address meanwhile, so that the original can still return.
+  private static boolean mayBeClone(MapMember seen, PlannerInput input) {
+    return input
+        .map()
+        .member(seen.id())
+        .filter(listed -> !listed.address().equals(seen.address()))
+        .filter(input.stayed())
+        .isPresent();
   }
 
   /// The members that the next map must list. Left out are members that have left, and evicted ones

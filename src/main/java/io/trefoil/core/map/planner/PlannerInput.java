@@ -1,6 +1,7 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.util.Collection;
@@ -15,6 +16,8 @@ import java.util.function.Predicate;
 /// @param silent whether the given voters certainly hold no lease, so that a partition may go on
 ///   without them
 /// @param outdated whether a node came back with an earlier copy of its disk, and cannot vote
+/// @param stayed whether the last process of a member that the council accepted ran at the address
+///   in the map
 /// @param commands the admin commands, by member name
 /// @param replication the number of replicas that the operator wants
 public record PlannerInput(
@@ -23,5 +26,6 @@ public record PlannerInput(
     ReplicaReports reports,
     Predicate<Collection<NodeId>> silent,
     Predicate<NodeId> outdated,
+    Predicate<MapMember> stayed,
     Map<String, MemberStatus> commands,
     int replication) {}

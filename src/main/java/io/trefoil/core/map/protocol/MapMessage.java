@@ -136,7 +136,14 @@ public sealed interface MapMessage {
   /// @param start the start that this is about
   /// @param isDispensable whether the others can do without what is on its disk, so that the
   ///   process can start over with an empty one
-  record Outdated(long start, boolean isDispensable) implements MapMessage {}
+  /// @param isDuplicate whether another process with the reporter's identity runs
+  record Outdated(long start, boolean isDispensable, boolean isDuplicate) implements MapMessage {
+
+    /// The answer to a process that runs beside another one with its identity.
+    public static Outdated duplicate(Report report) {
+      return new Outdated(report.store().start(), false, true);
+    }
+  }
 
   /// Answers [Report].
   ///

@@ -68,6 +68,13 @@ public record Claim(
         && metadata.fixed().equals(other.metadata.fixed());
   }
 
+  /// Whether this claim shows the subject alive at another address than the other claim. The runs
+  /// of two such claims say nothing about their order: one process may be a clone, which counts its
+  /// runs by itself.
+  public boolean isAliveElsewhere(Claim other) {
+    return state == MemberState.ALIVE && !metadata.address().equals(other.metadata.address());
+  }
+
   /// Whether both claims show the subject in the same state, with the same fixed data, and agree on
   /// whether its disk is full.
   public boolean saysSameAs(Claim other) {

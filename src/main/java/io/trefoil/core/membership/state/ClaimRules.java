@@ -19,6 +19,9 @@ import java.util.Optional;
 /// one with the later state. A held claim is replaced only by one that wins, even if the state
 /// stays the same. So evidence never goes backwards, and the order of arrival does not matter.
 ///
+/// The exception is a process at another address. It replaces the held claim when it answers a
+/// ping, whatever its run. Otherwise a clone that was started often would shut out the original.
+///
 /// Anybody can send a claim. One that the subject could not refute later is believed only when the
 /// subject itself has confirmed it.
 public final class ClaimRules {
@@ -60,7 +63,7 @@ public final class ClaimRules {
       return;
     }
     Claim held = context.table.get(heard.subject());
-    if (held == null || heard.overrides(held)) {
+    if (held == null || heard.overrides(held) || heard.isAliveElsewhere(held)) {
       applyStronger(held, heard, claimSource, turn);
     } else if (heard.compareEvidence(held) == 0) {
       applyEqual(held, heard, claimSource, turn);

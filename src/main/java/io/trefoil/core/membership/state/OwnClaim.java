@@ -34,8 +34,8 @@ public final class OwnClaim {
     return claim.state() == MemberState.ALIVE;
   }
 
-  /// Whether members know a later run of this node. Its data directory was then copied, or replaced
-  /// by an older copy, and what it promised since is lost.
+  /// Whether members know a later run of this node at its address. Its data directory was then
+  /// replaced by an older copy, and what it promised since is lost.
   public boolean isReplaced() {
     return isReplaced;
   }

@@ -63,6 +63,7 @@ public final class MapCodec {
       case Outdated outdated ->
           wire.setOutdated(
               MapProto.Outdated.newBuilder()
+                  .setDuplicate(outdated.isDuplicate())
                   .setStart(outdated.start())
                   .setDispensable(outdated.isDispensable()));
       case ChangeStatus command -> wire.setChangeStatus(encode(command));
@@ -100,7 +101,10 @@ public final class MapCodec {
       case REPORT -> ReportCodec.decode(wire.getReport());
       case REPORT_ANSWER -> ReportCodec.decode(wire.getReportAnswer());
       case OUTDATED ->
-          new Outdated(wire.getOutdated().getStart(), wire.getOutdated().getDispensable());
+          new Outdated(
+              wire.getOutdated().getStart(),
+              wire.getOutdated().getDispensable(),
+              wire.getOutdated().getDuplicate());
       case CHANGE_STATUS -> decode(wire.getChangeStatus());
       case ANSWERED -> decode(wire.getAnswered());
       case REPLICATE -> SurveyCodec.decode(wire.getReplicate());

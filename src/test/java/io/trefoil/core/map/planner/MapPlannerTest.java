@@ -904,6 +904,7 @@ final class MapPlannerTest {
         reports,
         _ -> silent,
         outdated::contains,
+        _ -> false,
         Map.copyOf(commands),
         map.replication());
   }
