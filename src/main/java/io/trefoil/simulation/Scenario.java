@@ -81,6 +81,9 @@ public enum Scenario {
   WATCHES(FaultMix.TURMOIL, Scenario::watchedRegisters),
   /// The same, with all faults that leave the map as it is.
   WATCHES_UNDER_FIRE(FaultMix.EVERYTHING, Scenario::watchedRegisters),
+  /// The same, while nodes join, leave and restart. The cluster is often stable in between, so
+  /// watchers go on for a long time without listing their keys.
+  LONG_WATCHES(FaultMix.JOINS, Scenario::watchedRegisters),
   /// Clients take one lock again and again. Some freeze while they hold it.
   LOCKS(FaultMix.FREEZES, _ -> new Locks(5, 8)),
   /// The same, while splits last so long that partitions go on with a survivor.
@@ -168,7 +171,11 @@ public enum Scenario {
 
   /// Whether clients watch the store.
   boolean isWatched() {
-    return this == WATCHES || this == WATCHES_UNDER_FIRE || this == REUNIONS || this == MAYHEM;
+    return this == WATCHES
+        || this == LONG_WATCHES
+        || this == WATCHES_UNDER_FIRE
+        || this == REUNIONS
+        || this == MAYHEM;
   }
 
   /// The settings of its world.

@@ -40,7 +40,7 @@ public final class MemoryStore implements Store {
     for (Write write : writes) {
       switch (write) {
         case Write.OfRegister(var change) -> keep(change);
-        case Write.OfMap _, Write.AtStop _ -> {
+        case Write.OfMap _, Write.AtStop _, Write.OfLog _ -> {
           // Only needed when a store is opened again, which never happens to this one.
         }
       }
@@ -49,7 +49,7 @@ public final class MemoryStore implements Store {
 
   private void keep(RegisterWrite write) {
     switch (write) {
-      case RegisterWrite.Changed(int partition, Key key, _, Register register) ->
+      case RegisterWrite.Changed(int partition, Key key, _, Register register, _) ->
           registers.put(partition, key, register);
       case RegisterWrite.Collected(var replica, Key key, _) ->
           registers.remove(replica.partition(), key);

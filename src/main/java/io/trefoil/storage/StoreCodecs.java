@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import java.util.function.Function;
 /// @param replicas the state of a replica as a whole
 /// @param stores how far another node's store had come
 /// @param saved what a clean stop saves
+/// @param changes an entry of the change log
 public record StoreCodecs(
     Codec<Register> registers,
     Codec<GenesisVote> votes,
@@ -26,7 +28,8 @@ public record StoreCodecs(
     Codec<ClusterMap> maps,
     Codec<PartitionReplica> replicas,
     Codec<Remembered> stores,
-    Codec<SavedReplicas> saved) {
+    Codec<SavedReplicas> saved,
+    Codec<HeldKey> changes) {
 
   /// The codec of one type.
   ///

@@ -13,8 +13,10 @@ import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.MapWrite.Remembered;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
+import io.trefoil.wire.codec.ListingCodec;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.RecordCodec;
 import io.trefoil.wire.codec.StabilizationCodec;
@@ -22,6 +24,7 @@ import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.map.ClusterMapCodec;
 import io.trefoil.wire.codec.map.MapCodec;
+import io.trefoil.wire.proto.ListingProto;
 import io.trefoil.wire.proto.MapProto;
 import io.trefoil.wire.proto.StorageProto;
 import java.io.IOException;
@@ -103,6 +106,11 @@ public final class StorageCodec {
   /// Encodes what a clean stop saves.
   public static byte[] encode(SavedReplicas saved) {
     return write(StabilizationCodec.encode(saved));
+  }
+
+  /// The bytes of an entry of the change log.
+  public static byte[] encode(HeldKey change) {
+    return write(ListingCodec.encode(change));
   }
 
   private static byte[] write(MessageLite wire) {
@@ -219,6 +227,14 @@ public final class StorageCodec {
         "the summary of the replicas",
         bytes,
         in -> StabilizationCodec.decode(StorageProto.SavedReplicas.parseFrom(in)));
+  }
+
+  /// Reads an entry of the change log.
+  ///
+  /// @throws UnreadableStateException if the bytes are damaged, or of another format
+  public static HeldKey decodeChange(byte[] bytes) throws UnreadableStateException {
+    return read(
+        "a logged change", bytes, in -> ListingCodec.decode(ListingProto.HeldKey.parseFrom(in)));
   }
 
   private interface Reader<T> {

@@ -21,6 +21,7 @@ import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.runtime.host.NodeServices;
 import io.trefoil.runtime.host.NodeVerticle;
 import io.trefoil.runtime.settings.FixedSettings;
@@ -189,6 +190,7 @@ public final class TestCluster implements AutoCloseable {
             AdmissionSettings.DEFAULT,
             Duration.ofMinutes(1),
             RegisterMemory.DEFAULT,
+            WatchMemory.LARGEST,
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
             CopyPolicy.DEFAULT);

@@ -12,7 +12,7 @@ public final class IndexCodecs {
   private IndexCodecs() {}
 
   public static StoreCodecs format() {
-    return new StoreCodecs(codec(), codec(), codec(), codec(), codec(), codec(), codec());
+    return new StoreCodecs(codec(), codec(), codec(), codec(), codec(), codec(), codec(), codec());
   }
 
   private static <T> Codec<T> codec() {

@@ -27,6 +27,7 @@ import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
@@ -221,7 +222,9 @@ public final class RandomMessages {
         first + 1,
         List.of(values.partition()),
         values.count(1),
-        values.count(0));
+        values.count(0),
+        List.of(new EarlierRun(values.count(1), values.count(0))),
+        OptionalLong.of(values.count(0)));
   }
 
   private HeldKey heldKey() {

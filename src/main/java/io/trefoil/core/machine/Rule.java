@@ -159,6 +159,8 @@ public enum Rule {
   /// If only a minority of voters reports a key's last change, the key is written again. Otherwise
   /// watchers would never learn of a chosen change if one of its voters died before reporting it.
   FINISH_CHANGES,
+  /// A watcher comes to rely on a new log only when all older records are on all voters.
+  RENEW_WHEN_SETTLED,
   /// Watchers resync when too few logs of some partition were followed without a gap.
   RESYNC_AFTER_GAPS;
 

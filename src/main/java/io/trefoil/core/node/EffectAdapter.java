@@ -12,6 +12,7 @@ import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -63,8 +64,9 @@ record EffectAdapter<M, A, W>(
           Alarm.OfListing::new,
           EffectAdapter::none,
           RequestOwner.LISTING::outer);
-  static final EffectAdapter<WatchMessage, WatchAlarm, Void> WATCHES =
-      new EffectAdapter<>(Message.OfWatch::new, Alarm.OfWatch::new);
+  static final EffectAdapter<WatchMessage, WatchAlarm, LogHead> WATCHES =
+      new EffectAdapter<>(
+          Message.OfWatch::new, Alarm.OfWatch::new, Write.OfLog::new, RequestOwner.WATCH::outer);
 
   /// For a machine that writes nothing and reads nothing.
   private EffectAdapter(Function<M, Message> messages, Function<A, Alarm> alarms) {

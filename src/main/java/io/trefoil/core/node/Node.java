@@ -52,6 +52,7 @@ import io.trefoil.core.stabilization.protocol.StabilizationSettings;
 import io.trefoil.core.watch.WatchMachine;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
+import io.trefoil.core.watch.protocol.WatchSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -154,12 +155,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.listings = new ListingMachine(chance.ownRun(), directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
-            chance.ownRun(),
+            new WatchSettings(chance.ownRun(), settings.watchMemory(), rules),
             directory,
-            stabilizer::neverComplete,
+            new StabilizedReplicas(self.id(), directory, registers, stabilizer),
             registers::rewrite,
-            registers::get,
-            rules);
+            registers::get);
+    recoveredState.log().ifPresent(watches::restore);
+    registers.recordChanges(watches.recorder());
   }
 
   /// The hash of the cluster's name that every packet carries.
@@ -304,10 +306,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         toStabilizer(new Input.Persisted<>(requestId.get()), turn);
       }
       for (AcceptedChange change : registers.takeChanges()) {
-        // While a new replica is being filled, copied records are old data, not changes to report.
-        if (!change.isCopied() || stabilizer.wasComplete(change.partition())) {
-          watches.changed(change.held(), turn.now, EffectAdapter.WATCHES.to(turn));
-        }
+        boolean isMissed = change.isCopied() && !stabilizer.isComplete(change.partition());
+        watches.changed(change.held(), isMissed, turn.now, EffectAdapter.WATCHES.to(turn));
       }
       if (watches.hasValuesToRead()) {
         watches.readValues(turn.now, EffectAdapter.WATCHES.to(turn));
@@ -430,6 +430,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     switch (RequestOwner.of(requestId)) {
       case MAP -> toMap(new Input.Persisted<>(inner), turn);
       case REGISTER -> toRegisters(new Input.Persisted<>(inner), turn);
+      case WATCH -> {
+        // Nobody waits for the head of the change log.
+      }
       case STABILIZATION, LISTING -> Check.that(false, "these machines write nothing");
     }
   }
@@ -437,7 +440,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private void scanned(long requestId, List<StoredRegister> stored, boolean last, NodeTurn turn) {
     long inner = RequestOwner.inner(requestId);
     switch (RequestOwner.of(requestId)) {
-      case MAP -> Check.that(false, "the map is not read");
+      case MAP, WATCH -> Check.that(false, "the map and the change log are not read");
       case REGISTER -> toRegisters(new Input.Scanned<>(inner, stored, last), turn);
       case STABILIZATION -> toStabilizer(new Input.Scanned<>(inner, stored, last), turn);
       case LISTING -> toListings(new Input.Scanned<>(inner, stored, last), turn);
@@ -447,7 +450,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private void unreadable(long requestId, int partition, NodeTurn turn) {
     long inner = RequestOwner.inner(requestId);
     switch (RequestOwner.of(requestId)) {
-      case MAP -> Check.that(false, "the map is not read");
+      case MAP, WATCH -> Check.that(false, "the map and the change log are not read");
       case REGISTER -> toRegisters(new Input.Unreadable<>(inner, partition), turn);
       case STABILIZATION -> toStabilizer(new Input.Unreadable<>(inner, partition), turn);
       case LISTING -> toListings(new Input.Unreadable<>(inner, partition), turn);

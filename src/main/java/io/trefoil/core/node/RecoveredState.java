@@ -3,6 +3,7 @@ package io.trefoil.core.node;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param replicas the metadata of the node's replicas
 /// @param damaged the partitions with unreadable data
 /// @param saved what the last clean stop saved. It may be from an older run, and is then ignored
+/// @param log the change log of the previous run; empty if it kept none, or if it cannot be read
 public record RecoveredState(
     NodeId id,
     long run,
@@ -29,7 +31,8 @@ public record RecoveredState(
     Optional<ClusterMap> map,
     List<PartitionReplica> replicas,
     List<Integer> damaged,
-    Optional<SavedReplicas> saved) {
+    Optional<SavedReplicas> saved,
+    Optional<StoredLog> log) {
 
   /// The state of a new, empty data directory.
   public static RecoveredState fresh(NodeId id) {
@@ -42,6 +45,7 @@ public record RecoveredState(
         Optional.empty(),
         List.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -49,6 +53,6 @@ public record RecoveredState(
   /// last ones.
   public RecoveredState unsynced() {
     return new RecoveredState(
-        id, run, writes, false, persistedVotes, map, replicas, damaged, saved);
+        id, run, writes, false, persistedVotes, map, replicas, damaged, saved, log);
   }
 }

@@ -6,9 +6,10 @@ enum RequestOwner {
   MAP,
   REGISTER,
   STABILIZATION,
-  LISTING;
+  LISTING,
+  WATCH;
 
-  private static final int BITS = 2;
+  private static final int BITS = 3;
 
   /// The node's request id for a request id of this machine.
   long outer(long requestId) {

@@ -1,6 +1,7 @@
 package io.trefoil.core.node;
 
 import io.trefoil.core.map.protocol.MapWrite;
+import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 
@@ -11,7 +12,7 @@ public sealed interface Write {
   /// writes were counted too, each would change a count and cause the next write, without end.
   default boolean isCounted() {
     return switch (this) {
-      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _ -> false;
+      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _, OfLog _ -> false;
       case OfMap _, OfRegister _ -> true;
     };
   }
@@ -21,6 +22,9 @@ public sealed interface Write {
 
   /// What a clean stop saves. It is the last write of a run.
   record AtStop(SavedReplicas saved) implements Write {}
+
+  /// Begins, continues or ends the change log on disk. Its changes come with their registers.
+  record OfLog(LogHead head) implements Write {}
 
   /// Registers, and the metadata of replicas.
   record OfRegister(RegisterWrite write) implements Write {}

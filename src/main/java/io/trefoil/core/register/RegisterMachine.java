@@ -29,6 +29,7 @@ import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.AdmissionSettings;
+import io.trefoil.core.register.protocol.ChangeRecorder;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalReplicas;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -230,6 +231,17 @@ public final class RegisterMachine
   /// Keys that have overflowed the list of pending keys are not counted.
   public int pendingKeys() {
     return pending.size();
+  }
+
+  /// Since when the oldest of these keys has been pending, on the monotonic clock; empty if none
+  /// is.
+  public OptionalLong pendingSinceNanos() {
+    return pending.firstNanos();
+  }
+
+  /// Sets the change log. Call this before the first input.
+  public void recordChanges(ChangeRecorder log) {
+    store.recordChanges(log);
   }
 
   @Override

@@ -8,22 +8,23 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.model.table.StoredLog;
+import io.trefoil.core.register.protocol.ChangeRecorder;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.watch.client.ChangeFollower;
 import io.trefoil.core.watch.client.ValueReader;
 import io.trefoil.core.watch.protocol.KeyReader;
 import io.trefoil.core.watch.protocol.KeyRewriter;
+import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
+import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import io.trefoil.core.watch.server.ChangeServer;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /// The state machine for watches (docs/internals/protocols/watch.md). It plays two roles: a
 /// [ChangeServer] gives this node's changes to the nodes that have watchers, and a [ChangeFollower]
@@ -31,37 +32,47 @@ import java.util.function.Supplier;
 ///
 /// A watch starts with [Command.Watch] and ends with [Command.Unwatch]. Its events leave as
 /// [Event.OfWatch].
-public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Void> {
+public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, LogHead> {
 
   private final ClusterDirectory directory;
   private final ChangeFollower follower;
   private final ChangeServer server;
   private final ValueReader values;
 
-  /// @param run identifies this run of the node, and so its change log. The plain run counter is
-  ///   not enough, because it repeats if the disk is rolled back to an earlier state
   /// @param directory the voters of each partition
-  /// @param gaps the partitions whose replica here is damaged or was never complete
+  /// @param replicas the state of this node's replicas
   /// @param rewriter settles writes that only some voters have accepted
   /// @param reader reads the values for watchers that want them
-  /// @param rules [Rule#ALL], except in tests that show what breaks without a rule
   public WatchMachine(
-      long run,
+      WatchSettings settings,
       ClusterDirectory directory,
-      Supplier<List<Integer>> gaps,
+      ReplicaStatus replicas,
       KeyRewriter rewriter,
-      KeyReader reader,
-      Set<Rule> rules) {
+      KeyReader reader) {
     this.directory = directory;
-    this.follower = new ChangeFollower(run, directory, rewriter, rules);
-    this.server = new ChangeServer(run, gaps, directory::epoch);
-    this.values = new ValueReader(reader);
+    this.follower = new ChangeFollower(settings, directory, rewriter);
+    this.server = new ChangeServer(settings, replicas, directory::epoch);
+    this.values = new ValueReader(reader, settings.memory());
   }
 
-  /// Adds a change of a local register to this node's log. The change must be on disk already,
-  /// because followers count it as this voter's vote.
-  public void changed(HeldKey change, Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
-    server.changed(change, new WatchTurn(now, out));
+  /// Continues the change log that the previous run has kept on disk. Call this before the first
+  /// input.
+  public void restore(StoredLog log) {
+    server.restore(log);
+  }
+
+  /// The log, for the registers to record each change when its write begins.
+  public ChangeRecorder recorder() {
+    return server.recorder();
+  }
+
+  /// Shows the oldest recorded change to the followers. The change must be on disk already, because
+  /// followers count it as this voter's vote.
+  ///
+  /// @param isMissed whether the change was copied into a replica that is not complete
+  public void changed(
+      HeldKey change, boolean isMissed, Now now, Sink<WatchMessage, WatchAlarm, LogHead> out) {
+    server.changed(change, isMissed, new WatchTurn(now, out));
   }
 
   /// Whether [#readValues] has something to do.
@@ -71,14 +82,14 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
 
   /// Sends the events whose values have been read, and starts the next reads. This calls the
   /// register machine, so it must not be called while that machine is handling an input.
-  public void readValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
+  public void readValues(Now now, Sink<WatchMessage, WatchAlarm, LogHead> out) {
     WatchTurn turn = new WatchTurn(now, out);
     values.proceed(number -> follower.end(number, turn), turn);
   }
 
   /// A turn that diverts watch events through the [ValueReader], so that the follower need not know
   /// about values.
-  private WatchTurn addingValues(Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
+  private WatchTurn addingValues(Now now, Sink<WatchMessage, WatchAlarm, LogHead> out) {
     return new WatchTurn(
         now,
         effect -> {
@@ -92,7 +103,7 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
 
   @Override
   public void on(
-      Input<WatchMessage, WatchAlarm> input, Now now, Sink<WatchMessage, WatchAlarm, Void> out) {
+      Input<WatchMessage, WatchAlarm> input, Now now, Sink<WatchMessage, WatchAlarm, LogHead> out) {
     WatchTurn turn = addingValues(now, out);
     switch (input) {
       case Input.Heard(Peer from, WatchMessage.Follow question) -> {
@@ -117,16 +128,20 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Voi
         values.remove(number);
         follower.end(number, turn);
       }
-      case Input.Told(Notice.MapAdopted _) -> follower.mapAdopted(turn);
+      case Input.Told(Notice.Started _) -> server.started(turn);
+      case Input.Told(Notice.MapAdopted _) -> {
+        server.mapAdopted(turn);
+        follower.mapAdopted(turn);
+      }
       case Input.Told(Notice _) -> {
-        // Watchers depend on the map alone.
+        // Other notices do not affect watchers.
       }
       case Input.Persisted<?, ?> _,
           Input.Fetched<?, ?> _,
           Input.Scanned<?, ?> _,
           Input.Unreadable<?, ?> _,
           Input.Asked<?, ?> _ ->
-          Check.that(false, "watchers use no disk, and come as commands");
+          Check.that(false, "watchers wait for no disk, and come as commands");
     }
   }
 }

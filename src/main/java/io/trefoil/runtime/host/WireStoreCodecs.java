@@ -20,7 +20,8 @@ public final class WireStoreCodecs {
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeMap)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeReplica)),
         new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeRemembered)),
-        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeSaved)));
+        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeSaved)),
+        new Codec<>(StorageCodec::encode, reading(StorageCodec::decodeChange)));
   }
 
   private interface Decoder<T> {

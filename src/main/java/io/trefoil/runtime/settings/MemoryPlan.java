@@ -2,6 +2,7 @@ package io.trefoil.runtime.settings;
 
 import io.quarkus.runtime.ImageMode;
 import io.trefoil.core.register.protocol.RegisterMemory;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.lua.Sandbox;
 import io.trefoil.storage.FileDescriptors;
 import io.trefoil.wire.codec.WireLimits;
@@ -19,7 +20,7 @@ import org.eclipse.microprofile.config.Config;
 ///
 /// @param program code, classes, compilers, stacks, and what the C library wastes
 /// @param scripts Lua's heap. It is the same in every plan: a script must end alike on all nodes
-/// @param heap Java's heap, of which the budgets of clients, registers and peers are parts
+/// @param heap Java's heap, of which the budgets of clients, registers, watches and peers are parts
 /// @param network Netty's buffers outside the heap
 /// @param store RocksDB's cache, with its write buffers
 public record MemoryPlan(long program, long scripts, long heap, long network, long store) {
@@ -139,6 +140,11 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   /// The budget for the registers.
   public RegisterMemory registers() {
     return RegisterMemory.of(heap / 4);
+  }
+
+  /// The budget for watches: the change log, and what a node with watchers remembers.
+  public WatchMemory watches() {
+    return new WatchMemory(Math.min(heap / 8, WatchMemory.LARGEST.bytes()));
   }
 
   /// The budget for packets that wait for other nodes. The largest one must fit.

@@ -71,6 +71,7 @@ public record NodeConfiguration(
         node.admission(),
         node.idempotency(),
         node.memory(),
+        node.watchMemory(),
         node.membership(),
         node.policy(),
         node.copyPolicy());

@@ -88,6 +88,7 @@ public final class SettingsReader {
         admission(memory),
         remembered(settings.idempotencyTime()),
         memory.registers(),
+        memory.watches(),
         membership(),
         policy(),
         copyPolicy());

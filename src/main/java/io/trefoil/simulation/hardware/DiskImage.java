@@ -8,12 +8,17 @@ import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.model.table.LogRow;
 import io.trefoil.core.model.table.RegisterTable;
+import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -25,10 +30,12 @@ final class DiskImage {
   private final RegisterTable registers;
   private final NavigableMap<Integer, PartitionReplica> replicas = new TreeMap<>();
   private final NavigableMap<NodeId, MapWrite.Remembered> stores = new TreeMap<>();
+  private final NavigableMap<Long, HeldKey> log = new TreeMap<>();
   private GenesisVote genesisVote = GenesisVote.NONE;
   private CouncilVote councilVote = CouncilVote.NONE;
   private WriteCounter writes = new WriteCounter(0);
   private boolean isVoid;
+  private LogHead logHead = LogHead.NONE;
   private Optional<SavedReplicas> saved = Optional.empty();
   private Optional<ClusterMap> map = Optional.empty();
 
@@ -51,6 +58,8 @@ final class DiskImage {
     other.isVoid = isVoid;
     other.map = map;
     other.saved = saved;
+    other.logHead = logHead;
+    other.log.putAll(log);
     return other;
   }
 
@@ -68,6 +77,12 @@ final class DiskImage {
 
   Optional<SavedReplicas> saved() {
     return saved;
+  }
+
+  Optional<StoredLog> log() {
+    var changes = log.tailMap(logHead.first(), true).values();
+    return Optional.of(new StoredLog(logHead, new ArrayDeque<>(changes)))
+        .filter(_ -> logHead.isKept());
   }
 
   /// The registers.
@@ -94,6 +109,10 @@ final class DiskImage {
     writes.add(write);
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> write(change);
+      case Write.OfLog(LogHead head) -> {
+        logHead = head;
+        log.tailMap(head.end(), false).clear();
+      }
       case Write.AtStop(SavedReplicas last) -> saved = Optional.of(last);
       case Write.OfMap(GenesisVote vote) -> genesisVote = vote;
       case Write.OfMap(CouncilVote vote) -> councilVote = vote;
@@ -107,10 +126,18 @@ final class DiskImage {
     }
   }
 
+  private void append(LogRow row) {
+    logHead = logHead.after(row);
+    log.put(row.number(), row.change());
+    log.headMap(row.first()).clear();
+  }
+
   private void write(RegisterWrite write) {
     switch (write) {
-      case RegisterWrite.Changed(int partition, Key key, _, Register register) ->
-          registers.put(partition, key, register);
+      case RegisterWrite.Changed(int partition, Key key, _, Register register, var row) -> {
+        registers.put(partition, key, register);
+        row.ifPresent(this::append);
+      }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, _) -> {
         registers.remove(replica.partition(), key);
         replicas.put(replica.partition(), replica);

@@ -124,7 +124,8 @@ public final class VirtualDisk {
         durable.map(),
         durable.replicas(),
         List.copyOf(damaged),
-        durable.saved());
+        durable.saved(),
+        durable.log());
   }
 
   /// Makes some partitions that have keys unreadable, chosen at random.

@@ -34,7 +34,8 @@ final class OneRecordPerBallot implements Observer {
         instanceof
         Effect.Persist<Envelope, Alarm, Write>(
             long _,
-            Write.OfRegister(RegisterWrite.Changed(int _, Key key, var _, Register register)))) {
+            Write.OfRegister(
+                RegisterWrite.Changed(int _, Key key, var _, Register register, var _)))) {
       check(host, key, register.promising(register.accepted()));
     }
   }

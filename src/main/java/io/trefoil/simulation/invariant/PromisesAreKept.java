@@ -29,7 +29,7 @@ final class PromisesAreKept implements Observer {
         Effect.Persist<Envelope, Alarm, Write>(
             long _,
             Write.OfRegister(
-                RegisterWrite.Changed(int partition, Key key, var _, Register next)))) {
+                RegisterWrite.Changed(int partition, Key key, var _, Register next, var _)))) {
       check(host, key, host.disk().latest(partition, key), next);
     }
   }

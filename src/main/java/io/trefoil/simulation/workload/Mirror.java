@@ -292,6 +292,11 @@ public final class Mirror {
     return new Known(record.version(), record.expiresAtMillis());
   }
 
+  /// How often it was told to list its keys.
+  public int beginnings() {
+    return beginnings;
+  }
+
   /// How the copy differs from the store; empty if it does not. A value is left out if it had
   /// already expired for a node whose time was wrong: that node did not list it.
   ///

@@ -10,6 +10,7 @@ import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
 import java.util.List;
@@ -237,6 +238,7 @@ public record WorldSettings(
         AdmissionSettings.DEFAULT,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),
+        WatchMemory.LARGEST,
         MembershipSettings.DEFAULT,
         policy,
         copyPolicy);

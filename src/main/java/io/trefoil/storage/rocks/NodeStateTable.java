@@ -123,7 +123,8 @@ final class NodeStateTable {
         map(),
         replicas(),
         partitions(database, DAMAGED),
-        Optional.ofNullable(get(SAVED)).map(codecs.saved().decode()));
+        Optional.ofNullable(get(SAVED)).map(codecs.saved().decode()),
+        new ChangeLogTable(database, codecs).read());
   }
 
   /// Returns the state without counting a start.

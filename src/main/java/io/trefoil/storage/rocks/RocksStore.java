@@ -58,6 +58,7 @@ public final class RocksStore implements Store {
   private final StoreCodecs codecs;
   private final RecoveredState recoveredState;
   private final IndexTable index;
+  private final ChangeLogTable log;
   private final RegisterReader reader;
   private final DamageMark mark;
   private final SpaceReclaimer reclaimer;
@@ -90,6 +91,7 @@ public final class RocksStore implements Store {
     this.codecs = codecs;
     this.recoveredState = recoveredState;
     this.index = new IndexTable(database);
+    this.log = new ChangeLogTable(database, codecs);
     this.mark = new DamageMark(directory);
     this.reclaimer = new SpaceReclaimer(database);
     this.manifest = new ManifestChecksum(directory.databaseFolder());
@@ -321,6 +323,7 @@ public final class RocksStore implements Store {
   private void put(WriteBatch batch, Write write) throws RocksDBException {
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> put(batch, change);
+      case Write.OfLog(var head) -> log.put(batch, head);
       case Write.AtStop(var saved) ->
           batch.put(database.node(), NodeStateTable.SAVED, codecs.saved().encode().apply(saved));
       case Write.OfMap(MapWrite.GenesisVote vote) ->
@@ -349,9 +352,17 @@ public final class RocksStore implements Store {
 
   private void put(WriteBatch batch, RegisterWrite write) throws RocksDBException {
     switch (write) {
-      case RegisterWrite.Changed(int partition, Key key, Indexed before, Register register) -> {
+      case RegisterWrite.Changed(
+              int partition,
+              Key key,
+              Indexed before,
+              Register register,
+              var row) -> {
         batch.put(RegisterKey.of(partition, key), codecs.registers().encode().apply(register));
         update(batch, partition, key, before, Indexed.of(register));
+        if (row.isPresent()) {
+          log.put(batch, row.get());
+        }
       }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
         batch.delete(RegisterKey.of(replica.partition(), key));

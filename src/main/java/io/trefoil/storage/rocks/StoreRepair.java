@@ -151,10 +151,11 @@ final class StoreRepair {
         failure.getMessage(), directory.setAside(old));
   }
 
-  /// The checksums that a clean stop has saved are left out, because registers may be lost.
+  /// The checksums that a clean stop has saved are left out, because registers may be lost. The
+  /// change log is skipped without reading it, so that damage in it does not cost the identity.
   private void copyNodeState() throws RocksDBException {
     try (RocksIterator rows = from.db().newIterator(from.node())) {
-      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+      for (rows.seekToFirst(); ChangeLogTable.skip(rows).isValid(); rows.next()) {
         byte[] name = rows.key();
         if (!Arrays.equals(name, NodeStateTable.SAVED)
             && !Arrays.equals(name, NodeStateTable.REPAIRED)) {

@@ -98,7 +98,8 @@ public final class ListingCodec {
         ModelCodec.partitions(wire.getDamagedList()));
   }
 
-  static ListingProto.HeldKey encode(HeldKey held) {
+  /// Encodes what a voter holds for a key.
+  public static ListingProto.HeldKey encode(HeldKey held) {
     var wire =
         ListingProto.HeldKey.newBuilder()
             .setKey(held.key().text())
@@ -116,7 +117,10 @@ public final class ListingCodec {
     return wire.build();
   }
 
-  static HeldKey decode(ListingProto.HeldKey wire) throws UndecodableException {
+  /// Decodes what a voter holds for a key.
+  ///
+  /// @throws UndecodableException if it is invalid
+  public static HeldKey decode(ListingProto.HeldKey wire) throws UndecodableException {
     unless(wire.getExpiresAtMillis() >= 0, "expiry");
     unless(wire.getSize() >= 0, "size");
     String type = wire.hasContentType() ? wire.getContentType() : Value.OCTETS;

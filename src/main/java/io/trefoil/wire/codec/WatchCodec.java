@@ -2,6 +2,7 @@ package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
@@ -9,6 +10,7 @@ import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.wire.proto.ListingProto;
 import io.trefoil.wire.proto.WatchProto;
 import java.util.ArrayList;
+import java.util.OptionalLong;
 
 /// Encodes and decodes the messages of watchers.
 public final class WatchCodec {
@@ -52,12 +54,17 @@ public final class WatchCodec {
             .setBarrier(changes.barrier())
             .addAllGaps(changes.gaps());
     changes.changes().forEach(held -> wire.addChanges(ListingCodec.encode(held)));
+    for (EarlierRun each : changes.earlier()) {
+      wire.addEarlier(WatchProto.EarlierRun.newBuilder().setRun(each.run()).setEnd(each.end()));
+    }
+    changes.settledMillis().ifPresent(wire::setSettledMillis);
     return wire.build();
   }
 
   private static Changes decode(WatchProto.Changes wire) throws UndecodableException {
     unless(wire.getRun() > 0 && wire.getFirst() > 0, "position");
     unless(wire.getEnd() >= wire.getFirst() + wire.getChangesCount() - 1, "end");
+    unless(wire.getSettledMillis() >= 0, "age");
     var changes = new ArrayList<HeldKey>(wire.getChangesCount());
     for (ListingProto.HeldKey each : wire.getChangesList()) {
       changes.add(ListingCodec.decode(each));
@@ -69,6 +76,10 @@ public final class WatchCodec {
         wire.getEnd(),
         ModelCodec.partitions(wire.getGapsList()),
         wire.getEpoch(),
-        wire.getBarrier());
+        wire.getBarrier(),
+        wire.getEarlierList().stream()
+            .map(each -> new EarlierRun(each.getRun(), each.getEnd()))
+            .toList(),
+        wire.hasSettledMillis() ? OptionalLong.of(wire.getSettledMillis()) : OptionalLong.empty());
   }
 }

@@ -270,7 +270,8 @@ final class RegisterNetwork
     @Override
     protected void written(RegisterWrite write) {
       switch (write) {
-        case RegisterWrite.Changed(_, Key key, _, Register register) -> disk.put(0, key, register);
+        case RegisterWrite.Changed(_, Key key, _, Register register, _) ->
+            disk.put(0, key, register);
         case RegisterWrite.Collected(PartitionReplica replica, Key key, _) -> {
           disk.remove(0, key);
           replicas.put(replica.partition(), replica);

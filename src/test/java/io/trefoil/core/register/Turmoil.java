@@ -76,7 +76,7 @@ final class Turmoil
 
     Disk after(RegisterWrite write) {
       return switch (write) {
-        case RegisterWrite.Changed(_, Key key, _, Register changed) ->
+        case RegisterWrite.Changed(_, Key key, _, Register changed, _) ->
             new Disk(with(key, changed), replica);
         case RegisterWrite.Collected(PartitionReplica raised, Key key, _) ->
             new Disk(with(key, Register.EMPTY), Optional.of(raised));

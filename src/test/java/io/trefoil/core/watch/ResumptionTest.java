@@ -18,7 +18,6 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
-import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,8 +111,8 @@ class ResumptionTest extends WatchFixture {
     voters = voters.moving(2, nodes(1, 2, 3)).moved(3);
     other.set(other.get().moving(2, nodes(1, 2, 3)).moved(3));
     handle(new Input.Told<>(new Notice.MapAdopted(3)));
-    answer(1, new Changes(1, 1, List.of(), 0, List.of(1), 3, 0));
-    answer(2, new Changes(1, 1, List.of(), 0, List.of(0), 3, 0));
+    answer(1, changes(1, 1, List.of(), 0, List.of(1), 3, 0));
+    answer(2, changes(1, 1, List.of(), 0, List.of(0), 3, 0));
     watch(2, Optional.empty());
     String duringTheMove = lastBeginning().position();
     answer(1, 1, 1, List.of(change(3, "a", 1)));

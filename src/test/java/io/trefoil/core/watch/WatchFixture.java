@@ -15,19 +15,24 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchAlarm;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchSettings;
+import io.trefoil.core.watch.server.FakeReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// A node with watchers that votes for nothing itself. Nodes 1, 2 and 3 vote for all keys.
@@ -38,6 +43,7 @@ abstract class WatchFixture {
   final List<Event.OfWatch> events = new ArrayList<>();
   ReplicaSet voters = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
   OnePartition directory = () -> voters;
+  WatchMemory memory = WatchMemory.LARGEST;
   WatchMachine machine = machine(Rule.ALL);
   long nanos;
   final Map<NodeId, WatchMessage.Follow> questions = new HashMap<>();
@@ -93,7 +99,12 @@ abstract class WatchFixture {
   }
 
   WatchMachine machine(Set<Rule> rules) {
-    return new WatchMachine(1, directory, List::of, rewritten::add, (_, _) -> {}, rules);
+    return new WatchMachine(
+        new WatchSettings(1, memory, rules),
+        directory,
+        new FakeReplicas(),
+        rewritten::add,
+        (_, _) -> {});
   }
 
   void begin() {
@@ -128,7 +139,38 @@ abstract class WatchFixture {
   void answer(int node, long run, long first, List<HeldKey> changes) {
     long end = first + changes.size() - 1;
     long barrier = questions.get(new NodeId(node)).barrier();
-    answer(node, new Changes(run, first, changes, end, List.of(), voters.epoch(), barrier));
+    answer(node, changes(run, first, changes, end, List.of(), voters.epoch(), barrier));
+  }
+
+  /// An answer of a voter that has continued no log, and is not known to be fully replicated.
+  static Changes changes(
+      long run,
+      long first,
+      List<HeldKey> changes,
+      long end,
+      List<Integer> gaps,
+      long epoch,
+      long barrier) {
+    return new Changes(
+        run, first, changes, end, gaps, epoch, barrier, List.of(), OptionalLong.empty());
+  }
+
+  /// The first answer of a run that continues the log of an earlier one.
+  void answerAfterRestart(int node, EarlierRun earlier, long first, List<HeldKey> changes) {
+    long end = first + changes.size() - 1;
+    long barrier = questions.get(new NodeId(node)).barrier();
+    answer(
+        node,
+        new Changes(
+            earlier.run() + 1,
+            first,
+            changes,
+            end,
+            List.of(),
+            voters.epoch(),
+            barrier,
+            List.of(earlier),
+            OptionalLong.empty()));
   }
 
   void answerNothingNew() {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.OnePartition;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Command;
+import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
@@ -21,8 +22,8 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchAlarm;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
-import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ class WatchMachineTest extends WatchFixture {
     assertEquals(List.of(), answers);
     isConfirmed.set(true);
     machine.on(question, new Now(0, 0), answers::add);
-    assertEquals(1, answers.size());
+    assertEquals(1, answers.stream().filter(Effect.Send.class::isInstance).count());
   }
 
   @Test
@@ -117,7 +118,7 @@ class WatchMachineTest extends WatchFixture {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     for (int node = 2; node <= 3; node++) {
-      answer(node, new Changes(1, 1, List.of(), 0, List.of(0), 1, 0));
+      answer(node, changes(1, 1, List.of(), 0, List.of(0), 1, 0));
     }
     assertFalse(lastBeginning().isResumed());
     events.clear();
@@ -138,8 +139,8 @@ class WatchMachineTest extends WatchFixture {
   void whenNoLogIsLeftWatchersResyncAtOnce(Set<Rule> rules) {
     machine = machine(rules);
     begin();
-    answer(1, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
-    answer(2, new Changes(2, 1, List.of(), 0, List.of(0), 1, 0));
+    answer(1, changes(2, 1, List.of(), 0, List.of(0), 1, 0));
+    answer(2, changes(2, 1, List.of(), 0, List.of(0), 1, 0));
     assertEquals(List.of(), events);
     answer(3, 2, 1, List.of());
     for (int node = 1; node <= 3; node++) {
@@ -332,23 +333,29 @@ class WatchMachineTest extends WatchFixture {
     assertEquals(List.of("a"), toldKeys());
   }
 
-  /// The watchers began when a quorum had answered.
+  /// The watchers began when a quorum had answered. The late log may reach back much further.
   @Test
-  void whatALateNodeReportsIsNew() {
+  void whatOnlyTheHistoryOfALateLogHasIsNotWrittenAgain() {
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     answer(2, 1, 1, List.of());
     passSeconds(1);
     assertFalse(lastBeginning().isResumed());
-    answer(3, 1, 1, List.of(change("a", 1)));
+
+    answer(3, 1, 1, List.of(change("old", 1), change("a", 2)));
+    answer(1, 1, 1, List.of(change("b", 3)));
+    answer(3, 1, 3, List.of(change("c", 4)));
     passSeconds(2);
-    assertEquals(List.of(new Key("a")), rewritten);
+
+    assertEquals(List.of(new Key("b"), new Key("c")), rewritten);
   }
 
-  /// As many as are kept. A further change then takes the place of the oldest one.
+  /// More than are kept.
   @Test
   void anOldChangeThatIsForgottenHoldsNoPositionBack() {
-    int kept = 1 << 16;
+    memory = new WatchMemory(100_000);
+    machine = machine(Rule.ALL);
+    int kept = 100;
     watch(1, Optional.empty());
     answer(1, 1, 1, List.of());
     answer(2, 1, 1, List.of());
@@ -439,7 +446,9 @@ class WatchMachineTest extends WatchFixture {
   /// The log of node 3 always comes last, so the other two are the quorum.
   @Test
   void aWatcherThatMissedAForgottenChangeResyncs() {
-    int kept = 1 << 16;
+    memory = new WatchMemory(100_000);
+    machine = machine(Rule.ALL);
+    int kept = 100;
     begin();
     answer(1, 1, 1, List.of(change("a", 1)));
     answer(2, 1, 1, List.of(change("a", 1)));

@@ -13,9 +13,15 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.EarlierRun;
+import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.model.table.LogRow;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -36,6 +42,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +109,38 @@ class RocksStoreTest extends StoreContract {
 
     assertEquals(Optional.of(saved), reopen().recovered().saved());
     assertEquals(Optional.empty(), reopen().recovered().saved());
+  }
+
+  /// The numbers pass the end of the ring.
+  @Test
+  void theChangeLogIsThereUntilItIsEnded() throws IOException {
+    long first = LogHead.MAX_CHANGES - 2;
+    var earlier = List.of(new EarlierRun(3, 9));
+    store.commit(List.of(new Write.OfLog(new LogHead(5, earlier, first, first - 1))), true);
+    List<HeldKey> changes = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      var stored = new StoredRegister(new Key("k" + i), Samples.register(i + 1));
+      changes.add(HeldKey.of(stored));
+      var row = new LogRow(first + i, changes.getLast(), first + i / 3);
+      var write =
+          new RegisterWrite.Changed(
+              0, stored.key(), Indexed.NOT, stored.register(), Optional.of(row));
+      store.commit(List.of(new Write.OfRegister(write)), true);
+    }
+
+    StoredLog log = reopen().recovered().log().orElseThrow();
+
+    assertEquals(new LogHead(5, earlier, first + 1, first + 3), log.head());
+    assertEquals(changes.subList(1, 4), List.copyOf(log.changes()));
+    store.commit(List.of(new Write.OfLog(LogHead.NONE)), true);
+    assertEquals(Optional.empty(), reopen().recovered().log());
+  }
+
+  @Test
+  void aChangeLogThatLacksAChangeCountsAsNone() throws IOException {
+    store.commit(List.of(new Write.OfLog(new LogHead(5, List.of(), 1, 1))), true);
+
+    assertEquals(Optional.empty(), reopen().recovered().log());
   }
 
   @Test

@@ -12,8 +12,10 @@ import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.RecoveredState;
+import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.runtime.host.WireStoreCodecs;
 import io.trefoil.storage.DamagedRegisterException;
@@ -91,6 +93,21 @@ class StoreRepairTest {
     assertTrue(filled.reopen().setAside().isPresent());
     filled.store.deleteSetAside();
     assertEquals(Optional.empty(), filled.reopen().setAside());
+  }
+
+  @Test
+  void aRepairLeavesTheChangeLogOut() throws Exception {
+    filled.reopen().commit(List.of(new Write.OfLog(new LogHead(5, List.of(), 1, 0))), true);
+    assertTrue(filled.reopen().recovered().log().isPresent());
+    filled.close();
+    FileDamage.BIT_IN_THE_MIDDLE.applyTo(table("default"));
+    filled.reopen();
+    assertThrows(DamagedRegisterException.class, () -> assertKeysAreThereExcept(List.of()));
+    filled.close();
+
+    assertRepaired();
+
+    assertEquals(Optional.empty(), filled.reopen().recovered().log());
   }
 
   /// Each start adds a table, and RocksDB compacts four.
@@ -266,7 +283,8 @@ class StoreRepairTest {
         real.maps(),
         real.replicas(),
         real.stores(),
-        real.saved());
+        real.saved(),
+        real.changes());
   }
 
   /// Opens the store, checks it, and closes it.

@@ -3,7 +3,9 @@ package io.trefoil.core.register.protocol;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.model.table.LogRow;
 import java.util.List;
+import java.util.Optional;
 
 /// The writes that the register machine asks the disk to make durable.
 public sealed interface RegisterWrite {
@@ -18,7 +20,15 @@ public sealed interface RegisterWrite {
   /// @param before the key's index entry before this write, so that the store can update its index
   ///   without reading the old register
   /// @param register the complete new state
-  record Changed(int partition, Key key, Indexed before, Register register) implements OfKey {
+  /// @param row the entry for the change log on disk, if there is one. A crash must keep both or
+  ///   neither
+  record Changed(int partition, Key key, Indexed before, Register register, Optional<LogRow> row)
+      implements OfKey {
+
+    /// Stores a register without an entry in the change log.
+    public Changed(int partition, Key key, Indexed before, Register register) {
+      this(partition, key, before, register, Optional.empty());
+    }
 
     /// Stores a register whose key is not in the index yet.
     public Changed(int partition, Key key, Register register) {

@@ -273,6 +273,11 @@ public final class PendingKeys {
         && entry.ballot.equals(settled.ballot());
   }
 
+  /// The lowest [Entry#firstNanos]; empty if there is no entry.
+  public OptionalLong firstNanos() {
+    return entries.values().stream().mapToLong(Entry::firstNanos).min();
+  }
+
   /// The number of entries. Keys that have overflowed are not counted.
   public int size() {
     return entries.size();

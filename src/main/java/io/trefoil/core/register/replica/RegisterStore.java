@@ -10,6 +10,8 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.model.table.LogRow;
+import io.trefoil.core.register.protocol.ChangeRecorder;
 import io.trefoil.core.register.protocol.LocalReplicas.WriteListener;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterTurn;
@@ -55,13 +57,11 @@ public final class RegisterStore {
 
   /// A write of a register's state that is not durable yet.
   ///
-  /// @param isCopied whether stabilization copied the state from another voter
-  /// @param isChange whether watchers are told of the state
+  /// @param change what the change log gets; empty if the state is no change for watchers
   private record Persisting(
       Entry entry,
       Register state,
-      boolean isCopied,
-      boolean isChange,
+      Optional<AcceptedChange> change,
       List<Continuation> continuations) {}
 
   private final ReplicaTable replicaTable;
@@ -79,6 +79,7 @@ public final class RegisterStore {
   private final List<WriteListener> listeners = new ArrayList<>();
   private final long mostWaiting;
   private List<AcceptedChange> changes = new ArrayList<>();
+  private Optional<ChangeRecorder> recorder = Optional.empty();
 
   /// The memory held by the requests and writes that wait for the disk.
   private long waitingBytes;
@@ -105,6 +106,11 @@ public final class RegisterStore {
   /// Adds a listener, which is told of all writes that begin from now on.
   public void listen(WriteListener listener) {
     listeners.add(listener);
+  }
+
+  /// Sets the change log, which numbers the changes of all writes that begin from now on.
+  public void recordChanges(ChangeRecorder log) {
+    recorder = Optional.of(log);
   }
 
   /// The entry of a key; empty if its register must first be [loaded][#load].
@@ -193,19 +199,30 @@ public final class RegisterStore {
 
   /// Like [#persist], for a state that stabilization has copied from another voter.
   public void install(Entry entry, Register state, RegisterTurn turn) {
-    persist(entry, state, true, !IdempotencyRow.isRow(entry.key), turn);
+    boolean isChange =
+        !IdempotencyRow.isRow(entry.key)
+            && recorder.map(log -> log.logsCopies(entry.partition)).orElse(true);
+    persist(entry, state, true, isChange, turn);
   }
 
   private void persist(
       Entry entry, Register state, boolean isCopied, boolean isChange, RegisterTurn turn) {
     writeBegan(entry, state);
     Indexed before = Indexed.of(entry.latest);
+    Optional<AcceptedChange> change = Optional.empty();
+    Optional<LogRow> row = Optional.empty();
+    if (isChange && state.accepted().above(entry.latest.accepted())) {
+      HeldKey held = HeldKey.of(new StoredRegister(entry.key, state));
+      change = Optional.of(new AcceptedChange(entry.partition, held, isCopied));
+      row = recorder.isPresent() ? recorder.get().record(held) : row;
+    }
     cache.advance(entry, state);
     waitingBytes += bytesOf(state);
     long requestId = ++requestIds;
     entry.requestId = requestId;
-    persisting.put(requestId, new Persisting(entry, state, isCopied, isChange, new ArrayList<>(1)));
-    turn.persist(requestId, new RegisterWrite.Changed(entry.partition, entry.key, before, state));
+    persisting.put(requestId, new Persisting(entry, state, change, new ArrayList<>(1)));
+    turn.persist(
+        requestId, new RegisterWrite.Changed(entry.partition, entry.key, before, state, row));
   }
 
   private void writeBegan(Entry entry, Register state) {
@@ -291,10 +308,7 @@ public final class RegisterStore {
     Persisting done = persisting.remove(requestId);
     Check.that(done != null, () -> "a write is persisted once: " + requestId);
     waitingBytes -= bytesOf(done.state());
-    if (done.isChange() && done.state().accepted().above(done.entry().durable().accepted())) {
-      HeldKey held = HeldKey.of(new StoredRegister(done.entry().key, done.state()));
-      changes.add(new AcceptedChange(done.entry().partition, held, done.isCopied()));
-    }
+    done.change().ifPresent(changes::add);
     cache.persisted(done.entry(), done.state());
     writeEnded(done.entry());
     done.continuations().forEach(each -> each.resume(turn));

@@ -3,6 +3,7 @@ package io.trefoil.core.watch.client;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
@@ -13,10 +14,12 @@ import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchAlarm.CheckDue;
 import io.trefoil.core.watch.protocol.WatchAlarm.RepeatDue;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
+import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -36,7 +39,8 @@ import java.util.stream.IntStream;
 /// each voter logs it then. So a watcher misses nothing as long as, for each of its partitions, the
 /// logs of a majority of the voters are followed without a gap. When too few such logs are left,
 /// the watcher must resync: it goes back to [PendingWatchers], and is told that it has to list its
-/// keys again ([Rule#RESYNC_AFTER_GAPS]).
+/// keys again ([Rule#RESYNC_AFTER_GAPS]). That is rare, because a log outlasts a restart of its
+/// voter, and because [Renewal] makes up for lost logs while the cluster is stable.
 public final class ChangeFollower {
 
   /// When a question is repeated. A working voter answers within one second.
@@ -47,9 +51,7 @@ public final class ChangeFollower {
 
   /// A watcher of a quiet key gets no events, so its position would fall behind the oldest change
   /// in the logs, and it could not resume. Therefore all watchers get a new position after this
-  /// many changes in the logs, which is half a log, or after [#PROGRESS] if there are fewer.
-  private static final int PROGRESS_CHANGES = 32_768;
-
+  /// time, or earlier if all logs together have grown by the size of one.
   private static final Duration PROGRESS = Duration.ofSeconds(5);
 
   /// How long a voter may be silent before it stops counting towards a quorum. A watch without a
@@ -68,6 +70,8 @@ public final class ChangeFollower {
   private final Coverage coverage;
   private final Watchers watchers = new Watchers(this::position);
   private final PendingWatchers pending;
+  private final Renewal renewal;
+  private final WatchMemory memory;
 
   /// The epoch of the map whose voters are followed; 0 while no log is followed.
   private long epoch;
@@ -75,8 +79,7 @@ public final class ChangeFollower {
   /// When this node started to follow the logs.
   private long begunNanos;
 
-  /// Whether any watcher has started since this node began to follow the logs. Until then, the
-  /// history of a log is older than all watchers here, and need not be settled.
+  /// Whether any watcher has started since this node began to follow the logs.
   private boolean isReady;
 
   /// Whether the gaps of a log have changed since the last [#review]. A new gap is reviewed at
@@ -91,20 +94,22 @@ public final class ChangeFollower {
   private long barrier;
 
   private long progressNanos;
-  private long changesSinceProgress;
+  private long bytesSinceProgress;
 
-  /// @param run a number that only this run of the node has
-  public ChangeFollower(
-      long run, ClusterDirectory directory, KeyRewriter rewriter, Set<Rule> rules) {
+  /// @param rewriter settles writes that only some voters have accepted
+  public ChangeFollower(WatchSettings settings, ClusterDirectory directory, KeyRewriter rewriter) {
     this.directory = directory;
     this.coverage = new Coverage(directory, feeds);
-    this.rules = rules;
+    this.rules = settings.rules();
+    this.memory = settings.memory();
+    this.renewal = new Renewal(feeds, rules);
     this.open = new OpenChanges(directory, rewriter, rules, this::forget);
     this.published = new PublishedChanges(this::forget);
-    this.pending = new PendingWatchers(directory, feeds, coverage, open, published, watchers);
+    this.pending =
+        new PendingWatchers(directory, feeds, coverage, open, published, watchers, renewal);
     // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
     // so that such an answer cannot pass one of ours.
-    this.barrier = (Long.reverse(run) >>> 2) + 1;
+    this.barrier = (Long.reverse(settings.run()) >>> 2) + 1;
   }
 
   /// Adds a watcher, which stays pending until it can resume or start. The first watcher makes this
@@ -160,6 +165,7 @@ public final class ChangeFollower {
     }
     epoch = directory.epoch();
     coverage.changed();
+    renewal.restart(turn.nanos());
     List<NodeId> voters = coverage.voters(Coverage.ALL);
     feeds.keySet().retainAll(voters);
     voters.forEach(voter -> feeds.computeIfAbsent(voter, _ -> new Feed(voter, turn.nanos())));
@@ -194,28 +200,18 @@ public final class ChangeFollower {
   /// those that took effect, and asks for the next changes.
   public void heard(Peer from, Changes answer, WatchTurn turn) {
     Feed feed = feeds.get(from.id());
-    if (feed == null) {
+    if (feed == null || feed.isOutdated(answer)) {
       return;
     }
-    boolean goesOn = feed.goesOnWith(answer);
-    boolean isWorse = !goesOn || feed.hasNewGap(answer);
-    if (feed.follow(answer, turn.nanos())) {
-      coverage.changed();
-      isReviewDue = true;
-    }
-    // Review first. Otherwise watchers would get positions that hide the gap.
-    if (isWorse) {
-      review(node -> goesOn || !node.equals(feed.node), turn);
-    }
+    follow(feed, answer, turn);
     long number = answer.first();
     for (HeldKey held : answer.changes()) {
       if (feed.advance(number)) {
-        changesSinceProgress++;
+        bytesSinceProgress += WatchMemory.bytesOf(held.key());
         if (published.isKnown(held)) {
-          published.reportedAlso(feed.node, new Place(feed.run(), number), held);
+          published.reportedAlso(feed.node, new Place(feed.log(), number), held);
         } else {
-          boolean isNew = isReady || !feed.isHistory(number);
-          open.add(feed, number, held, isNew, turn.nanos())
+          open.add(feed, number, held, turn.nanos())
               .flatMap(published::add)
               .ifPresent(watchers::add);
         }
@@ -224,20 +220,57 @@ public final class ChangeFollower {
     }
     ask(from.id(), turn);
     // Too many changes wait for a quorum. To bound the memory, drop them all and start over.
-    if (open.isOverfull()) {
+    if (!makeRoom()) {
       resync((_, _) -> true, turn);
       forgetAll();
       follow(turn);
     }
     watchers.tell(turn);
-    if (changesSinceProgress >= PROGRESS_CHANGES) {
+    if (bytesSinceProgress >= memory.log()) {
       tellProgress(turn);
     }
     admit(turn);
   }
 
+  /// Takes all but the changes from an answer. Watchers are reviewed before the changes are read,
+  /// because they would otherwise get positions that hide a gap.
+  private void follow(Feed feed, Changes answer, WatchTurn turn) {
+    boolean goesOn = feed.goesOnWith(answer);
+    boolean isReviewNeeded = !goesOn || answer.run() != feed.run() || feed.hasNewGap(answer);
+    if (!goesOn && feed.run() != 0) {
+      open.ignoreWhatIsOnlyIn(feed);
+    }
+    if (feed.follow(answer, turn.nanos())) {
+      coverage.changed();
+      renewal.restart(turn.nanos());
+      isReviewDue = true;
+    }
+    if (isReviewNeeded) {
+      review(node -> goesOn || !node.equals(feed.node), turn);
+    }
+  }
+
+  /// Forgets the oldest changes until the others fit into the memory. The published ones keep a
+  /// quarter of it, because late reports would otherwise look like new changes.
+  ///
+  /// @return false if that is impossible, because running watchers wait for too many changes
+  private boolean makeRoom() {
+    while (open.bytes() + published.bytes() > memory.follower()) {
+      Optional<Ballot> oldest = open.oldestUnneeded();
+      if (published.bytes() > memory.follower() / 4
+          && oldest.filter(published.oldest()::above).isEmpty()) {
+        published.forgetOldest();
+      } else if (oldest.isPresent()) {
+        open.forgetOldestUnneeded();
+      } else {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private void tellProgress(WatchTurn turn) {
-    changesSinceProgress = 0;
+    bytesSinceProgress = 0;
     progressNanos = turn.nanos();
     watchers.tellPositions(turn);
   }
@@ -253,7 +286,9 @@ public final class ChangeFollower {
   private String position(WatchedKeys keys, Origin origin) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>();
     for (Feed feed : feeds.values()) {
-      if (feed.run() != 0) {
+      if (origin.ahead().get(feed.node) instanceof Mark mark && feed.isBehind(mark)) {
+        marks.put(feed.node, mark);
+      } else if (feed.run() != 0) {
         marks.put(
             feed.node,
             new Mark(feed.run(), open.decided(feed, keys), origin.whole().contains(feed.node)));
@@ -281,17 +316,18 @@ public final class ChangeFollower {
     return feed -> !feed.isSilent(turn.nanos() - SILENCE.toNanos());
   }
 
-  /// Removes the logs with gaps from each watcher's [Origin], and resyncs the watchers that have
-  /// too few logs left.
+  /// Removes the logs with gaps from each watcher's [Origin], adds those that have turned up, and
+  /// resyncs the watchers that have too few logs left.
   ///
   /// A watcher with no log for some partition resyncs at once. If it still has a minority of the
   /// logs, it keeps running until a fresh start would have a majority. Resyncing earlier would not
   /// help, because it would have to resync a second time.
   ///
-  /// @param goesOn whether a voter's log continues without a restart or skipped changes
+  /// @param goesOn whether a voter's log continues without lost or skipped changes
   private void review(Predicate<NodeId> goesOn, WatchTurn turn) {
     isReviewDue = false;
-    watchers.revise((keys, origin) -> coverage.withoutGaps(keys, origin.keeping(goesOn)));
+    watchers.revise(
+        (keys, origin) -> coverage.withoutGaps(keys, coverage.caughtUp(origin.keeping(goesOn))));
     if (rules.contains(Rule.RESYNC_AFTER_GAPS)) {
       resync(
           (keys, origin) ->
@@ -321,13 +357,16 @@ public final class ChangeFollower {
   /// their quorum, sends new positions, and stops following when no watcher has come for a while.
   public void checkDue(WatchTurn turn) {
     open.check(turn.nanos());
-    if (isReviewDue) {
+    if (isReviewDue || watchers.anyMatch(origin -> !origin.ahead().isEmpty())) {
       review(_ -> true, turn);
     }
     admit(turn);
+    if (epoch != 0) {
+      renew(turn);
+    }
     pending.expire(turn);
     endWithoutQuorum(turn);
-    if (changesSinceProgress > 0 && turn.nanos() >= progressNanos + PROGRESS.toNanos()) {
+    if (bytesSinceProgress > 0 && turn.nanos() >= progressNanos + PROGRESS.toNanos()) {
       tellProgress(turn);
     }
     boolean isNeeded = !pending.isEmpty() || !watchers.isEmpty();
@@ -335,6 +374,18 @@ public final class ChangeFollower {
       turn.wake(new CheckDue(), CHECK);
     } else {
       stop(turn);
+    }
+  }
+
+  /// Lets the watchers that lack a log rely on all logs again, once that is safe. They get their
+  /// new position at once, because this node may be the next to restart.
+  private void renew(WatchTurn turn) {
+    Origin complete = coverage.complete();
+    if (renewal.proceed(barrier, epoch, turn.nanos())) {
+      raiseBarrier(Coverage.ALL, turn);
+    } else if (renewal.isDone() && watchers.anyMatch(origin -> !origin.equals(complete))) {
+      watchers.revise((keys, origin) -> coverage.isSure(keys, origin) ? complete : origin);
+      tellProgress(turn);
     }
   }
 

@@ -9,6 +9,7 @@ import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,7 +88,7 @@ final class Coverage {
     return remembered(
         keys,
         levels,
-        origin,
+        new Origin(origin.epoch(), origin.joined(), origin.whole()),
         () -> sets(keys).map(set -> level(set, origin)).min(Level::compareTo).orElseThrow());
   }
 
@@ -130,7 +131,44 @@ final class Coverage {
     List<NodeId> whole =
         nodes(feed -> from.marks().get(feed.node) instanceof Mark mark && feed.goesOnFrom(mark));
     long epoch = Math.min(from.epoch(), directory.epoch());
-    return withoutGaps(keys, new Origin(epoch, Math.min(from.joined(), epoch), whole));
+    return withoutGaps(
+        keys, new Origin(epoch, Math.min(from.joined(), epoch), whole, ahead(from.marks())));
+  }
+
+  private Map<NodeId, Mark> ahead(Map<NodeId, Mark> marks) {
+    Map<NodeId, Mark> ahead = new LinkedHashMap<>();
+    for (Feed feed : feeds.values()) {
+      if (marks.get(feed.node) instanceof Mark mark && feed.isBehind(mark)) {
+        ahead.put(feed.node, mark);
+      }
+    }
+    return ahead;
+  }
+
+  /// Adds to an origin the logs that turn out to continue from its marks, and drops the marks that
+  /// are no longer ahead. No change after such a mark may have been read yet, because it was not
+  /// treated as one that the watcher needs.
+  Origin caughtUp(Origin origin) {
+    if (origin.ahead().isEmpty()) {
+      return origin;
+    }
+    List<NodeId> whole = new ArrayList<>();
+    for (Feed feed : feeds.values()) {
+      if (origin.whole().contains(feed.node)) {
+        whole.add(feed.node);
+      } else if (origin.ahead().get(feed.node) instanceof Mark mark
+          && feed.goesOnFrom(mark)
+          && feed.position() <= mark.after()) {
+        feed.need(mark);
+        whole.add(feed.node);
+      }
+    }
+    return new Origin(origin.epoch(), origin.joined(), whole, ahead(origin.ahead()));
+  }
+
+  /// The origin that relies on all logs, for all replicas of the current map.
+  Origin complete() {
+    return new Origin(directory.epoch(), directory.epoch(), nodes(_ -> true));
   }
 
   /// Removes from an origin the logs that are no longer followed, and those that now have a gap in

@@ -1,22 +1,31 @@
 package io.trefoil.core.watch.client;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/// This node's progress in reading the change log of one voter. If the voter restarts, or its log
-/// drops changes before this node has read them, the feed starts over at the oldest change that the
-/// voter still has.
+/// This node's progress in reading the change log of one voter. If the voter restarts without its
+/// log, or the log drops changes before this node has read them, the feed starts over at the oldest
+/// change that the voter still has.
 final class Feed {
 
   final NodeId node;
 
-  /// The voter's run, which identifies the log; 0 until the voter has answered.
+  /// The voter's latest run; 0 until the voter has answered.
   private long run;
+
+  /// The earlier runs whose log that run continues.
+  private List<EarlierRun> earlier = List.of();
+
+  /// Identifies the log in a [Place]: the run in which this node first read it.
+  private long log;
 
   /// The number of the last change that was read.
   private long position;
@@ -28,6 +37,9 @@ final class Feed {
   /// Where the log ended when this node started to read it. The changes up to here are the log's
   /// history.
   private long history;
+
+  /// The changes up to this number are older than all watchers that rely on the log.
+  private long old;
 
   /// The partitions for which the log may lack changes, according to the voter's latest answer.
   private BitSet gaps = new BitSet();
@@ -45,6 +57,9 @@ final class Feed {
   /// The latest barrier for which the log was read to its end.
   private long passed;
 
+  /// [Changes#settledMillis] of the answer that passed that barrier.
+  private OptionalLong settledMillis = OptionalLong.empty();
+
   /// The numbers of the changes in this log that still wait for a quorum.
   private final TreeSet<Long> open = new TreeSet<>();
 
@@ -55,10 +70,19 @@ final class Feed {
     this.heardNanos = nowNanos;
   }
 
-  /// Whether an answer continues the log without a gap: it is from the same run, and skips no
+  /// Whether an answer is from a run that has ended, and whose log a later run continues.
+  boolean isOutdated(Changes answer) {
+    return EarlierRun.isContinued(earlier, answer.run(), 0);
+  }
+
+  /// Whether an answer continues the log without a gap: it is from the same log, and skips no
   /// change.
   boolean goesOnWith(Changes answer) {
-    return answer.run() == run && answer.first() <= position + 1;
+    return isSameLog(answer) && answer.first() <= position + 1;
+  }
+
+  private boolean isSameLog(Changes answer) {
+    return answer.run() == run || EarlierRun.isContinued(answer.earlier(), run, position);
   }
 
   /// Whether an answer reports a gap in a partition that had none before.
@@ -74,18 +98,26 @@ final class Feed {
   boolean follow(Changes answer, long nowNanos) {
     heardNanos = nowNanos;
     boolean goesOn = goesOnWith(answer);
-    if (!goesOn) {
+    if (answer.run() != run) {
+      log = isSameLog(answer) ? log : answer.run();
       run = answer.run();
+      earlier = answer.earlier();
+    }
+    if (!goesOn) {
       start = answer.first() - 1;
       position = start;
       history = answer.end();
+      old = history;
       passed = 0;
       epoch = 0;
       open.clear();
     }
     boolean isAtEnd = answer.first() + answer.changes().size() > answer.end();
-    if (isAtEnd && answer.barrier() >= firstBarrier && answer.barrier() <= awaited) {
-      passed = Math.max(passed, answer.barrier());
+    if (isAtEnd
+        && answer.barrier() >= Math.max(firstBarrier, passed)
+        && answer.barrier() <= awaited) {
+      passed = answer.barrier();
+      settledMillis = answer.settledMillis();
     }
     // A delayed answer must not replace the gaps that a newer answer has reported.
     if (answer.epoch() < epoch) {
@@ -117,6 +149,14 @@ final class Feed {
     return passed >= barrier && epoch <= knownEpoch;
   }
 
+  /// Whether all that the voter had accepted some time before it saw the last passed barrier is on
+  /// all voters.
+  ///
+  /// @param millis how long before
+  boolean isSettled(long millis) {
+    return settledMillis.orElse(Long.MAX_VALUE) <= millis;
+  }
+
   /// The next question for the voter. It carries the awaited barrier until that is passed.
   Follow question() {
     return new Follow(run, position, passed == awaited ? 0 : awaited);
@@ -134,14 +174,20 @@ final class Feed {
   /// Notes that this node has dropped a change from its memory. A watcher whose mark is before that
   /// change can no longer rely on this log.
   void forget(Place place) {
-    if (place.run() == run) {
+    if (place.run() == log) {
       start = Math.max(start, place.number());
     }
   }
 
-  /// Whether a change was already in the log when this node started to read it.
-  boolean isHistory(long number) {
-    return number <= history;
+  /// Whether no watcher needs a change, because it was in the log before this node started to read
+  /// it, and lies before the marks of all resumed watchers.
+  boolean isOld(long number) {
+    return number <= old;
+  }
+
+  /// Notes that a resumed watcher relies on the changes after its mark, which may not be read yet.
+  void need(Mark mark) {
+    old = Math.min(old, mark.after());
   }
 
   /// Whether the voter has answered, and the log's history has been read.
@@ -163,7 +209,23 @@ final class Feed {
   /// Whether this node knows every change in the log after a watcher's mark, and the watcher had no
   /// gap before it. Gaps in single partitions are checked by [Coverage].
   boolean goesOnFrom(Mark mark) {
-    return mark.isWhole() && run == mark.run() && start <= mark.after();
+    return mark.isWhole() && contains(mark) && start <= mark.after();
+  }
+
+  private boolean contains(Mark mark) {
+    return mark.run() == run || EarlierRun.isContinued(earlier, mark.run(), mark.after());
+  }
+
+  /// Whether a watcher relies on a mark that this node has not reached: it is from a later run than
+  /// this node has heard of, or further in this log.
+  boolean isBehind(Mark mark) {
+    return mark.isWhole() && run < mark.run() || goesOnFrom(mark) && decided() < mark.after();
+  }
+
+  /// The same mark with the run that the [Place]s of its log have, so that the two can be compared.
+  Mark placed(Mark mark) {
+    long other = mark.run() == log ? 0 : mark.run();
+    return new Mark(contains(mark) ? log : other, mark.after(), mark.isWhole());
   }
 
   /// The highest number up to which no change of this log waits for a quorum.
@@ -173,6 +235,10 @@ final class Feed {
 
   long run() {
     return run;
+  }
+
+  long log() {
+    return log;
   }
 
   long position() {

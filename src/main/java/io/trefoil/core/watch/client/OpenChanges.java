@@ -10,6 +10,7 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.KeyRewriter;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,11 +43,8 @@ final class OpenChanges {
   /// The maximum number of keys that one [#check] rewrites.
   private static final int MAX_REWRITES = 100;
 
-  /// Above this many undecided keys, changes from the history of the logs are dropped.
-  private static final int MAX_CHANGES = 1 << 16;
-
-  /// How many of the oldest keys [#makeRoom] examines, which bounds the work for each report.
-  private static final int MAX_LOOKED_AT = 16;
+  /// The approximate memory of an entry, apart from its change.
+  private static final int ENTRY_BYTES = 600;
 
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
@@ -56,6 +54,14 @@ final class OpenChanges {
 
   /// The keys in state [State#IGNORED], sorted so that those with a prefix are found quickly.
   private final NavigableSet<Key> ignored = new TreeSet<>();
+
+  /// The entries that are not [State#NEW], by the ballot of their first report. The logs reach back
+  /// to different times, so the order in which they are read says little about their age.
+  private final NavigableSet<Open> unneeded =
+      new TreeSet<>(
+          Comparator.comparing((Open one) -> one.first).thenComparing(one -> one.newest.key()));
+
+  private long bytes;
 
   /// @param forgotten is called with the voter and the log entry of each change that is dropped
   OpenChanges(
@@ -82,13 +88,13 @@ final class OpenChanges {
     }
 
     void open() {
-      if (place.run == feed.run()) {
+      if (place.run == feed.log()) {
         feed.opened(since);
       }
     }
 
     void close() {
-      if (place.run == feed.run()) {
+      if (place.run == feed.log()) {
         feed.closed(since);
       }
     }
@@ -112,6 +118,7 @@ final class OpenChanges {
   /// The reports of one undecided key.
   private static final class Open {
     final Map<NodeId, ReportedChange> reports = new LinkedHashMap<>(4);
+    final Ballot first;
     State state = State.OLD;
     long dueNanos;
     int rewrites;
@@ -127,6 +134,7 @@ final class OpenChanges {
     Optional<HeldKey> floor = Optional.empty();
 
     Open(HeldKey first) {
+      this.first = first.accepted();
       newest = first;
       written = first;
     }
@@ -166,7 +174,7 @@ final class OpenChanges {
 
   /// The place of a change in a node's log.
   ///
-  /// @param run the run of the node; each has a log of its own
+  /// @param run identifies the log; see [Feed#log]
   record Place(long run, long number) {}
 
   /// A change that took effect.
@@ -178,11 +186,18 @@ final class OpenChanges {
   /// Counts a voter's report of a change.
   ///
   /// @param number the number of the change in the voter's log
-  /// @param isNew whether a watcher of this node may have started before the change was made
   /// @return the change, if a quorum has now reported it and it is not below the key's floor
-  Optional<Chosen> add(Feed feed, long number, HeldKey held, boolean isNew, long nowNanos) {
-    makeRoom();
-    Open one = open.computeIfAbsent(held.key(), _ -> new Open(held));
+  Optional<Chosen> add(Feed feed, long number, HeldKey held, long nowNanos) {
+    boolean isNew = !feed.isOld(number);
+    Open one = open.get(held.key());
+    if (one == null) {
+      one = new Open(held);
+      open.put(held.key(), one);
+      bytes += bytesOf(held.key());
+      if (!isNew) {
+        unneeded.add(one);
+      }
+    }
     one.note(held);
     if (one.reports.isEmpty()) {
       one.dueNanos = nowNanos + REWRITE_DELAY.toNanos();
@@ -191,10 +206,10 @@ final class OpenChanges {
       become(held.key(), State.NEW, nowNanos + REWRITE_DELAY.toNanos());
     }
     ReportedChange before = one.reports.get(feed.node);
-    if (before != null && before.feed == feed && before.place.run == feed.run()) {
+    if (before != null && before.feed == feed && before.place.run == feed.log()) {
       one.reports.put(feed.node, before.next(number, held));
     } else {
-      ReportedChange first = new ReportedChange(feed, new Place(feed.run(), number), held, number);
+      ReportedChange first = new ReportedChange(feed, new Place(feed.log(), number), held, number);
       one.reports.put(feed.node, first);
       if (one.state != State.IGNORED) {
         first.open();
@@ -244,17 +259,31 @@ final class OpenChanges {
               return isDone;
             });
     if (one.reports.isEmpty()) {
-      open.remove(chosen.key());
-      ignored.remove(chosen.key());
+      remove(one);
     }
   }
 
+  private void remove(Open one) {
+    Key key = one.newest.key();
+    open.remove(key);
+    ignored.remove(key);
+    unneeded.remove(one);
+    bytes -= bytesOf(key);
+  }
+
+  private static int bytesOf(Key key) {
+    return ENTRY_BYTES + WatchMemory.bytesOf(key);
+  }
+
   private void become(Key key, State next, long nanos) {
-    open.get(key).become(next, nanos);
+    Open one = open.get(key);
+    one.become(next, nanos);
     if (next == State.IGNORED) {
       ignored.add(key);
+      unneeded.add(one);
     } else {
       ignored.remove(key);
+      unneeded.remove(one);
     }
   }
 
@@ -301,7 +330,7 @@ final class OpenChanges {
     return of(keys)
         .filter(one -> one.state != State.IGNORED)
         .flatMap(one -> Stream.ofNullable(one.reports.get(feed.node)))
-        .filter(report -> report.place.run == feed.run())
+        .filter(report -> report.place.run == feed.log())
         .mapToLong(report -> report.since - 1)
         .reduce(feed.position(), Math::min);
   }
@@ -347,30 +376,42 @@ final class OpenChanges {
     }
   }
 
-  /// Drops old and ignored changes if there are too many undecided keys. The feeds are told, so
-  /// that a watcher whose mark is before a dropped change no longer relies on that log. New changes
-  /// are never dropped here, because running watchers wait for them.
-  private void makeRoom() {
-    int left = MAX_LOOKED_AT;
-    for (var all = open.entrySet().iterator(); open.size() >= MAX_CHANGES && left > 0; left--) {
-      Map.Entry<Key, Open> each = all.next();
-      Open one = each.getValue();
-      if (one.state != State.NEW) {
-        one.become(State.IGNORED, 0);
-        one.places().forEach(forgotten);
-        ignored.remove(each.getKey());
-        all.remove();
-      }
-    }
+  /// Ignores the changes that only one log has reported, because that log has broken off. No
+  /// watcher relies on it any more, and they may be thousands of old changes that its voter had
+  /// missed.
+  void ignoreWhatIsOnlyIn(Feed feed) {
+    open.forEach(
+        (key, one) -> {
+          if (one.reports.size() == 1 && one.reports.containsKey(feed.node)) {
+            become(key, State.IGNORED, 0);
+          }
+        });
   }
 
-  /// Whether [#makeRoom] cannot keep up, because too many of the undecided changes are new.
-  boolean isOverfull() {
-    return open.size() > 2 * MAX_CHANGES;
+  /// The approximate memory of all entries.
+  long bytes() {
+    return bytes;
+  }
+
+  /// The lowest ballot among the old and ignored changes; empty if all changes are new. New changes
+  /// must not be forgotten, because running watchers wait for them.
+  Optional<Ballot> oldestUnneeded() {
+    return unneeded.isEmpty() ? Optional.empty() : Optional.of(unneeded.first().first);
+  }
+
+  /// Drops that change. The feeds are told, so that a watcher whose mark is before it no longer
+  /// relies on that log.
+  void forgetOldestUnneeded() {
+    Open one = unneeded.first();
+    one.become(State.IGNORED, 0);
+    one.places().forEach(forgotten);
+    remove(one);
   }
 
   void clear() {
     open.clear();
     ignored.clear();
+    unneeded.clear();
+    bytes = 0;
   }
 }

@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 /// that it was not resumed, and has to list its keys again.
 ///
 /// A position has a mark in the change log of each voter. A log is *usable* for the watcher if it
-/// shows everything since that mark. It is not usable if the voter has restarted (logs are in
-/// memory), if the log or this node has dropped changes after the mark, if the voter's replica is
-/// damaged or incomplete, if the voter joined the partition after the watch began, or if the
-/// position already records a gap in it.
+/// shows everything since that mark. It is not usable if the voter has lost its log at a restart,
+/// if the log or this node has dropped changes after the mark, if the voter's replica is damaged or
+/// incomplete, if the voter joined the partition after the watch began, or if the position already
+/// records a gap in it.
 ///
 /// A watcher must list its keys again in these cases:
 /// 1. It has no position, or one that cannot be parsed. [ChangeFollower] also sends a running
@@ -73,11 +73,16 @@ final class PendingWatchers {
   private final OpenChanges open;
   private final PublishedChanges published;
   private final Watchers watchers;
+  private final Renewal renewal;
   private final Map<Long, Wish> wishes = new LinkedHashMap<>();
 
   /// When a node dies, thousands of its watchers may arrive here at once. Those with the same
   /// request are decided together.
   private final Map<Wish, Group> groups = new LinkedHashMap<>();
+
+  /// How many missed changes the current [#admit] has sent. Beyond [#MAX_MISSED], further watchers
+  /// wait for the next call, so that their lists do not all take memory at once.
+  private int sent;
 
   /// What a watcher asks for.
   ///
@@ -109,7 +114,9 @@ final class PendingWatchers {
       Coverage coverage,
       OpenChanges open,
       PublishedChanges published,
-      Watchers watchers) {
+      Watchers watchers,
+      Renewal renewal) {
+    this.renewal = renewal;
     this.directory = directory;
     this.feeds = feeds;
     this.coverage = coverage;
@@ -153,6 +160,7 @@ final class PendingWatchers {
   ///
   /// @param isHeard whether a voter still answers
   void admit(Predicate<Feed> isHeard, WatchTurn turn) {
+    sent = 0;
     for (Wish wish : List.copyOf(groups.keySet())) {
       if (coverage.isQuorum(wish.keys(), isHeard.and(Feed::isCaughtUp))) {
         wish.from().ifPresentOrElse(from -> goOn(wish, from, turn), () -> begin(wish, turn));
@@ -168,11 +176,24 @@ final class PendingWatchers {
       return;
     }
     Origin origin = coverage.resuming(keys, from);
+    boolean isWaitOver = turn.nanos() >= groups.get(wish).cameNanos + MAX_WAIT.toNanos();
+    // The previous node has heard a voter after its restart, and this one has yet to. If changes
+    // after
+    // the mark are read already, the watcher can rely on that log only if it waits for the answer.
+    if (!isWaitOver
+        && origin.ahead().entrySet().stream()
+            .anyMatch(
+                each ->
+                    feeds.get(each.getKey()).position() > each.getValue().after()
+                        && !origin.whole().contains(each.getKey()))) {
+      return;
+    }
     // A majority of usable logs has passed the barrier, so nothing was missed. Resume as soon as it
     // is clear which changes to send.
     if (coverage.isSure(keys, origin.keeping(node -> hasPassed.test(feeds.get(node))))) {
-      if (!open.isUndecided(keys) && isInOrder(wish, from, origin, turn)) {
-        resume(wish, from, origin, turn);
+      WatchPosition placed = placed(from);
+      if (sent < MAX_MISSED && !open.isUndecided(keys) && isInOrder(wish, placed, origin, turn)) {
+        resume(wish, placed, origin, turn);
       }
       return;
     }
@@ -182,10 +203,16 @@ final class PendingWatchers {
         coverage.voters(keys).stream()
             .filter(node -> from.marks().get(node) instanceof Mark mark && mark.isWhole())
             .anyMatch(node -> !hasPassed.test(feeds.get(node)));
-    if (!isAnyAwaited && coverage.isSure(keys, coverage.beginning(keys))
-        || turn.nanos() >= groups.get(wish).cameNanos + MAX_WAIT.toNanos()) {
+    if (!isAnyAwaited && coverage.isSure(keys, coverage.beginning(keys)) || isWaitOver) {
       begin(wish, turn);
     }
+  }
+
+  /// A position whose marks can be compared with the places of changes; see [Feed#placed].
+  private WatchPosition placed(WatchPosition from) {
+    Map<NodeId, Mark> marks = new LinkedHashMap<>(from.marks());
+    marks.replaceAll((node, mark) -> feeds.containsKey(node) ? feeds.get(node).placed(mark) : mark);
+    return new WatchPosition(from.epoch(), from.joined(), marks);
   }
 
   /// Whether the watchers can resume without being sent a change that is older than one they know.
@@ -222,12 +249,18 @@ final class PendingWatchers {
     // Too few logs show these old changes to tell whether they took effect. Have the keys
     // rewritten; the results reach the watchers as ordinary changes.
     ignored.forEach(key -> open.resolve(key, turn.nanos()));
-    List<Long> numbers = enter(wish, origin);
-    String position = watchers.position(wish.keys(), origin);
+    origin.whole().forEach(node -> feeds.get(node).need(from.marks().get(node)));
+    sent += missed.size();
+    // A client that polls may never be here at a periodic check, so it is renewed now.
+    Origin next = renewal.isDone() && origin.ahead().isEmpty() ? coverage.complete() : origin;
+    List<Long> numbers = enter(wish, next);
+    String position = watchers.position(wish.keys(), next);
     // The watchers keep their old position until they have received the changes that they missed.
     turn.announce(
         new Event.OfWatch(
-            numbers, new WatchEvent.Began(true, missed.isEmpty() ? position : from.toString())));
+            numbers,
+            new WatchEvent.Began(
+                true, missed.isEmpty() ? position : wish.from().orElseThrow().toString())));
     if (!missed.isEmpty()) {
       turn.announce(new Event.OfWatch(numbers, new WatchEvent.Changed(missed, position)));
     }

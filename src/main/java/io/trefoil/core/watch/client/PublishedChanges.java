@@ -1,5 +1,6 @@
 package io.trefoil.core.watch.client;
 
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
@@ -8,6 +9,7 @@ import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.watch.client.OpenChanges.Chosen;
 import io.trefoil.core.watch.client.OpenChanges.Place;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -27,10 +30,11 @@ import java.util.function.Predicate;
 /// here what it has missed.
 final class PublishedChanges {
 
-  /// How many keys are remembered. The key that was published longest ago is dropped first.
-  private static final int MAX_CHANGES = 1 << 16;
+  /// The approximate memory of an entry, apart from its change.
+  private static final int ENTRY_BYTES = 450;
 
-  private final Map<Key, Chosen> latest = new LinkedHashMap<>();
+  /// In the order in which they were published.
+  private final SequencedMap<Key, Chosen> latest = new LinkedHashMap<>();
 
   /// The keys of `latest`, sorted so that those with a prefix are found quickly. When a node dies,
   /// thousands of its watchers may resume at once.
@@ -42,6 +46,7 @@ final class PublishedChanges {
   private final Set<Key> withheld = new LinkedHashSet<>();
 
   private final BiConsumer<NodeId, Place> forgotten;
+  private long bytes;
 
   /// @param forgotten is called with the voter and the log entry of each change that is dropped
   PublishedChanges(BiConsumer<NodeId, Place> forgotten) {
@@ -98,12 +103,7 @@ final class PublishedChanges {
     latest.put(held.key(), new Chosen(held, held, chosen.places()));
     if (before == null) {
       keys.add(held.key());
-    }
-    if (latest.size() > MAX_CHANGES) {
-      Chosen eldest = latest.remove(latest.keySet().iterator().next());
-      keys.remove(eldest.held().key());
-      withheld.remove(eldest.held().key());
-      eldest.places().forEach(forgotten);
+      bytes += bytesOf(held.key());
     }
     boolean isEvent =
         withheld.remove(held.key()) || !isSame || before.held().isDeleted() != held.isDeleted();
@@ -185,7 +185,32 @@ final class PublishedChanges {
     return isFollowed && more > 0;
   }
 
+  /// The approximate memory of all entries.
+  long bytes() {
+    return bytes;
+  }
+
+  private static int bytesOf(Key key) {
+    return ENTRY_BYTES + WatchMemory.bytesOf(key);
+  }
+
+  /// The ballot of the change that was published longest ago. There must be one.
+  Ballot oldest() {
+    return latest.firstEntry().getValue().held().accepted();
+  }
+
+  /// Drops that change.
+  void forgetOldest() {
+    Chosen oldest = latest.pollFirstEntry().getValue();
+    Key key = oldest.held().key();
+    bytes -= bytesOf(key);
+    keys.remove(key);
+    withheld.remove(key);
+    oldest.places().forEach(forgotten);
+  }
+
   void removeIf(Predicate<Key> which) {
+    bytes -= keys.stream().filter(which).mapToLong(PublishedChanges::bytesOf).sum();
     latest.keySet().removeIf(which);
     keys.removeIf(which);
     withheld.removeIf(which);

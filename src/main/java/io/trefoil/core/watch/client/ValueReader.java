@@ -12,6 +12,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.KeyReader;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,33 +30,41 @@ import java.util.function.LongConsumer;
 /// arrive. If the value is gone, the put is left out, because the deletion will follow.
 public final class ValueReader {
 
-  /// The maximum number of changes in one event. Larger events are split into parts.
-  private static final int PART = 16;
+  /// How many parts of events are read at a time, if they have their full size.
+  private static final int PARTS = 3;
 
-  /// How many values are read or held at a time, for all watchers together.
-  private static final int MAX_VALUES = 3 * PART;
+  /// The approximate memory of a part that waits, apart from its changes and watchers.
+  private static final int PART_BYTES = 400;
 
-  /// How many parts may wait for one watched key or prefix. If keys change faster than their values
-  /// can be read, the watch fails as overloaded.
-  static final int MAX_UNREAD = 1_000;
+  /// The same for a change in a part, apart from the text of its key.
+  private static final int CHANGE_BYTES = 120;
 
-  /// The same limit for all queues together.
-  private static final int MAX_UNREAD_OF_ALL = 20 * MAX_UNREAD;
+  /// The same for a watcher's number in a part, or for a key in which a watcher is ahead.
+  private static final int ENTRY_BYTES = 48;
 
   /// For how many keys a watcher may have been sent a value before its change arrived. Beyond this,
-  /// a newer value is not sent early, but when its own change arrives.
+  /// a newer value is not sent early, but when its own change arrives. The limit is lower if there
+  /// are many watchers.
   private static final int MAX_AHEAD = 256;
 
   private static final long READ_MILLIS = 10_000;
 
   private final KeyReader registers;
+
+  /// The maximum number of changes in one event. Larger events are split into parts.
+  private final int partSize;
+
+  /// The memory for the parts that wait. If keys change faster than their values can be read, the
+  /// watch fails as overloaded.
+  private final long maxBytes;
+
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
 
   /// The events that wait, in order. Each watched key or prefix has its own queue, so that a key
   /// without a quorum delays only the events in its own queue.
   private final Map<WatchedKeys, ArrayDeque<Part>> queues = new LinkedHashMap<>();
 
-  /// The first part of each queue, while it waits for room under [#MAX_VALUES].
+  /// The first part of each queue, while it waits for room under the limit of values.
   private final ArrayDeque<Part> waiting = new ArrayDeque<>();
 
   /// Finished reads. They arrive while the register machine handles an input, so they are only
@@ -66,7 +75,7 @@ public final class ValueReader {
   private final ArrayDeque<Long> ended = new ArrayDeque<>();
 
   private int values;
-  private int unread;
+  private long unreadBytes;
 
   /// @param ahead the versions that the watcher was sent before their changes arrived
   private record Watcher(WatchedKeys keys, Map<Key, Version> ahead) {}
@@ -86,10 +95,22 @@ public final class ValueReader {
       this.keys = keys;
       this.delivery = delivery;
     }
+
+    long bytes() {
+      long bytes = PART_BYTES + (long) ENTRY_BYTES * delivery.watches().size();
+      if (delivery.event() instanceof WatchEvent.Changed changed) {
+        for (KeyChange change : changed.changes()) {
+          bytes += CHANGE_BYTES + change.key().text().length();
+        }
+      }
+      return bytes;
+    }
   }
 
   /// @param registers reads the keys
-  public ValueReader(KeyReader registers) {
+  public ValueReader(KeyReader registers, WatchMemory memory) {
+    this.partSize = memory.values() / PARTS;
+    this.maxBytes = memory.queues();
     this.registers = registers;
   }
 
@@ -117,14 +138,13 @@ public final class ValueReader {
       return;
     }
     WatchedKeys keys = watchers.get(readers.getFirst()).keys();
-    if (queues.containsKey(keys)
-        && (queues.get(keys).size() >= MAX_UNREAD || unread >= MAX_UNREAD_OF_ALL)) {
+    if (delivery.event() instanceof WatchEvent.Changed changed && !hasRoom(keys, changed)) {
       ended.addAll(readers);
       enqueue(
           keys, new Event.OfWatch(readers, new WatchEvent.Failed(new Outcome.Reason.Overloaded())));
     } else if (delivery.event() instanceof WatchEvent.Changed(var changes, _, String position)) {
-      for (int i = 0; i < changes.size(); i += PART) {
-        int end = Math.min(i + PART, changes.size());
+      for (int i = 0; i < changes.size(); i += partSize) {
+        int end = Math.min(i + partSize, changes.size());
         enqueue(
             keys,
             new Event.OfWatch(
@@ -137,6 +157,13 @@ public final class ValueReader {
     }
   }
 
+  /// When the memory is used up, only an event of one part is still taken, and only into an empty
+  /// queue. So busy prefixes do not end the watches of quiet keys.
+  private boolean hasRoom(WatchedKeys keys, WatchEvent.Changed changed) {
+    return unreadBytes < maxBytes
+        || !queues.containsKey(keys) && changed.changes().size() <= partSize;
+  }
+
   private List<Long> readers(Event.OfWatch delivery) {
     return delivery.watches().stream().filter(watchers::containsKey).toList();
   }
@@ -144,7 +171,7 @@ public final class ValueReader {
   private void enqueue(WatchedKeys keys, Event.OfWatch delivery) {
     ArrayDeque<Part> queue = queues.computeIfAbsent(keys, _ -> new ArrayDeque<>());
     queue.add(new Part(keys, delivery));
-    unread++;
+    unreadBytes += queue.getLast().bytes();
     if (queue.size() == 1) {
       waiting.add(queue.getFirst());
     }
@@ -154,7 +181,7 @@ public final class ValueReader {
   public boolean hasWork() {
     return !ended.isEmpty()
         || !answers.isEmpty()
-        || !waiting.isEmpty() && values + PART <= MAX_VALUES;
+        || !waiting.isEmpty() && values <= (PARTS - 1) * partSize;
   }
 
   /// Sends the events whose values have been read, and starts the next reads.
@@ -219,7 +246,7 @@ public final class ValueReader {
       return;
     }
     values -= part.asked;
-    unread--;
+    unreadBytes -= part.bytes();
     ArrayDeque<Part> queue = queues.get(part.keys);
     queue.removeFirst();
     if (queue.isEmpty()) {
@@ -277,7 +304,7 @@ public final class ValueReader {
   /// What one watcher is sent for a change: the change itself, the put of a newer value, or nothing
   /// if the watcher already has that version or a newer one, or if the value is gone. Updates
   /// `ahead`.
-  private static Optional<KeyChange> inPlaceOf(
+  private Optional<KeyChange> inPlaceOf(
       KeyChange change, Map<Key, Record> records, Map<Key, Version> ahead) {
     Key key = change.key();
     int order = change.version().compareTo(ahead.getOrDefault(key, Version.NONE));
@@ -293,7 +320,7 @@ public final class ValueReader {
       return Optional.empty();
     }
     if (!record.version().equals(change.version())) {
-      if (ahead.size() == MAX_AHEAD) {
+      if (ahead.size() >= Math.clamp(maxBytes / ENTRY_BYTES / watchers.size(), 1, MAX_AHEAD)) {
         return Optional.empty();
       }
       ahead.put(key, record.version());

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// The running watchers of this node. Watchers with the same keys and the same [Origin] form a
 /// group: they have the same position, so one event serves them all.
@@ -57,6 +58,11 @@ final class Watchers {
               });
           return revised;
         });
+  }
+
+  /// Whether some watcher's origin passes a test.
+  boolean anyMatch(Predicate<Origin> which) {
+    return groups.values().stream().flatMap(origins -> origins.keySet().stream()).anyMatch(which);
   }
 
   boolean isEmpty() {

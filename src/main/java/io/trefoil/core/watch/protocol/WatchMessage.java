@@ -1,7 +1,9 @@
 package io.trefoil.core.watch.protocol;
 
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// The messages by which nodes follow each other's changes.
 public sealed interface WatchMessage {
@@ -17,7 +19,7 @@ public sealed interface WatchMessage {
 
   /// The answer to a [Follow].
   ///
-  /// @param run the voter's run; each run has its own log
+  /// @param run the voter's run
   /// @param first the number of the first change in `changes`. It is higher than the follower asked
   ///   for if the log has already dropped the changes in between
   /// @param changes consecutive changes, the oldest first; may be empty
@@ -26,6 +28,10 @@ public sealed interface WatchMessage {
   ///   damaged or was never complete
   /// @param epoch the epoch of the voter's map
   /// @param barrier the barrier of the question
+  /// @param earlier the earlier runs whose log this run continues; empty if the question named this
+  ///   run
+  /// @param settledMillis all that the voter accepted longer ago than this is on all voters. Empty
+  ///   without a barrier, or while one of the voter's replicas is not fully replicated
   record Changes(
       long run,
       long first,
@@ -33,6 +39,8 @@ public sealed interface WatchMessage {
       long end,
       List<Integer> gaps,
       long epoch,
-      long barrier)
+      long barrier,
+      List<EarlierRun> earlier,
+      OptionalLong settledMillis)
       implements WatchMessage {}
 }

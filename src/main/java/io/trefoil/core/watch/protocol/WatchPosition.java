@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 /// Clients get it as an opaque text: `epoch[-joined]`, then `.node-run-after[x]` for each mark,
 /// where `x` means that the mark is not whole.
 ///
-/// @param epoch the map's epoch when the watcher last started without a position, and so listed its
-///   keys
+/// @param epoch the map's epoch when the watcher last listed its keys, or was renewed
 /// @param joined a voter's log counts only for the partitions that the voter joined in this epoch
 ///   or before. It is below `epoch` if the watcher started while new replicas were being filled
 /// @param marks the watcher's place in each voter's log
@@ -27,7 +26,7 @@ public record WatchPosition(long epoch, long joined, Map<NodeId, Mark> marks) {
 
   /// A watcher's place in one voter's log.
   ///
-  /// @param run the voter's run, which identifies the log
+  /// @param run the voter's run. A later run may continue its log
   /// @param after the number of a change. No change of the watcher's keys up to this number is
   ///   still waiting for a quorum
   /// @param isWhole whether the log was followed without a gap since the watcher listed its keys

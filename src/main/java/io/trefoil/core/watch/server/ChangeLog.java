@@ -1,32 +1,42 @@
 package io.trefoil.core.watch.server;
 
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The latest changes of this node's registers in this run, numbered from 1. The log is bounded by
-/// count and by bytes, and drops its oldest changes first.
+/// The latest changes of this node's registers, numbered from 1. The log is bounded by count and by
+/// bytes, and drops its oldest changes first.
 final class ChangeLog {
 
   /// How many changes are kept while other nodes follow the log.
-  static final int MAX_CHANGES = 1 << 16;
+  static final int MAX_CHANGES = LogHead.MAX_CHANGES;
 
   /// How many changes are kept while no node follows the log, so that a cluster without watchers
   /// spends little memory on it.
   static final int FEW = 1 << 10;
 
-  /// The approximate limit for the memory of all entries, which matters if keys are long.
-  private static final long MAX_BYTES = 16L << 20;
-
-  private static final int ENTRY_BYTES = 150;
   private static final int FIRST_CAPACITY = 256;
+
+  private final long maxBytes;
 
   /// A ring buffer: change number n is at index n modulo the length.
   private HeldKey[] changes = new HeldKey[FIRST_CAPACITY];
 
-  private long first = 1;
+  private long first;
   private long end;
   private long bytes;
+
+  /// An empty log.
+  ///
+  /// @param maxBytes the approximate limit for the memory of all changes
+  /// @param first the number that the first change will get
+  ChangeLog(long maxBytes, long first) {
+    this.maxBytes = maxBytes;
+    this.first = first;
+    this.end = first - 1;
+  }
 
   /// Adds a change.
   ///
@@ -36,7 +46,7 @@ final class ChangeLog {
     if (size() == changes.length && size() < most) {
       resize(changes.length * 2);
     }
-    while (size() > 0 && (size() >= Math.min(most, changes.length) || bytes > MAX_BYTES)) {
+    while (size() > 0 && (size() >= Math.min(most, changes.length) || bytes > maxBytes)) {
       bytes -= bytesOf(changes[place(first)]);
       changes[place(first)] = null;
       first++;
@@ -66,7 +76,7 @@ final class ChangeLog {
   }
 
   private static long bytesOf(HeldKey change) {
-    return ENTRY_BYTES + change.key().text().length();
+    return WatchMemory.bytesOf(change.key());
   }
 
   /// The number of the oldest change that is still in the log.

@@ -1,17 +1,22 @@
 package io.trefoil.core.watch.server;
 
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.StoredLog;
+import io.trefoil.core.register.protocol.ChangeRecorder;
+import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm.AnswerDue;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
+import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /// Sends this node's changes to the nodes that follow its log. A [Follow] is a long poll: the
 /// server holds it back for a moment, so that one answer carries many changes.
@@ -31,13 +36,15 @@ public final class ChangeServer {
   /// dropped, and their senders repeat them.
   private static final int MAX_WAITING = 1_000;
 
-  /// How long after the last question the log keeps its full length. Then it shrinks.
+  /// How long after the last question the log keeps its full length, and stays on disk.
   private static final Duration FOLLOWED = Duration.ofMinutes(2);
 
-  private final long run;
-  private final Supplier<List<Integer>> gaps;
+  /// How long [#settled] is reused. Computing it looks at every pending key.
+  private static final Duration SETTLED_FOR = Duration.ofMillis(100);
+
+  private final ReplicaStatus replicas;
   private final LongSupplier epoch;
-  private final ChangeLog log = new ChangeLog();
+  private final LogKeeper keeper;
   private final Map<Peer, Follow> waiting = new LinkedHashMap<>();
 
   /// When the last question came; long ago if there was none.
@@ -46,18 +53,50 @@ public final class ChangeServer {
   /// When all waiting questions are answered; `Long.MAX_VALUE` if no alarm is set.
   private long dueNanos = Long.MAX_VALUE;
 
-  /// @param run identifies this run of the node, and so its log
-  /// @param gaps the partitions for which this node's log may lack changes
+  /// The last result of [ReplicaStatus#settledUntilNanos], and until when it is reused.
+  private OptionalLong settled = OptionalLong.empty();
+
+  private long settledDueNanos = Long.MIN_VALUE;
+
   /// @param epoch the epoch of this node's map
-  public ChangeServer(long run, Supplier<List<Integer>> gaps, LongSupplier epoch) {
+  public ChangeServer(WatchSettings settings, ReplicaStatus replicas, LongSupplier epoch) {
     this.epoch = epoch;
-    this.run = run;
-    this.gaps = gaps;
+    this.replicas = replicas;
+    this.keeper = new LogKeeper(settings, replicas);
+  }
+
+  /// Numbers the changes when their writes begin. Each must later be passed to [#changed].
+  public ChangeRecorder recorder() {
+    return keeper;
+  }
+
+  /// Continues the log of the previous run. Call this before [#started].
+  public void restore(StoredLog stored) {
+    keeper.restore(stored, epoch.getAsLong());
+  }
+
+  /// Handles the start of the node. A log that was followed before the restart still counts as
+  /// followed, because its followers have not had the time to ask.
+  public void started(WatchTurn turn) {
+    keeper.started(turn);
+    if (keeper.isStored()) {
+      askedNanos = turn.nanos();
+    }
+  }
+
+  /// Takes the log off the disk if the node has got a new replica. After a restart, the old data
+  /// that fills the replica would look like changes.
+  public void mapAdopted(WatchTurn turn) {
+    keeper.store(keeper.isStored() && keeper.gaps().isEmpty(), turn);
   }
 
   /// Logs a change that is on disk, and schedules the answer to the waiting followers.
-  public void changed(HeldKey change, WatchTurn turn) {
-    log.add(change, turn.nanos() - askedNanos < FOLLOWED.toNanos());
+  ///
+  /// @param isMissed whether it was copied into a replica that is not complete
+  public void changed(HeldKey change, boolean isMissed, WatchTurn turn) {
+    boolean isFollowed = turn.nanos() - askedNanos < FOLLOWED.toNanos();
+    keeper.store(keeper.isStored() && isFollowed, turn);
+    keeper.add(change, isMissed, isFollowed, turn);
     if (!waiting.isEmpty()) {
       answerWithin(GATHER, turn);
     }
@@ -67,8 +106,8 @@ public final class ChangeServer {
   /// yet, if a full answer is ready, or if it carries a barrier. Otherwise it waits.
   public void asked(Peer from, Follow question, WatchTurn turn) {
     askedNanos = turn.nanos();
-    long behind = log.end() - question.after();
-    if (question.run() != run || behind >= MAX_CHANGES || question.barrier() != 0) {
+    long behind = keeper.log().end() - question.after();
+    if (question.run() != keeper.run() || behind >= MAX_CHANGES || question.barrier() != 0) {
       waiting.remove(from);
       answer(from, question, turn);
     } else if (waiting.size() < MAX_WAITING || waiting.containsKey(from)) {
@@ -94,16 +133,34 @@ public final class ChangeServer {
   }
 
   private void answer(Peer from, Follow question, WatchTurn turn) {
-    long next = question.run() == run ? Math.max(question.after() + 1, log.first()) : log.first();
+    ChangeLog log = keeper.log();
+    List<Integer> gaps = keeper.gaps();
+    keeper.store(gaps.isEmpty(), turn);
+    boolean isSameRun = question.run() == keeper.run();
+    boolean goesOn =
+        isSameRun || EarlierRun.isContinued(keeper.earlier(), question.run(), question.after());
+    long next = goesOn ? Math.max(question.after() + 1, log.first()) : log.first();
     turn.send(
         from,
         new Changes(
-            run,
+            keeper.run(),
             next,
             log.from(next, MAX_CHANGES),
             log.end(),
-            gaps.get(),
+            gaps,
             epoch.getAsLong(),
-            question.barrier()));
+            question.barrier(),
+            isSameRun ? List.of() : keeper.earlier(),
+            question.barrier() == 0 ? OptionalLong.empty() : settledMillis(turn)));
+  }
+
+  private OptionalLong settledMillis(WatchTurn turn) {
+    if (turn.nanos() >= settledDueNanos) {
+      settled = replicas.settledUntilNanos(turn.now());
+      settledDueNanos = turn.nanos() + SETTLED_FOR.toNanos();
+    }
+    return settled.isPresent()
+        ? OptionalLong.of(Duration.ofNanos(turn.nanos() - settled.getAsLong()).toMillis() + 1)
+        : settled;
   }
 }

@@ -15,6 +15,7 @@ import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Watcher 1 wants values. The test answers the reads.
@@ -34,7 +34,8 @@ class ValueReaderTest {
   private final ArrayDeque<Consumer<Outcome>> reads = new ArrayDeque<>();
   private final List<Event> events = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
-  private final ValueReader reader = new ValueReader((_, client) -> reads.add(client));
+  private final ValueReader reader =
+      new ValueReader((_, client) -> reads.add(client), WatchMemory.LARGEST);
   private final WatchTurn turn =
       new WatchTurn(
           new Now(0, 0), effect -> events.add(((Effect.Announce<?, ?, ?>) effect).event()));
@@ -114,11 +115,15 @@ class ValueReaderTest {
 
   @Test
   void aWatcherEndsWhenValuesChangeFasterThanTheyAreRead() {
-    IntStream.rangeClosed(0, ValueReader.MAX_UNREAD).forEach(_ -> take(READER, put(1)));
+    int taken = -1;
+    for (; ended.isEmpty(); taken++) {
+      take(READER, put(1));
+      assertTrue(taken * 500L < WatchMemory.LARGEST.queues());
+    }
     assertEquals(READER, ended);
 
     answerAll(found(1));
-    assertEquals(ValueReader.MAX_UNREAD, told().size());
+    assertEquals(taken, told().size());
     assertEquals(
         new Event.OfWatch(READER, new WatchEvent.Failed(new Outcome.Reason.Overloaded())),
         events.getLast());

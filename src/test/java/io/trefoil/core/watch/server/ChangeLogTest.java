@@ -8,12 +8,13 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangeLogTest {
 
-  private final ChangeLog log = new ChangeLog();
+  private final ChangeLog log = new ChangeLog(WatchMemory.LARGEST.log(), 1);
 
   @Test
   void changesAreNumberedFromOneAndReadFromAnyPlace() {
@@ -44,7 +45,7 @@ class ChangeLogTest {
       log.add(change(i, key), true);
     }
     long kept = log.end() - log.first() + 1;
-    assertEquals((16 << 20) / (512 + 150), kept, 1);
+    assertEquals((20 << 20) / (2 * 512 + 250), kept, 1);
   }
 
   @Test

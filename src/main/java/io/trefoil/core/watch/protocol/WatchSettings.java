@@ -1,0 +1,11 @@
+package io.trefoil.core.watch.protocol;
+
+import io.trefoil.core.machine.Rule;
+import java.util.Set;
+
+/// The settings of the watch machine.
+///
+/// @param run identifies this run of the node. The plain run counter is not enough, because it
+///   repeats if the disk is rolled back to an earlier state
+/// @param rules [Rule#ALL], except in tests that show what breaks without a rule
+public record WatchSettings(long run, WatchMemory memory, Set<Rule> rules) {}
