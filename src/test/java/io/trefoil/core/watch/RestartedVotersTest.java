@@ -126,6 +126,28 @@ class RestartedVotersTest extends WatchFixture {
     assertEquals(new Mark(2, 1, true), mark(1));
   }
 
+  /// Rewriting the old change would set all marks back, perhaps to before the start of a stored
+  /// log.
+  @Test
+  void anOldChangeIsNotWrittenAgainForAMarkFromANewerRun() {
+    watch(1, Optional.empty());
+    answer(1, 1, 1, List.of(change("old", 2)));
+    answer(2, 1, 1, List.of(change("old", 1)));
+    answer(3, 1, 1, List.of());
+    passSeconds(1);
+
+    watch(2, Optional.of("1.0000000000000001-2-1.0000000000000002-1-1.0000000000000003-1-0"));
+    for (int round = 0; round < 2; round++) {
+      answer(2, 1, 2, List.of());
+      answer(3, 1, 1, List.of());
+    }
+    answerAfterRestart(1, new EarlierRun(1, 1), 2, List.of());
+    passSeconds(1);
+
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of(), rewritten);
+  }
+
   @Test
   void aMarkIsGivenUpWhenItsVoterReturnsWithoutItsLog() {
     watch(1, Optional.of(AT_ONE));

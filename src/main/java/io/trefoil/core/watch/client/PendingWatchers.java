@@ -177,15 +177,11 @@ final class PendingWatchers {
     }
     Origin origin = coverage.resuming(keys, from);
     boolean isWaitOver = turn.nanos() >= groups.get(wish).cameNanos + MAX_WAIT.toNanos();
-    // The previous node has heard a voter after its restart, and this one has yet to. If changes
-    // after
-    // the mark are read already, the watcher can rely on that log only if it waits for the answer.
+    // The previous node has heard a voter after its restart, and this one only before. Until the
+    // voter answers, its changes here cannot be compared with the mark, and would all look missed.
     if (!isWaitOver
-        && origin.ahead().entrySet().stream()
-            .anyMatch(
-                each ->
-                    feeds.get(each.getKey()).position() > each.getValue().after()
-                        && !origin.whole().contains(each.getKey()))) {
+        && origin.ahead().keySet().stream()
+            .anyMatch(node -> feeds.get(node).run() != 0 && !origin.whole().contains(node))) {
       return;
     }
     // A majority of usable logs has passed the barrier, so nothing was missed. Resume as soon as it
