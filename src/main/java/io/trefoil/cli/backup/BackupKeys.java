@@ -24,7 +24,7 @@ interface BackupKeys {
   int FEW_PER_PARTITION = 16;
 
   /// How many keys are held in memory. A cluster that turns out to have more is not small.
-  int MOST_HELD = 100_000;
+  int MAX_HELD = 100_000;
 
   /// Keys that are fetched one page at a time.
   @FunctionalInterface
@@ -58,7 +58,7 @@ interface BackupKeys {
       Keys page = cluster.keys("", after);
       all.addAll(page.keys());
       after = page.next();
-    } while (after.isPresent() && all.size() < MOST_HELD);
+    } while (after.isPresent() && all.size() < MAX_HELD);
     return after.isEmpty() ? Optional.of(all) : Optional.empty();
   }
 

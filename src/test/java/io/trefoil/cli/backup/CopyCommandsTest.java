@@ -213,7 +213,7 @@ class CopyCommandsTest {
 
   @Test
   void aClusterWithTooManyKeysToHoldIsListedByPartitionAfterAll() {
-    List<String> keys = IntStream.range(0, BackupKeys.MOST_HELD).mapToObj(i -> "k" + i).toList();
+    List<String> keys = IntStream.range(0, BackupKeys.MAX_HELD).mapToObj(i -> "k" + i).toList();
     answer(store, "/v1/kv?prefix=", page(keys, "\"more\""));
     answer(store, "/v1/cluster/partitions/0/keys", "{\"keys\": [\"z\"]}");
     answer(store, "/v1/kv/z", "value");
