@@ -261,7 +261,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {4, 6})
+  @ValueSource(ints = {5, 7})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -275,7 +275,7 @@ class RocksStoreTest extends StoreContract {
             .endsWith(
                 "has format "
                     + format
-                    + ", which this release cannot read: it reads format 5."
+                    + ", which this release cannot read: it reads format 6."
                     + " Run 'trefoil backup' with the release that wrote it, and"
                     + " 'trefoil restore' into a new cluster."),
         refusal.getMessage());
