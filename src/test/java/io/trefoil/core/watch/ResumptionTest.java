@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ResumptionTest extends WatchFixture {
@@ -234,5 +235,31 @@ class ResumptionTest extends WatchFixture {
 
   private static List<NodeId> nodes(int... numbers) {
     return IntStream.of(numbers).mapToObj(NodeId::new).toList();
+  }
+
+  /// Nodes 1 and 2 had accepted the change before the watcher listed its keys. Its node ignored it
+  /// for lack of a quorum. Node 3 accepts it while the watcher is away.
+  @Test
+  void twoOfFiveMarksDoNotProveThatAChangeWasSeen() {
+    voters = ReplicaSet.of(1, LongStream.rangeClosed(1, 5).mapToObj(NodeId::new).toList());
+    watch(1, Optional.empty());
+    answerWithChangeUpTo(2);
+    passSeconds(2);
+    passSeconds(5);
+    String position = caughtUp.isEmpty() ? lastBeginning().position() : caughtUp;
+
+    machine = machine(Rule.ALL);
+    events.clear();
+    watch(2, Optional.of(position));
+    answerWithChangeUpTo(3);
+
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of("a"), toldKeys());
+  }
+
+  private void answerWithChangeUpTo(int lastHolder) {
+    for (int node = 1; node <= 5; node++) {
+      answer(node, 1, 1, node <= lastHolder ? List.of(change("a", 1)) : List.of());
+    }
   }
 }

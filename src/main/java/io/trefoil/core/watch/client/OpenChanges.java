@@ -181,7 +181,8 @@ final class OpenChanges {
   ///
   /// @param written the report with the latest version of the key, from any voter
   /// @param places where the change is in the log of each voter that reported it
-  record Chosen(HeldKey held, HeldKey written, Map<NodeId, Place> places) {}
+  /// @param quorum how many reports it took to show that
+  record Chosen(HeldKey held, HeldKey written, Map<NodeId, Place> places, int quorum) {}
 
   /// Counts a voter's report of a change.
   ///
@@ -228,7 +229,7 @@ final class OpenChanges {
     }
     one.floor = Optional.empty();
     closeUpTo(held);
-    return Optional.of(new Chosen(held, one.written, places));
+    return Optional.of(new Chosen(held, one.written, places, places.size()));
   }
 
   /// Whether the voters that reported a change prove that it took effect. A ballot from before the
@@ -343,7 +344,10 @@ final class OpenChanges {
             key ->
                 open.get(key).reports.values().stream()
                     .anyMatch(each -> origin.shows(each.feed.node, each.place, position)))
-        .filter(key -> !PublishedChanges.isSeen(open.get(key).places(), position))
+        .filter(
+            key ->
+                !PublishedChanges.isSeen(
+                    open.get(key).places(), set(key).old().size() / 2 + 1, position))
         .toList();
   }
 

@@ -100,7 +100,7 @@ final class PublishedChanges {
             chosen.held(),
             before == null ? chosen.written() : laterWrite(chosen.written(), before.held()));
     boolean isSame = before != null && before.held().version().equals(held.version());
-    latest.put(held.key(), new Chosen(held, held, chosen.places()));
+    latest.put(held.key(), new Chosen(held, held, chosen.places(), chosen.quorum()));
     if (before == null) {
       keys.add(held.key());
       bytes += bytesOf(held.key());
@@ -139,7 +139,7 @@ final class PublishedChanges {
     List<KeyChange> missed = new ArrayList<>();
     watched
         .in(keys)
-        .filter(key -> !isSeen(latest.get(key).places(), position))
+        .filter(key -> !isSeen(latest.get(key), position))
         .forEach(
             key -> {
               if (isMissed(key, position, origin)) {
@@ -156,33 +156,40 @@ final class PublishedChanges {
     Chosen chosen = latest.get(key);
     return chosen != null
         && isWritten(chosen.held())
-        && !isSeen(chosen.places(), position)
+        && !isSeen(chosen, position)
         && chosen.places().entrySet().stream()
             .anyMatch(each -> origin.shows(each.getKey(), each.getValue(), position));
   }
 
+  private static boolean isSeen(Chosen chosen, WatchPosition position) {
+    return isSeen(chosen.places(), chosen.quorum(), position);
+  }
+
   /// Whether a position proves that the watcher was told a change. When in doubt the answer is no,
   /// because sending a change twice is allowed. Two things must hold:
-  /// - Most reports of the change are at or before the watcher's marks. Otherwise the previous node
-  ///   may have ignored the change for lack of a quorum, or sent an older change of the key after
-  ///   it.
+  /// - The watcher's marks have passed all reports of the change, or most of them and a quorum.
+  ///   Otherwise the previous node may have ignored the change for lack of a quorum, or sent an
+  ///   older change of the key after it.
   /// - One of those reports is in a log that was followed without a gap. Otherwise the previous
   ///   node may have skipped the change.
   ///
   /// @param places where the change is in the voters' logs
-  static boolean isSeen(Map<NodeId, Place> places, WatchPosition position) {
+  /// @param quorum how many reports show that the change took effect
+  static boolean isSeen(Map<NodeId, Place> places, int quorum, WatchPosition position) {
     boolean isFollowed = false;
-    int more = 0;
+    int passed = 0;
+    int ahead = 0;
     for (Map.Entry<NodeId, Place> each : places.entrySet()) {
       Mark mark = position.marks().get(each.getKey());
       Place place = each.getValue();
       if (mark != null && place.run() == mark.run()) {
         boolean isPassed = place.number() <= mark.after();
         isFollowed |= isPassed && mark.isWhole();
-        more += isPassed ? 1 : -1;
+        passed += isPassed ? 1 : 0;
+        ahead += isPassed ? 0 : 1;
       }
     }
-    return isFollowed && more > 0;
+    return isFollowed && (ahead == 0 || passed >= quorum && passed > ahead);
   }
 
   /// The approximate memory of all entries.

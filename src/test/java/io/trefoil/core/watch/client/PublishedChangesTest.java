@@ -29,7 +29,7 @@ class PublishedChangesTest {
   void change() {
     var ballot = new Ballot(1, new HybridTimestamp(2), ONE, 4);
     var held = new HeldKey(new Key("key"), ballot, new Version(ballot), false, 0);
-    published.add(new Chosen(held, held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55))));
+    published.add(new Chosen(held, held, Map.of(ONE, new Place(7, 3), TWO, new Place(7, 55)), 2));
   }
 
   private int missed(String one, String two) {
