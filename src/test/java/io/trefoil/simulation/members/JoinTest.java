@@ -13,6 +13,7 @@ import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.ring.Partitions;
+import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.DataLossGuard;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes join a running cluster. Only 8 of 64 partitions move at once, so that a join takes several
 /// maps, as it does in production. The invariant `ReadyMeansFilled` watches every run.
@@ -175,27 +177,54 @@ class JoinTest {
   }
 
   @Test
-  void aFullDiskIsNamedByEveryJoinThatItBlocksUntilItHasSpace() {
+  void aFullDiskBlocksOnlyItsOwnJoinAndIsNamedUntilItHasSpace() {
     found(settings(1, 5, 3));
     write();
     cluster.world.startAll();
     measure(4, 100);
-    cluster.await(LONG, "both are blocked", () -> isBlocked(3) && isBlocked(4));
-    for (int host : List.of(3, 4)) {
-      Readiness readiness = Readiness.of(cluster.node(host), Optional.empty());
-      assertFalse(readiness.ready());
-      assertTrue(readiness.isJoinBlocked());
-      assertEquals(
-          "The node cannot finish joining: %s has a full disk; %d of its %d partitions are left to copy."
-              .formatted(cluster.world.host(4).name(), join(host).left(), join(host).share()),
-          readiness.reason());
-    }
+    cluster.await(LONG, "one has joined", () -> cluster.node(3).isReady());
+    cluster.await(LONG, "the other is blocked", () -> isBlocked(4));
+    Readiness readiness = Readiness.of(cluster.node(4), Optional.empty());
+    assertFalse(readiness.ready());
+    assertTrue(readiness.isJoinBlocked());
+    assertEquals(
+        "The node cannot finish joining: %s has a full disk; %d of its %d partitions are left to copy."
+            .formatted(cluster.world.host(4).name(), join(4).left(), join(4).share()),
+        readiness.reason());
 
     for (int host = 0; host < 3; host++) {
       assertReadyWithItsLeaseAfterARestart(host);
     }
 
     measure(4, 50);
+    cluster.await(LONG, "all are ready", this::areAllReady);
+    cluster.assertClean();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nothingMovesToAJoiningNodeThatCannotReceiveIt(boolean isFull) {
+    Duration never = Duration.ofHours(1);
+    found(
+        settings(1, 4, 3)
+            .with(
+                new MapPolicy(
+                    never, USUAL.seatDelay(), USUAL.lease(), USUAL.onMajorityLoss(), never, 8)));
+    write();
+    cluster.world.startAll();
+    awaitHalf(3);
+    if (isFull) {
+      measure(3, 100);
+    } else {
+      cluster.crash(3);
+    }
+    cluster.run(Duration.ofSeconds(30));
+
+    ClusterMap map = cluster.node(0).map().orElseThrow();
+    assertEquals(List.of(), map.replicaSets().stream().filter(ReplicaSet::isMoving).toList());
+    assertTrue(cluster.node(0).maps().joins().getFirst().obstacle().isPresent());
+    cluster.world.startAll();
+    measure(3, 50);
     cluster.await(LONG, "all are ready", this::areAllReady);
     cluster.assertClean();
   }

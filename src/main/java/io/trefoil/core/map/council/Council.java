@@ -104,6 +104,7 @@ public final class Council {
   /// Everything that an audit depends on, and the next map apart from time.
   ///
   /// @param alive the members that are alive
+  /// @param full those of them whose disks are full
   /// @param silent the members that have not reported for the length of a lease
   /// @param outdated the nodes that came back with an earlier copy of their disk
   /// @param reports how often the nodes' reports have changed
@@ -111,6 +112,7 @@ public final class Council {
   private record AuditInput(
       ClusterMap map,
       List<MapMember> alive,
+      List<NodeId> full,
       Set<NodeId> silent,
       List<NodeId> outdated,
       long reports,
@@ -421,6 +423,7 @@ public final class Council {
             new AuditInput(
                 inForce,
                 snapshot.alive(),
+                snapshot.full(),
                 silent,
                 stores.outdated(),
                 reports.changes(),

@@ -221,8 +221,8 @@ public final class JoinTracker {
             "most replicas of " + blocked.size() + " of its partitions are missing" + names);
   }
 
-  /// Only so many partitions move at once. So any member that cannot receive its partitions holds
-  /// up all joins.
+  /// Only so many partitions move at once. So an established member that cannot receive its
+  /// partitions holds up all joins.
   private Optional<String> blockedReceivers(NodeId joining, LivenessSnapshot snapshot) {
     Stream<NodeId> receivers =
         map.orElseThrow().replicaSets().stream()

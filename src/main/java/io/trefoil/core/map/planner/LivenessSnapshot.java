@@ -71,6 +71,11 @@ public final class LivenessSnapshot {
     return isAlive(node) && byId.get(node).isFull();
   }
 
+  /// The nodes that are alive and whose disks take no new values, in order of node id.
+  public List<NodeId> full() {
+    return alive.stream().map(MapMember::id).filter(this::isFull).toList();
+  }
+
   /// Whether a node announced that it left for good.
   boolean hasLeft(NodeId node) {
     return is(node, Presence.LEFT);

@@ -53,11 +53,21 @@ final class ReplicaPlanner {
     private final TreeMap<NodeId, MemberStatus> statuses = new TreeMap<>();
     private final List<List<NodeId>> wanted;
 
+    /// The joining members that have a full disk, or have been dead for some seconds.
+    private final List<NodeId> blocked;
+
     Plan(PlannerInput input, List<MapMember> members) {
       this.input = input;
       this.epoch = input.map().epoch() + 1;
       this.wanted = targets.of(input.map(), members);
       members.forEach(member -> statuses.put(member.id(), status(member)));
+      var snapshot = input.snapshot();
+      this.blocked =
+          members.stream()
+              .filter(MapMember::isJoining)
+              .map(MapMember::id)
+              .filter(node -> snapshot.isFull(node) || snapshot.isAwayFor(node, policy.seatDelay()))
+              .toList();
     }
 
     /// A leaving member that is away for too long counts as evicted. The map does not say so:
@@ -108,7 +118,9 @@ final class ReplicaPlanner {
       if (!sound.isEmpty() && policy.onMajorityLoss() == MajorityLoss.SURVIVOR) {
         return goOnWith(sound, partition, set);
       }
-      if (set.isMoving() && !areActive(set.target())) {
+      if (set.isMoving()
+          && (!areActive(set.target())
+              || set.target().stream().anyMatch(n -> isHeldBack(n, set)))) {
         var target = target(partition, set);
         return TargetSets.areSame(target, set.target())
             ? set
@@ -320,7 +332,15 @@ final class ReplicaPlanner {
     private List<NodeId> target(int partition, ReplicaSet set) {
       var keep = set.old().stream().sorted(Comparator.comparing(statuses::get)).toList();
       int size = Math.min(set.old().size(), input.map().replication());
-      return TargetSets.filled(wanted(partition, set), keep, size);
+      var able = wanted(partition, set).stream().filter(node -> !isHeldBack(node, set)).toList();
+      return TargetSets.filled(able, keep, size);
+    }
+
+    /// Whether a partition must not move to a node for now, because the node is joining and cannot
+    /// receive it. The move would not end, and meanwhile the partition could not do without any of
+    /// its other voters (`JoinTest.nothingMovesToAJoiningNodeThatCannotReceiveIt`).
+    private boolean isHeldBack(NodeId node, ReplicaSet set) {
+      return blocked.contains(node) && !set.old().contains(node);
     }
 
     /// The nodes that the ring gives. An absent voter that has returned takes the place of one of
