@@ -63,6 +63,7 @@ public final class RocksStore implements Store {
   private final DamageMark mark;
   private final SpaceReclaimer reclaimer;
   private final ManifestChecksum manifest;
+  private final TableVerifier verifier;
 
   /// Has two threads, so that a long compaction does not delay the other work.
   private final ScheduledExecutorService maintenance =
@@ -95,6 +96,7 @@ public final class RocksStore implements Store {
     this.mark = new DamageMark(directory);
     this.reclaimer = new SpaceReclaimer(database);
     this.manifest = new ManifestChecksum(directory.databaseFolder());
+    this.verifier = new TableVerifier(database);
     this.hasSetAside = Files.exists(directory.setAsideFolder());
     this.reader = new RegisterReader(database, codecs, index, mark, recoveredState.damaged());
     this.writes = new WriteCounter(recoveredState.writes());
@@ -150,6 +152,7 @@ public final class RocksStore implements Store {
       store.manifest.update(database.db());
       store.repeat(CHECK_PERIOD, store::check);
       store.repeat(SpaceReclaimer.PERIOD, store.reclaimer::run);
+      store.repeat(TableVerifier.PERIOD, store.verifier::run);
       return store;
     } catch (RocksDBException | IOException | RuntimeException failure) {
       database.close();
@@ -182,6 +185,11 @@ public final class RocksStore implements Store {
   private void check() throws RocksDBException, IOException {
     database.checkBackgroundWork();
     manifest.update(database.db());
+  }
+
+  /// Verifies the next tables now, for tests that do not wait for [TableVerifier#PERIOD].
+  void verifyTables() {
+    attempt(verifier::run);
   }
 
   /// Gives disk space back, for tests that do not wait for [SpaceReclaimer#PERIOD].

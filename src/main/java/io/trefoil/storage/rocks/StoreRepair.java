@@ -85,7 +85,7 @@ final class StoreRepair {
     if (Files.notExists(old)) {
       return;
     }
-    LOG.warn("The store is being repaired: all data that can be read is copied into new files.");
+    LOG.warn("The store is damaged. The node tries to copy its data into new files.");
     try {
       finish(directory, copy(directory, codecs, memoryBytes));
     } catch (RocksDBException failure) {
@@ -133,8 +133,8 @@ final class StoreRepair {
       LOG.info("The store is repaired, and nothing was lost.");
     } else {
       LOG.warnf(
-          "The store is repaired, except for %d partitions. Their old files stay in %s until the"
-              + " other nodes are known to have the data.",
+          "The store is rewritten. Partitions that could not be read: %d. Their old files stay in %s"
+              + " until the other nodes are known to have the data.",
           damaged, kept);
     }
   }

@@ -95,6 +95,25 @@ class StoreRepairTest {
     assertEquals(Optional.empty(), filled.reopen().setAside());
   }
 
+  @ParameterizedTest
+  @CsvSource({"node, FIRST_BIT", "node, HALF_CUT_OFF", "index, FIRST_BIT", "index, DELETED"})
+  void damageToATableThatNobodyReadsIsFoundWhileTheStoreIsOpen(String family, FileDamage damage)
+      throws Exception {
+    try (DataDirectory directory = DataDirectory.open(filled.path);
+        RocksDatabase database = RocksDatabase.open(directory, StoreSettings.TOOL_BYTES)) {
+      database.compact(); // Otherwise the next start would replace the table.
+    }
+    Path table = table(family);
+    filled.reopen();
+    filled.store.verifyTables();
+    assertFalse(filled.store.isDamaged());
+
+    damage.applyTo(table);
+    filled.store.verifyTables();
+
+    assertTrue(filled.store.isDamaged());
+  }
+
   @Test
   void aRepairLeavesTheChangeLogOut() throws Exception {
     filled.reopen().commit(List.of(new Write.OfLog(new LogHead(5, List.of(), 1, 0))), true);
