@@ -496,6 +496,7 @@ paths:
                 awaited: []
                 silent: []
                 blocked: []
+                cloned: false
                 members:
                   - name: node-1
                     id: 5f1c9e0a77b3d214
@@ -1578,7 +1579,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, silent, blocked, partitions, members, activities]
+        damaged, outdated, awaited, silent, blocked, cloned, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1662,6 +1663,9 @@ components:
                   if they answer no datagram of the sender.
                 type: string
                 enum: [tcp, udp]
+        cloned:
+          description: Whether the answering process was refused as a clone. The other fields are outdated then.
+          type: boolean
         partitions:
           description: How many partitions are in each state.
           type: object

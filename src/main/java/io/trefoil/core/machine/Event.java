@@ -7,6 +7,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.PartitionCondition;
+import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.ReportMessage;
@@ -32,6 +33,9 @@ public sealed interface Event {
   /// from an older copy. The node stops voting, and the host ends the process. The next process has
   /// a higher run, and the council then decides whether its disk is outdated.
   record Replaced() implements Event {}
+
+  /// This node has told a process that it is a clone of a member that runs elsewhere.
+  record CloneRefused(Peer process) implements Event {}
 
   /// A node has the name of this cluster, but belongs to one that was founded separately.
   ///

@@ -371,6 +371,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     turn.announce(new Event.PacketRejected("clone"));
     if (maps.isConfirmed() && envelope.message() instanceof Message.OfMap(Report report)) {
       turn.send(Peer.at(clone.address()), new Message.OfMap(Outdated.duplicate(report)));
+      turn.announce(new Event.CloneRefused(clone));
     }
   }
 

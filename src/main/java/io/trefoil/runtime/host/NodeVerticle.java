@@ -75,6 +75,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private Transport transport;
   private NodeTicker ticker;
   private int seenReplication;
+  private final LogLimit clones = new LogLimit(Duration.ofMinutes(1));
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
   private CommandTracker commands;
   private WatchHub watches;
@@ -287,6 +288,7 @@ public final class NodeVerticle extends AbstractVerticle {
                     + " data directory, and start it again. Else give the clusters different"
                     + " names.",
                 configuration.node().cluster(), name, address);
+        case Event.CloneRefused(Peer clone) -> cloneRefused(clone);
         case Event.Replaced _ -> fail(Readiness.REPLACED);
         case Event.ReplicaServed _,
             Event.Step _,
@@ -311,6 +313,14 @@ public final class NodeVerticle extends AbstractVerticle {
       LOG.warnf(
           "Other nodes said that this node %s. It told them that it runs.",
           state == MemberState.LEFT ? "has left" : "is dead");
+    }
+  }
+
+  private void cloneRefused(Peer clone) {
+    if (clones.next().isPresent()) {
+      LOG.warnf(
+          "The process at %s is a clone of %s, and was refused. Stop it.",
+          clone.address(), nameOf(clone.id()));
     }
   }
 

@@ -284,6 +284,7 @@ public final class NodeMetrics implements NodeListener {
           Event.Isolated _,
           Event.DeathRefuted _,
           Event.Replaced _,
+          Event.CloneRefused _,
           Event.OtherClusterMet _,
           Event.ReplicaServed _,
           Event.Step _,

@@ -165,7 +165,8 @@ public final class ClusterReports implements NodeListener {
         .loads(
             member -> exchange.loadOf(member, now).map(MemberLoad::of),
             member -> exchange.isSilent(member, now))
-        .blocked(member -> exchange.blockedAt(member, now));
+        .blocked(member -> exchange.blockedAt(member, now))
+        .cloned(node.maps().isDuplicate());
   }
 
   /// Answers with the operations of all members, after [#gather].

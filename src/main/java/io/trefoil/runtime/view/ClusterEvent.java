@@ -81,6 +81,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
       case Event.ReplicaServed _,
           Event.DeathRefuted _,
           Event.Replaced _,
+          Event.CloneRefused _,
           Event.OtherClusterMet _,
           Event.IdentityVoid _,
           Event.Step _,

@@ -37,8 +37,9 @@ public record ClusterSummary(String level, String message, String reason, String
             .toList();
     Optional<UnservedRequests> unserved = UnservedRequests.ifMany(view.members());
     Optional<ClusterSummary> blocked = BlockedPathText.of(view.blocked());
-    return unavailable(view)
-        .or(() -> full(members))
+    return cloned(view)
+        .or(() -> unavailable(view))
+        .or(() -> full(members).map(full -> joining(view).map(full::and).orElse(full)))
         .map(worse -> blocked.map(worse::and).orElse(worse))
         .or(() -> blocked.map(paths -> away(members).map(paths::and).orElse(paths)))
         .map(cause -> unserved.map(cause::withNumbers).orElse(cause))
@@ -57,6 +58,16 @@ public record ClusterSummary(String level, String message, String reason, String
                         .formatted(members.size(), view.replication()),
                     null,
                     null));
+  }
+
+  /// A clone hears no other node. Advice about an outage would be wrong, and dangerous.
+  private static Optional<ClusterSummary> cloned(ClusterView view) {
+    return view.cloned()
+        ? critical(
+            "This node is a refused clone; it serves no keys, and does not know the state of the cluster.",
+            "A living member has its name and identity.",
+            "Stop this process, and ask another node.")
+        : Optional.empty();
   }
 
   private static Optional<ClusterSummary> unavailable(ClusterView view) {

@@ -37,6 +37,7 @@ import java.util.function.Predicate;
 /// @param silent the names of the live members that were asked for their load, and have not
 ///   answered in time
 /// @param blocked the paths between live members that do not work, as their senders have reported
+/// @param cloned whether the answering process was refused as a clone; the rest is outdated then
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
 @JsonPropertyOrder("summary")
@@ -57,6 +58,7 @@ public record ClusterView(
     List<String> awaited,
     List<String> silent,
     List<BlockedPath> blocked,
+    boolean cloned,
     List<Member> members,
     List<Activity> activities) {
 

@@ -46,6 +46,7 @@ public final class ClusterViewBuilder {
   private Function<NodeId, Optional<MemberLoad>> loads = _ -> Optional.empty();
   private Predicate<NodeId> isSilent = _ -> false;
   private Function<NodeId, List<BlockedPeer>> blockedAt = _ -> List.of();
+  private boolean isClone;
   private List<Activity> moves = List.of();
 
   /// A builder that knows nothing from the council.
@@ -114,6 +115,12 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Says whether the answering process was refused as a clone.
+  public ClusterViewBuilder cloned(boolean value) {
+    isClone = value;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -140,6 +147,7 @@ public final class ClusterViewBuilder {
         map.map(this::awaited).orElse(List.of()),
         silent(),
         blockedPaths(),
+        isClone,
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
             .toList());

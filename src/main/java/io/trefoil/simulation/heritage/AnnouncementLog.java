@@ -58,6 +58,7 @@ final class AnnouncementLog implements Observer {
       case Event.Isolated _,
           Event.DeathRefuted _,
           Event.Replaced _,
+          Event.CloneRefused _,
           Event.OtherClusterMet _,
           Event.Step _,
           Event.MapAdopted _,

@@ -86,6 +86,7 @@ class OperatorResourceTest extends ApiTest {
         view.awaited(),
         view.silent(),
         view.blocked(),
+        view.cloned(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());
   }

@@ -58,6 +58,7 @@ public final class ExampleViews {
           List.of("node-b"),
           List.of("node-d"),
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
+          false,
           List.of(
               new Member(
                   "node-a",
@@ -148,6 +149,7 @@ public final class ExampleViews {
           List.of(),
           List.of(),
           List.of(),
+          false,
           List.of(),
           List.of());
 

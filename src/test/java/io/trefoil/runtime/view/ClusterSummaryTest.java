@@ -61,6 +61,18 @@ class ClusterSummaryTest {
     assertTrue(summary.message().startsWith(beginning), summary.message());
   }
 
+  private boolean isCloned;
+
+  @Test
+  void aCloneGivesNoAdviceAboutTheOutageThatItSeemsToSee() {
+    isCloned = true;
+
+    ClusterSummary summary = summary(List.of(), 0, 10);
+
+    assertEquals("critical", summary.level());
+    assertEquals("Stop this process, and ask another node.", summary.advice());
+  }
+
   @Test
   void overloadComesBeforeMovingDataAndNamesWhoRefusesAndWhoLacksCpu() {
     var members = List.of(loaded(1, 1_000, 3_000, 0, 0.02), loaded(2, 1_000, 0, 0, 0.099), idle(3));
@@ -228,14 +240,14 @@ class ClusterSummaryTest {
         load);
   }
 
-  private static ClusterSummary summary(
+  private ClusterSummary summary(
       List<ClusterView.Member> members, int moving, int unavailable, BlockedPath... blocked) {
     var partitions =
         new ClusterView.PartitionCounts(10, 10 - unavailable, 0, moving, 0, unavailable, 0);
     return summary(members, partitions, List.of(), blocked);
   }
 
-  private static ClusterSummary summary(
+  private ClusterSummary summary(
       List<ClusterView.Member> members,
       ClusterView.PartitionCounts partitions,
       List<Activity> activities,
@@ -258,6 +270,7 @@ class ClusterSummaryTest {
             List.of(),
             List.of(),
             List.of(blocked),
+            isCloned,
             members,
             activities));
   }

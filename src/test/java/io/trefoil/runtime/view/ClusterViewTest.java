@@ -63,6 +63,7 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             List.of(),
+            false,
             List.of(
                 new Member(
                     "n1",

@@ -97,6 +97,7 @@ final class Recorder implements Observer {
           Event.Isolated _,
           Event.DeathRefuted _,
           Event.Replaced _,
+          Event.CloneRefused _,
           Event.OtherClusterMet _ ->
           "membership";
       case Event.MapAdopted _,

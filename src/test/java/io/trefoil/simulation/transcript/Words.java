@@ -59,6 +59,7 @@ final class Words {
           Event.OfWatch _,
           Event.DeathRefuted _,
           Event.Replaced _,
+          Event.CloneRefused _,
           Event.OtherClusterMet _,
           Event.PacketRejected _,
           Event.ClockSkewed _,
