@@ -158,6 +158,7 @@ public final class ClusterReports implements NodeListener {
   /// Adds to a view what is known now.
   public ClusterViewBuilder addTo(ClusterViewBuilder view) {
     Now now = now();
+    progress.observe(node.maps().joins(), now.nanos());
     return view.reports(
             exchange::releaseOf,
             peer -> exchange.clockOffsetOf(peer, now),
