@@ -80,7 +80,10 @@ class CrowdsTest {
     cluster.run(Duration.ofSeconds(2));
     stop();
 
-    assertTrue(longestWaitNanos <= 300_000_000, () -> "virtual ns: " + longestWaitNanos);
+    // A frozen proposer costs about 130 or 370 ms, depending on the moment at which it stops.
+    assertTrue(
+        longestWaitNanos <= (isKilled ? 300_000_000 : 500_000_000),
+        () -> "virtual ns: " + longestWaitNanos);
     assertEachAddCountedOnce();
   }
 
