@@ -16,6 +16,7 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
 /// First, enough clients work to keep the nodes busy. Then they are thirty times as many, and at
 /// last as few as before. All the time, a light client with the same name writes twice a second.
 /// The run breaks a rule if the rate of completed operations falls by more than a tenth in the
-/// second phase or does not recover in the third, if an outcome is unknown, if the light client is
+/// second phase or does not recover in the third, if outcomes are unknown, if the light client is
 /// refused, if a node loses its lease, or if a member is declared dead.
 public final class Overload implements Workload {
 
@@ -44,11 +45,15 @@ public final class Overload implements Workload {
   /// time.
   private static final double MIN_RATIO_AFTERWARDS = 0.75;
 
+  /// A node that is far slower than the others may not finish a write in time, as its coordinator
+  /// or as its proposer. So with such a node, one outcome may be unknown for so many completed
+  /// ones.
+  private static final int COMPLETED_PER_UNKNOWN = 1_000;
+
   private static final int LIGHT_CLIENT = -1;
   private static final Duration LIGHT_PAUSE = Duration.ofMillis(500);
 
-  /// The first part of each phase is not measured. The light client may be refused then, because
-  /// the new connections of the other clients look just as light.
+  /// The first part of each phase is not measured.
   private static final Duration LEAD_IN = Duration.ofSeconds(2);
 
   private static final Duration MEASURED = Duration.ofSeconds(5);
@@ -70,8 +75,15 @@ public final class Overload implements Workload {
   private World world;
   private int wanted;
   private int started;
+
+  /// The clients whose first operation has no answer yet. A new connection looks light, so these
+  /// operations can take all slots for light work, and the light client may be refused meanwhile.
+  private final BitSet newcomers = new BitSet();
+
   private long completed;
   private long firstCompleted;
+  private long allCompleted;
+  private long unknown;
   private boolean isMeasuring;
   private boolean isDone;
 
@@ -81,11 +93,14 @@ public final class Overload implements Workload {
     this.stepTime = stepTime;
   }
 
-  /// Any shape, with nodes that complete some hundred operations a second.
+  /// Any shape, with nodes that complete some hundred operations a second. One slow node takes up
+  /// to about a millisecond for each step. A slower one could spend seconds on refusing its crowd,
+  /// and be declared dead.
   public static Overload draw(RandomGenerator random) {
+    Shape shape = Shape.values()[random.nextInt(Shape.values().length)];
+    long nanos = random.nextLong(250_000, 400_000);
     return new Overload(
-        Shape.values()[random.nextInt(Shape.values().length)],
-        Duration.ofNanos(random.nextLong(250_000, 400_000)));
+        shape, Duration.ofNanos(shape == Shape.ONE_SLOW_NODE ? nanos * 2 / 3 : nanos));
   }
 
   @Override
@@ -125,6 +140,7 @@ public final class Overload implements Workload {
     isDone = clientsPerNode.isEmpty();
     wanted = isDone ? 0 : clientsPerNode.getFirst() * entrances();
     while (started < wanted) {
+      newcomers.set(started);
       work(started++);
     }
     if (isDone) {
@@ -170,11 +186,18 @@ public final class Overload implements Workload {
         outcome -> {
           if (isCompleted(outcome)) {
             completed++;
-          } else if (!(outcome.orElse(null) instanceof Outcome.NotDone)) {
+            allCompleted++;
+          } else if (!(outcome.orElse(null) instanceof Outcome.NotDone)
+              && ++unknown > maxUnknown()) {
             world.violated(CLEAN, operation + " ended with " + outcome);
           }
+          newcomers.clear(client);
           work(client);
         });
+  }
+
+  private long maxUnknown() {
+    return shape == Shape.ONE_SLOW_NODE ? allCompleted / COMPLETED_PER_UNKNOWN : 0;
   }
 
   private int entrances() {
@@ -182,7 +205,7 @@ public final class Overload implements Workload {
   }
 
   private void writeLightly() {
-    boolean mustSucceed = isMeasuring;
+    boolean mustSucceed = isMeasuring && newcomers.isEmpty();
     clients.ask(
         LIGHT_CLIENT,
         put(new Key("light")),
