@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
+import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import java.util.Collections;
 import java.util.List;
@@ -216,6 +217,21 @@ class CallsTest extends RegisterScript {
     assertFalse(network.outcomes.containsKey(next));
     network.run(200);
     assertInstanceOf(Outcome.Done.class, network.outcomes.get(next));
+  }
+
+  /// Node 1 prepares while node 0 asks the idempotency table. So node 0 runs the program, cannot
+  /// accept the result, prepares, and must run it again.
+  @Test
+  void aRoundThatHasToEvaluateAgainKeepsItsTurnForLongPrograms() {
+    count(100);
+    long slow = network.ask(3, once(ToyInterpreter.call(KEY, "count", 0, 1, 300 * MILLI), 777));
+    network.run(1, packet -> !(packet.message() instanceof Recall));
+    hold(put("rival"), 1, 0);
+
+    network.run(300, connect(3, 0, 2));
+
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(slow));
+    assertTrue(network.interpreter.work >= 600 * MILLI, "it has run twice");
   }
 
   private Register stored() {

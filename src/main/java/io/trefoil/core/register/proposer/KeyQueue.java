@@ -316,6 +316,10 @@ final class KeyQueue implements SlowLane.Waiter {
     private long heldBytes;
     private int storedBytes;
 
+    /// Whether the lane has allowed this round long programs. A round that has to prepare after all
+    /// evaluates again, and must not have used up its slot for a result that it threw away.
+    private boolean mayRunLong;
+
     Attempt(RoundWork work, Optional<Repair> attemptedRepair) {
       this.work = work;
       this.attemptedRepair = attemptedRepair;
@@ -374,7 +378,8 @@ final class KeyQueue implements SlowLane.Waiter {
     /// The round's change function, with as much time for programs as the slow lane allows now.
     private Evaluation evaluate(Register current, List<StoredOutcome> recalled, RegisterTurn turn) {
       ReplicaSet voters = context.trips().voters(partition);
-      var calls = new CallRunner(context, voters, lane.mayRunLong(), turn.now());
+      mayRunLong |= lane.mayRunLong();
+      var calls = new CallRunner(context, voters, mayRunLong, turn.now());
       var evaluation = new Evaluation(context, work, current, calls, turn.now());
       if (work.isRepair()) {
         evaluation.repair();
