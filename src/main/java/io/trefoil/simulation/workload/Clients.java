@@ -301,7 +301,7 @@ public final class Clients {
           Duration.ofMillis(2 * maxMillis()),
           () -> {
             if (!answered[0]) {
-              boolean excused = host.interruptions() != interruptions || host.status() != Status.UP;
+              boolean excused = host.interruptions() != interruptions || !host.isServing();
               require(excused, host, "does not answer");
               client.accept(Optional.empty());
             }

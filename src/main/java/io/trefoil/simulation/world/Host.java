@@ -60,6 +60,7 @@ public final class Host {
   double slowness = 1;
   boolean failing;
   boolean stopping;
+  boolean hasStopped;
 
   /// What its process knows about its disk.
   Notice.DiskMeasured space = ROOMY;
@@ -139,6 +140,12 @@ public final class Host {
     return status;
   }
 
+  /// Whether its node handles inputs. One that has stopped does not, although its process is up
+  /// until a slow disk has made the last writes durable.
+  public boolean isServing() {
+    return status == Status.UP && !hasStopped;
+  }
+
   /// How often its process was killed, paused or resumed so far.
   public long interruptions() {
     return interruptions;
@@ -172,6 +179,7 @@ public final class Host {
   void reset() {
     interruptions++;
     stopping = false;
+    hasStopped = false;
     suspendedAt = OptionalLong.empty();
     machine = null;
     status = Status.DOWN;

@@ -321,6 +321,7 @@ public final class World {
   private void finish(Host host, int boot) {
     if (host.boot == boot) {
       tell(host, new Notice.Stopped());
+      host.hasStopped = true;
       at(
           host.syncedAt,
           () -> {
