@@ -71,6 +71,12 @@ final class ChangeLogTable {
     batch.put(database.node(), RANGE, range);
   }
 
+  /// Adds to a batch that no later start shall find the log. This run does not continue it, so it
+  /// would lack this run's changes, even if it could be read again.
+  void abandon(WriteBatch batch) throws RocksDBException {
+    batch.delete(database.node(), RUNS);
+  }
+
   /// Moves an iterator behind the log, if it has reached the log, and returns it.
   static RocksIterator skip(RocksIterator rows) {
     if (rows.isValid() && Arrays.mismatch(rows.key(), BEFORE) == BEFORE.length) {

@@ -102,6 +102,9 @@ final class NodeStateTable {
     try (WriteBatch batch = new WriteBatch()) {
       batch.put(database.node(), RUN, bytes(run));
       batch.delete(database.node(), SAVED);
+      if (state.log().isEmpty()) {
+        new ChangeLogTable(database, codecs).abandon(batch);
+      }
       database.write(batch, true);
     }
     return state;

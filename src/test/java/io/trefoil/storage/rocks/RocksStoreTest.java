@@ -136,9 +136,17 @@ class RocksStoreTest extends StoreContract {
     assertEquals(Optional.empty(), reopen().recovered().log());
   }
 
+  /// The change comes back, as after a passing failure to read it. But the run that did not find
+  /// the log has not continued it.
   @Test
-  void aChangeLogThatLacksAChangeCountsAsNone() throws IOException {
+  void aChangeLogThatLacksAChangeCountsAsNoneForGood() throws IOException {
     store.commit(List.of(new Write.OfLog(new LogHead(5, List.of(), 1, 1))), true);
+    assertEquals(Optional.empty(), reopen().recovered().log());
+
+    Register register = Samples.register(1);
+    var row = new LogRow(1, HeldKey.of(new StoredRegister(APPLE, register)), 1);
+    var write = new RegisterWrite.Changed(0, APPLE, Indexed.NOT, register, Optional.of(row));
+    store.commit(List.of(new Write.OfRegister(write)), true);
 
     assertEquals(Optional.empty(), reopen().recovered().log());
   }
