@@ -338,7 +338,7 @@ public final class RegisterMachine
   }
 
   @Override
-  public BitSet overflowed() {
+  public BitSet toCompare() {
     return pending.toCompare();
   }
 

@@ -26,6 +26,11 @@ public final class Quorum {
     return isMajority(set.old(), nodes);
   }
 
+  /// How many of the old voters a quorum has at least.
+  public static int size(ReplicaSet set) {
+    return set.old().size() / 2 + 1;
+  }
+
   private static boolean isMajority(List<NodeId> voters, Collection<NodeId> nodes) {
     int count = 0;
     for (NodeId voter : voters) {

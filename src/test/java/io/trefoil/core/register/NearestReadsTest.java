@@ -47,12 +47,12 @@ class NearestReadsTest extends RegisterScript {
   void aRestartedReplicaAnswersAloneOnceItWasFoundEqual() {
     writeAndSettle("a", 0, 1, 2);
     network.site(0).start();
-    assertFalse(network.machine(0).overflowed().get(0), "nobody needs a comparison yet");
+    assertFalse(network.machine(0).toCompare().get(0), "nobody needs a comparison yet");
     assertEquals("a", readOne(0, 1));
-    assertTrue(network.machine(0).overflowed().get(0));
+    assertTrue(network.machine(0).toCompare().get(0));
 
     network.machine(0).foundEqual(0, network.now().nanos());
-    assertFalse(network.machine(0).overflowed().get(0));
+    assertFalse(network.machine(0).toCompare().get(0));
     assertEquals("a", readOne(0));
   }
 

@@ -370,7 +370,7 @@ public final class StabilizationNetwork
     }
 
     @Override
-    public BitSet overflowed() {
+    public BitSet toCompare() {
       BitSet partitions = new BitSet();
       overflowed.forEach(partitions::set);
       return partitions;

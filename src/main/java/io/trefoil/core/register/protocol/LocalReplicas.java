@@ -91,11 +91,10 @@ public interface LocalReplicas extends ReplicaDamage {
   /// partitions.
   BitSet overdue();
 
-  /// The partitions that have lost entries from the bounded list of pending keys. The lost keys are
-  /// not repaired one by one, so stabilization must compare the whole partition. Also the
-  /// partitions in which reads of one replica wait for [#foundEqual], to learn that the records are
-  /// chosen.
-  BitSet overflowed();
+  /// The partitions that stabilization should compare soon. Some have overflowed: they have lost
+  /// entries from the bounded list of pending keys, and those keys are not repaired one by one. In
+  /// the others, reads of one replica wait for [#foundEqual], to learn that the records are chosen.
+  BitSet toCompare();
 
   /// Reports that comparisons have found a partition's replica equal on all voters. This must be
   /// true, because reads of one replica then take its records as chosen.

@@ -101,8 +101,8 @@ public final class Scrubber {
   public void overflowDue(StabilizationTurn turn) {
     turn.wake(new OverflowDue(), OVERFLOW_EVERY);
     if (!queue.has(WorkKind.DIFFERING) && turn.nanos() >= queue.catchingUpUntilNanos) {
-      queue.overflowed = local.overflowed();
-      queue.overflowed.stream()
+      queue.toCompare = local.toCompare();
+      queue.toCompare.stream()
           .mapToObj(table::find)
           .flatMap(Optional::stream)
           .filter(state -> state.set.all().stream().allMatch(this::canCatchUp))

@@ -46,9 +46,9 @@ public final class WorkQueue {
   /// When each postponed partition returns to its queue, on the monotonic clock; earliest first.
   private final Map<Integer, Long> postponed = new LinkedHashMap<>();
 
-  /// The partitions whose pending keys have overflowed. They count as in sync, but probably differ,
-  /// so they are more urgent than a scrub.
-  BitSet overflowed = new BitSet();
+  /// The partitions that the registers want to have compared. They count as in sync, but probably
+  /// differ, so they are more urgent than a scrub.
+  BitSet toCompare = new BitSet();
 
   long catchingUpUntilNanos = Long.MIN_VALUE;
 
@@ -76,7 +76,7 @@ public final class WorkQueue {
     if (state.set.isMoving()) {
       return WorkKind.MISSING;
     }
-    return state.isInSync() && !overflowed.get(state.partition)
+    return state.isInSync() && !toCompare.get(state.partition)
         ? WorkKind.SCRUB
         : WorkKind.DIFFERING;
   }

@@ -216,14 +216,17 @@ final class Feed {
     return mark.run() == run || EarlierRun.isContinued(earlier, mark.run(), mark.after());
   }
 
-  /// Whether a watcher relies on a mark that this node has not reached: it is from a later run than
-  /// this node has heard of, or further in this log.
+  /// Whether this node has yet to reach a watcher's mark. That is the case if the mark names a run
+  /// of the voter that this node has not heard of, or a change in this log that is not decided
+  /// here.
   boolean isBehind(Mark mark) {
     return mark.isWhole() && run < mark.run() || goesOnFrom(mark) && decided() < mark.after();
   }
 
-  /// The same mark with the run that the [Place]s of its log have, so that the two can be compared.
-  Mark placed(Mark mark) {
+  /// Translates a watcher's mark so that it can be compared with [Place]s. A mark names the voter's
+  /// run at its time, and a place names [#log]. So a mark within this log gets that number. Any
+  /// other mark must not have it, and gets 0 if it happens to.
+  Mark comparable(Mark mark) {
     long other = mark.run() == log ? 0 : mark.run();
     return new Mark(contains(mark) ? log : other, mark.after(), mark.isWhole());
   }

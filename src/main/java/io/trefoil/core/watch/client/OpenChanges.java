@@ -346,8 +346,7 @@ final class OpenChanges {
                     .anyMatch(each -> origin.shows(each.feed.node, each.place, position)))
         .filter(
             key ->
-                !PublishedChanges.isSeen(
-                    open.get(key).places(), set(key).old().size() / 2 + 1, position))
+                !PublishedChanges.isSeen(open.get(key).places(), Quorum.size(set(key)), position))
         .toList();
   }
 

@@ -207,7 +207,8 @@ final class PendingWatchers {
   /// A position whose marks can be compared with the places of changes; see [Feed#placed].
   private WatchPosition placed(WatchPosition from) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>(from.marks());
-    marks.replaceAll((node, mark) -> feeds.containsKey(node) ? feeds.get(node).placed(mark) : mark);
+    marks.replaceAll(
+        (node, mark) -> feeds.containsKey(node) ? feeds.get(node).comparable(mark) : mark);
     return new WatchPosition(from.epoch(), from.joined(), marks);
   }
 
