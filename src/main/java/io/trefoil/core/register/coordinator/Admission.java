@@ -42,7 +42,7 @@ public final class Admission {
   /// not batch its messages and writes, because each message may wait for the next period.
   private static final Duration TARGET = Duration.ofMillis(500);
 
-  /// The node counts as strained while operations take longer than this on average.
+  /// The node counts as strained while a new operation can be expected to take longer than this.
   private static final Duration STRAINED = Duration.ofMillis(50);
 
   /// How often waiting and running operations are checked while the node is busy.
@@ -70,6 +70,9 @@ public final class Admission {
   /// A moving average of how long completed operations took after they had begun; 0 before the
   /// first.
   private long meanNanos;
+
+  /// A moving average of how many operations were running when one of them was completed.
+  private double meanRunning = 1;
 
   private int waiting;
   private boolean isCheckDue;
@@ -165,7 +168,7 @@ public final class Admission {
   /// and has more time to finish.
   private Call callOf(long number, Request request, Source source, RegisterTurn turn) {
     int partition = coordinator.partitionOf(request.operation().key());
-    boolean isStrained = waiting > 0 || meanNanos == 0 || meanNanos > STRAINED.toNanos();
+    boolean isStrained = waiting > 0 || meanNanos == 0 || expectedNanos() > STRAINED.toNanos();
     boolean isExtended =
         isStrained
             && source.acceptsLongerTimeout()
@@ -175,6 +178,12 @@ public final class Admission {
     Deadline deadline = Deadline.after(isExtended ? Source.EXTENSION * millis : millis, turn.now());
     return new Call(
         number, request, partition, source, deadline, millis * 1_000_000 / (isExtended ? 1 : 2));
+  }
+
+  /// How long an operation that begins now will take. When a crowd arrives, the measured time rises
+  /// too late for its first operations. By Little's law, it will rise with the number that run.
+  private double expectedNanos() {
+    return meanNanos * Math.max(1, (counted.size() + 1) / meanRunning);
   }
 
   /// Begins waiting operations in the slots that have become free. Call this at the end of each
@@ -264,6 +273,7 @@ public final class Admission {
       call.ticket.finish(turn.nanos());
       if (!(outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
         meanNanos = Math.max(1, meanNanos + (turn.nanos() - call.beganNanos - meanNanos) / 8);
+        meanRunning += (counted.size() + 1 - meanRunning) / 8;
       }
     }
     call.ticket.close(false, turn.nanos());
