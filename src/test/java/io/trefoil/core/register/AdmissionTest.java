@@ -156,6 +156,27 @@ class AdmissionTest extends RegisterScript {
     assertInstanceOf(Outcome.Unknown.class, network.outcomes.get(number));
   }
 
+  /// One write at a time has taken 20 ms, so the third of a crowd can be expected to take 60.
+  @Test
+  void theFirstOperationsOfACrowdGetMoreTimeBeforeAnyHasBeenSlow() {
+    network.admission = AdmissionSettings.fixed(100, 100);
+    network.site(NODE).start();
+    for (int i = 0; i < 40; i++) {
+      long number = network.ask(NODE, put("alone"));
+      network.pass(20);
+      await(number, NODE, 0, 1, 2);
+    }
+    source.acceptsLongerTimeout = true;
+    List<Long> crowd =
+        IntStream.range(0, 5).mapToObj(i -> network.ask(NODE, write("k" + i, 1), source)).toList();
+
+    network.pass(2_100);
+    network.run(2_000);
+
+    assertInstanceOf(Outcome.Unknown.class, network.outcomes.get(crowd.getFirst()));
+    assertInstanceOf(Outcome.Done.class, network.outcomes.get(crowd.getLast()));
+  }
+
   @Test
   void aLargeValueTakesAllSlots() {
     network.ask(NODE, write("large", 1 << 20), source);
