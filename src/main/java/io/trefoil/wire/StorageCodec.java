@@ -2,11 +2,7 @@ package io.trefoil.wire;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
@@ -18,17 +14,17 @@ import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.wire.codec.ListingCodec;
 import io.trefoil.wire.codec.ModelCodec;
+import io.trefoil.wire.codec.ProtoReader;
+import io.trefoil.wire.codec.ProtoWriter;
 import io.trefoil.wire.codec.RecordCodec;
 import io.trefoil.wire.codec.StabilizationCodec;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.map.ClusterMapCodec;
 import io.trefoil.wire.codec.map.MapCodec;
-import io.trefoil.wire.proto.ListingProto;
 import io.trefoil.wire.proto.MapProto;
 import io.trefoil.wire.proto.StorageProto;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /// Converts a node's state on disk to bytes and back. The bytes are one byte with the version of
 /// the format, then a message of `storage.proto`.
@@ -41,18 +37,7 @@ public final class StorageCodec {
 
   /// Encodes a register.
   public static byte[] encode(Register register) {
-    var wire = StorageProto.StoredRegister.newBuilder();
-    if (!register.promised().equals(register.accepted())) {
-      wire.setPromised(ModelCodec.encode(register.promised()));
-    }
-    wire.setAccepted(ModelCodec.encode(register.accepted()));
-    register
-        .record()
-        .ifPresent(
-            record ->
-                wire.setRecord(
-                    RecordCodec.encode(record, register.dedupState(), register.accepted())));
-    return write(wire.build());
+    return write(out -> RecordCodec.encode(out, register));
   }
 
   /// Encodes a seed's vote.
@@ -83,14 +68,13 @@ public final class StorageCodec {
 
   /// Encodes the state of a partition as a whole.
   public static byte[] encode(PartitionReplica replica) {
-    var wire =
-        StorageProto.StoredReplica.newBuilder()
-            .setPartition(replica.partition())
-            .setEpoch(replica.epoch());
-    if (!replica.floor().equals(Ballot.ZERO)) {
-      wire.setFloor(ModelCodec.encode(replica.floor()));
-    }
-    return write(wire.build());
+    return write(
+        out -> {
+          out.uint32(StorageProto.StoredReplica.PARTITION_FIELD_NUMBER, replica.partition());
+          out.varint(StorageProto.StoredReplica.EPOCH_FIELD_NUMBER, replica.epoch());
+          ModelCodec.encodeUnless(
+              out, StorageProto.StoredReplica.FLOOR_FIELD_NUMBER, replica.floor(), Ballot.ZERO);
+        });
   }
 
   /// Encodes how far another node's store had come.
@@ -105,25 +89,23 @@ public final class StorageCodec {
 
   /// Encodes what a clean stop saves.
   public static byte[] encode(SavedReplicas saved) {
-    return write(StabilizationCodec.encode(saved));
+    return write(out -> StabilizationCodec.encode(out, saved));
   }
 
   /// The bytes of an entry of the change log.
   public static byte[] encode(HeldKey change) {
-    return write(ListingCodec.encode(change));
+    return write(out -> ListingCodec.encode(out, change));
   }
 
-  private static byte[] write(MessageLite wire) {
-    int size = wire.getSerializedSize();
-    var bytes = new byte[1 + size];
+  private static byte[] write(MessageLite generated) {
+    return write(out -> out.generated(generated));
+  }
+
+  private static byte[] write(Consumer<ProtoWriter> encoder) {
+    ProtoWriter.Measured message = ProtoWriter.measure(encoder);
+    var bytes = new byte[1 + message.bytes()];
     bytes[0] = FORMAT;
-    try {
-      var out = CodedOutputStream.newInstance(bytes, 1, size);
-      wire.writeTo(out);
-      out.checkNoSpaceLeft();
-    } catch (IOException e) {
-      throw new UncheckedIOException("the array has the exact size", e);
-    }
+    message.writeTo(bytes, 1);
     return bytes;
   }
 
@@ -131,20 +113,7 @@ public final class StorageCodec {
   ///
   /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
   public static Register decodeRegister(byte[] bytes) throws UnreadableStateException {
-    return read(
-        "a register",
-        bytes,
-        in -> {
-          var wire = StorageProto.StoredRegister.parseFrom(in);
-          Ballot accepted = ModelCodec.decode(wire.getAccepted());
-          Ballot promised = wire.hasPromised() ? ModelCodec.decode(wire.getPromised()) : accepted;
-          unless(!accepted.above(promised), "the promise is below the accepted ballot");
-          return new Register(
-              promised,
-              accepted,
-              RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
-              RecordCodec.dedupState(wire.getRecord(), accepted));
-        });
+    return read("a register", bytes, RecordCodec::register);
   }
 
   /// Decodes a seed's vote.
@@ -155,7 +124,7 @@ public final class StorageCodec {
         "a vote on the first map",
         bytes,
         in -> {
-          var wire = StorageProto.StoredVote.parseFrom(in);
+          var wire = in.generated(StorageProto.StoredVote.parser());
           return new GenesisVote(
               MapCodec.decode(wire.getPromised()),
               MapCodec.decode(wire.getAccepted()),
@@ -171,7 +140,7 @@ public final class StorageCodec {
         "a vote on the next map",
         bytes,
         in -> {
-          var wire = StorageProto.StoredCouncilVote.parseFrom(in);
+          var wire = in.generated(StorageProto.StoredCouncilVote.parser());
           return new CouncilVote(
               ModelCodec.epoch(wire.getEpoch()),
               MapCodec.decode(wire.getPromised()),
@@ -185,7 +154,9 @@ public final class StorageCodec {
   /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
   public static ClusterMap decodeMap(byte[] bytes) throws UnreadableStateException {
     return read(
-        "a cluster map", bytes, in -> ClusterMapCodec.decode(MapProto.ClusterMap.parseFrom(in)));
+        "a cluster map",
+        bytes,
+        in -> ClusterMapCodec.decode(in.generated(MapProto.ClusterMap.parser())));
   }
 
   /// Decodes the state of a partition as a whole.
@@ -196,10 +167,12 @@ public final class StorageCodec {
         "the state of a partition",
         bytes,
         in -> {
-          var wire = StorageProto.StoredReplica.parseFrom(in);
-          unless(wire.getPartition() >= 0 && wire.getEpoch() > 0, "no partition or epoch");
-          return new PartitionReplica(
-              wire.getPartition(), wire.getEpoch(), ModelCodec.decode(wire.getFloor()));
+          int partition = in.uint32(StorageProto.StoredReplica.PARTITION_FIELD_NUMBER);
+          long epoch = in.varint(StorageProto.StoredReplica.EPOCH_FIELD_NUMBER);
+          unless(partition >= 0 && epoch > 0, "no partition or epoch");
+          Ballot floor =
+              ModelCodec.ballot(in.message(StorageProto.StoredReplica.FLOOR_FIELD_NUMBER));
+          return new PartitionReplica(partition, epoch, floor);
         });
   }
 
@@ -211,7 +184,7 @@ public final class StorageCodec {
         "the progress of another node",
         bytes,
         in -> {
-          var wire = StorageProto.StoredProgress.parseFrom(in);
+          var wire = in.generated(StorageProto.StoredProgress.parser());
           return new Remembered(
               ModelCodec.node(wire.getNode()),
               ModelCodec.decode(wire.getAddress()),
@@ -223,25 +196,17 @@ public final class StorageCodec {
   ///
   /// @throws UnreadableStateException if this version or an earlier one did not write these bytes
   public static SavedReplicas decodeSaved(byte[] bytes) throws UnreadableStateException {
-    return read(
-        "the summary of the replicas",
-        bytes,
-        in -> StabilizationCodec.decode(StorageProto.SavedReplicas.parseFrom(in)));
+    return read("the summary of the replicas", bytes, StabilizationCodec::saved);
   }
 
   /// Reads an entry of the change log.
   ///
   /// @throws UnreadableStateException if the bytes are damaged, or of another format
   public static HeldKey decodeChange(byte[] bytes) throws UnreadableStateException {
-    return read(
-        "a logged change", bytes, in -> ListingCodec.decode(ListingProto.HeldKey.parseFrom(in)));
+    return read("a logged change", bytes, ListingCodec::heldKey);
   }
 
-  private interface Reader<T> {
-    T read(CodedInputStream in) throws IOException, UndecodableException;
-  }
-
-  private static <T> T read(String what, byte[] bytes, Reader<T> reader)
+  private static <T> T read(String what, byte[] bytes, ProtoReader.Decoder<T> decoder)
       throws UnreadableStateException {
     if (bytes.length == 0) {
       throw new UnreadableStateException(what + " on disk is empty");
@@ -251,16 +216,9 @@ public final class StorageCodec {
           what + " on disk has format " + bytes[0] + "; this version reads " + FORMAT);
     }
     try {
-      CodedInputStream in =
-          UnsafeByteOperations.unsafeWrap(bytes, 1, bytes.length - 1).newCodedInput();
-      in.enableAliasing(true);
-      return reader.read(in);
+      return ProtoReader.decode(bytes, 1, decoder);
     } catch (UndecodableException e) {
       throw new UnreadableStateException(what + " on disk is damaged: " + e.getMessage());
-    } catch (InvalidProtocolBufferException e) {
-      throw new UnreadableStateException(what + " on disk is damaged: it cannot be parsed");
-    } catch (IOException e) {
-      throw new UncheckedIOException("an array is read without I/O", e);
     }
   }
 }

@@ -19,6 +19,7 @@ import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -330,5 +331,14 @@ public final class RandomValues {
     var shuffled = new ArrayList<>(ids);
     Collections.shuffle(shuffled, random);
     return List.copyOf(shuffled.subList(0, Math.min(most, shuffled.size())));
+  }
+
+  /// A register, with or without a record.
+  public Register register() {
+    Ballot accepted = ballotOrZero();
+    return maybe(this::record)
+        .map(record -> Register.accepting(accepted, record, dedupState(accepted)))
+        .orElse(Register.EMPTY)
+        .promising(ballotOrZero().max(accepted));
   }
 }

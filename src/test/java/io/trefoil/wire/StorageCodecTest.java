@@ -16,7 +16,6 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
-import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.ModelProto;
@@ -35,13 +34,7 @@ class StorageCodecTest {
   void aRegisterComesBackAsItWas() throws UnreadableStateException {
     var values = new RandomValues(1);
     for (int i = 0; i < 2_000; i++) {
-      Ballot accepted = values.ballotOrZero();
-      var register =
-          values
-              .maybe(values::record)
-              .map(record -> Register.accepting(accepted, record, values.dedupState(accepted)))
-              .orElse(Register.EMPTY)
-              .promising(values.ballotOrZero().max(accepted));
+      Register register = values.register();
 
       assertEquals(register, StorageCodec.decodeRegister(StorageCodec.encode(register)));
     }
@@ -72,11 +65,11 @@ class StorageCodecTest {
 
   @Test
   void aRecordWithoutItsDedupStateIsUnreadable() {
-    Version version = new Version(new Ballot(1, HybridTimestamp.ofMillis(9), new NodeId(1), 2));
-    var record = ModelProto.Record.newBuilder().setVersion(ModelCodec.encode(version.ballot()));
+    var ballot = ModelProto.Ballot.newBuilder().setEpoch(1).setNode(1);
+    var record = ModelProto.Record.newBuilder().setVersion(ballot);
     byte[] message =
         StorageProto.StoredRegister.newBuilder()
-            .setAccepted(ModelCodec.encode(HIGH))
+            .setAccepted(ballot)
             .setRecord(record)
             .build()
             .toByteArray();

@@ -55,9 +55,11 @@ final class NextRelease {
     var bytes = new ByteArrayOutputStream();
     bytes.write(packet, 0, FRAME_BYTES);
     ByteString body = ByteString.copyFrom(packet, FRAME_BYTES, packet.length - FRAME_BYTES);
-    bytes.writeBytes(extended(PacketProto.Packet.getDescriptor(), body).toByteArray());
-    var unheardOf = PacketProto.Message.newBuilder().setUnknownFields(unknownFields);
-    bytes.writeBytes(PacketProto.Packet.newBuilder().addMessages(unheardOf).build().toByteArray());
+    // An empty message, which gets nothing but the unknown field.
+    var unheardOf =
+        PacketProto.Packet.newBuilder().addMessages(PacketProto.Message.getDefaultInstance());
+    ByteString whole = body.concat(unheardOf.build().toByteString());
+    bytes.writeBytes(extended(PacketProto.Packet.getDescriptor(), whole).toByteArray());
     return bytes.toByteArray();
   }
 

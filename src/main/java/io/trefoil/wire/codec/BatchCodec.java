@@ -2,9 +2,9 @@ package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
@@ -15,48 +15,39 @@ import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.RegisterProto;
-import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Encodes and decodes the messages between coordinators and proposers.
 final class BatchCodec {
 
   private BatchCodec() {}
 
-  static RegisterProto.Submit encode(Submit batch) {
-    var wire =
-        RegisterProto.Submit.newBuilder()
-            .setKey(batch.key().text())
-            .setNumber(batch.number())
-            .setSentMillis(batch.sentMillis())
-            .setTimeoutMillis(batch.timeoutMillis())
-            .setUntilMillis(batch.untilMillis())
-            .setHasReads(batch.hasReads());
-    batch.changes().forEach(change -> wire.addChanges(encode(change)));
-    return wire.build();
+  static void encode(ProtoWriter out, int field, Submit batch) {
+    int message = out.begin(field);
+    out.string(RegisterProto.Submit.KEY_FIELD_NUMBER, batch.key().text());
+    out.varint(RegisterProto.Submit.NUMBER_FIELD_NUMBER, batch.number());
+    out.varint(RegisterProto.Submit.SENT_MILLIS_FIELD_NUMBER, batch.sentMillis());
+    out.varint(RegisterProto.Submit.TIMEOUT_MILLIS_FIELD_NUMBER, batch.timeoutMillis());
+    out.varint(RegisterProto.Submit.UNTIL_MILLIS_FIELD_NUMBER, batch.untilMillis());
+    for (Request change : batch.changes()) {
+      encode(out, RegisterProto.Submit.CHANGES_FIELD_NUMBER, change);
+    }
+    out.bool(RegisterProto.Submit.HAS_READS_FIELD_NUMBER, batch.hasReads());
+    out.end(message);
   }
 
-  static Submit decode(RegisterProto.Submit wire) throws UndecodableException {
-    Key key = ModelCodec.key(wire.getKey());
-    var changes = new ArrayList<Request>(wire.getChangesCount());
-    for (ModelProto.Change each : wire.getChangesList()) {
-      // Only the coordinator waits for more than a quorum.
-      changes.add(
-          new Request(
-              change(key, each),
-              Request.Ack.QUORUM,
-              each.getIdempotency(),
-              ModelCodec.millis(each.getTtlMillis()),
-              timeout(each.getTimeoutMillis()),
-              each.getNamesCondition()));
-    }
+  static Submit submit(ProtoReader in) throws UndecodableException {
+    Key key = ModelCodec.key(in.string(RegisterProto.Submit.KEY_FIELD_NUMBER));
     return new Submit(
         key,
-        wire.getNumber(),
-        ModelCodec.millis(wire.getSentMillis()),
-        timeout(wire.getTimeoutMillis()),
-        ModelCodec.millis(wire.getUntilMillis()),
-        changes,
-        wire.getHasReads());
+        in.varint(RegisterProto.Submit.NUMBER_FIELD_NUMBER),
+        ModelCodec.millis(in.varint(RegisterProto.Submit.SENT_MILLIS_FIELD_NUMBER)),
+        timeout(in.varint(RegisterProto.Submit.TIMEOUT_MILLIS_FIELD_NUMBER)),
+        ModelCodec.millis(in.varint(RegisterProto.Submit.UNTIL_MILLIS_FIELD_NUMBER)),
+        in.repeated(RegisterProto.Submit.CHANGES_FIELD_NUMBER, change -> request(change, key)),
+        in.bool(RegisterProto.Submit.HAS_READS_FIELD_NUMBER));
   }
 
   private static long timeout(long millis) throws UndecodableException {
@@ -64,131 +55,170 @@ final class BatchCodec {
     return millis;
   }
 
-  private static ModelProto.Change encode(Request request) {
+  private static void encode(ProtoWriter out, int field, Request request) {
+    int message = out.begin(field);
     var change = (Operation.Change) request.operation();
-    var wire =
-        ModelProto.Change.newBuilder()
-            .setCondition(encode(change.condition()))
-            .setIdempotency(request.idempotency())
-            .setNamesCondition(request.namesCondition())
-            .setTtlMillis(request.ttlMillis())
-            .setTimeoutMillis(request.timeoutMillis());
+    if (change instanceof Operation.BuiltIn builtIn) {
+      encodeFunction(out, builtIn);
+    }
+    encode(out, ModelProto.Change.CONDITION_FIELD_NUMBER, change.condition());
+    out.fixed64(ModelProto.Change.IDEMPOTENCY_FIELD_NUMBER, request.idempotency());
+    out.varint(ModelProto.Change.TIMEOUT_MILLIS_FIELD_NUMBER, request.timeoutMillis());
+    out.varint(ModelProto.Change.TTL_MILLIS_FIELD_NUMBER, request.ttlMillis());
+    out.bool(ModelProto.Change.NAMES_CONDITION_FIELD_NUMBER, request.namesCondition());
+    if (change instanceof Operation.Call call) {
+      out.bytes(ModelProto.Change.CALL_FIELD_NUMBER, call.program());
+    }
+    out.end(message);
+  }
+
+  private static Request request(ProtoReader in, Key key) throws UndecodableException {
+    Optional<Function<Condition, Operation.Change>> builtIn = function(in, key);
+    Condition condition = condition(in.message(ModelProto.Change.CONDITION_FIELD_NUMBER));
+    long idempotency = in.fixed64(ModelProto.Change.IDEMPOTENCY_FIELD_NUMBER);
+    long timeoutMillis = timeout(in.varint(ModelProto.Change.TIMEOUT_MILLIS_FIELD_NUMBER));
+    long ttlMillis = ModelCodec.millis(in.varint(ModelProto.Change.TTL_MILLIS_FIELD_NUMBER));
+    boolean namesCondition = in.bool(ModelProto.Change.NAMES_CONDITION_FIELD_NUMBER);
+    Operation.Change change =
+        in.has(ModelProto.Change.CALL_FIELD_NUMBER)
+            ? new Operation.Call(key, in.bytes(ModelProto.Change.CALL_FIELD_NUMBER), condition)
+            : builtIn.orElseThrow(UndecodableException::newer).apply(condition);
+    // Only the coordinator waits for more than a quorum.
+    return new Request(
+        change, Request.Ack.QUORUM, idempotency, ttlMillis, timeoutMillis, namesCondition);
+  }
+
+  private static void encodeFunction(ProtoWriter out, Operation.BuiltIn change) {
     switch (change) {
-      case Operation.Put put -> wire.setPut(ModelCodec.encode(put.value()));
-      case Operation.Delete _ -> wire.setDelete(ModelProto.Change.Delete.getDefaultInstance());
-      case Operation.Expire _ -> wire.setExpire(ModelProto.Change.Expire.getDefaultInstance());
-      case Operation.Call call -> wire.setCall(UnsafeByteOperations.unsafeWrap(call.program()));
-      case Operation.Add add ->
-          wire.setAdd(
-              ModelProto.Change.Add.newBuilder()
-                  .setAmount(add.amount())
-                  .setMaxBytes(add.maxBytes()));
+      case Operation.Put put ->
+          ModelCodec.encode(out, ModelProto.Change.PUT_FIELD_NUMBER, put.value());
+      case Operation.Delete _ -> out.empty(ModelProto.Change.DELETE_FIELD_NUMBER);
+      case Operation.Expire _ -> out.empty(ModelProto.Change.EXPIRE_FIELD_NUMBER);
+      case Operation.Add add -> {
+        int message = out.begin(ModelProto.Change.ADD_FIELD_NUMBER);
+        out.signed(ModelProto.Change.Add.AMOUNT_FIELD_NUMBER, add.amount());
+        out.uint32(ModelProto.Change.Add.MAX_BYTES_FIELD_NUMBER, add.maxBytes());
+        out.end(message);
+      }
     }
-    return wire.build();
   }
 
-  private static Operation.Change change(Key key, ModelProto.Change wire)
+  /// Decodes a built-in change, which still lacks its condition; empty for any other change.
+  private static Optional<Function<Condition, Operation.Change>> function(ProtoReader in, Key key)
       throws UndecodableException {
-    Condition condition = decode(wire.getCondition());
-    return switch (wire.getFunctionCase()) {
-      case PUT -> new Operation.Put(key, ModelCodec.decode(wire.getPut()), condition);
-      case DELETE -> new Operation.Delete(key, condition);
-      case EXPIRE -> new Operation.Expire(key, condition);
-      case ADD ->
-          new Operation.Add(key, wire.getAdd().getAmount(), wire.getAdd().getMaxBytes(), condition);
-      case CALL -> new Operation.Call(key, wire.getCall().toByteArray(), condition);
-      case FUNCTION_NOT_SET -> throw UndecodableException.newer();
+    int field = in.oneof(ModelProto.Change.PUT_FIELD_NUMBER, ModelProto.Change.EXPIRE_FIELD_NUMBER);
+    ProtoReader function = in.message(field);
+    return switch (field) {
+      case ModelProto.Change.PUT_FIELD_NUMBER -> {
+        Value value = ModelCodec.value(function);
+        yield Optional.of(condition -> new Operation.Put(key, value, condition));
+      }
+      case ModelProto.Change.ADD_FIELD_NUMBER -> {
+        long amount = function.sint64(ModelProto.Change.Add.AMOUNT_FIELD_NUMBER);
+        int maxBytes = function.uint32(ModelProto.Change.Add.MAX_BYTES_FIELD_NUMBER);
+        yield Optional.of(condition -> new Operation.Add(key, amount, maxBytes, condition));
+      }
+      case ModelProto.Change.DELETE_FIELD_NUMBER ->
+          Optional.of(condition -> new Operation.Delete(key, condition));
+      case ModelProto.Change.EXPIRE_FIELD_NUMBER ->
+          Optional.of(condition -> new Operation.Expire(key, condition));
+      default -> Optional.empty();
     };
   }
 
-  static RegisterProto.Applied encode(Applied applied) {
-    Ballot ballot = applied.ballot();
-    var wire =
-        RegisterProto.Applied.newBuilder()
-            .setBatch(applied.batch())
-            .setBallot(ModelCodec.encode(ballot))
-            .setAcknowledgements(applied.acknowledgements());
-    applied.results().forEach(result -> wire.addResults(DedupStateCodec.encode(result, ballot)));
-    applied.found().ifPresent(record -> wire.setFound(RecordCodec.encode(record, ballot)));
-    return wire.build();
-  }
-
-  static Applied decode(RegisterProto.Applied wire) throws UndecodableException {
-    unless(wire.getAcknowledgements() >= 0, "acknowledgements");
-    Ballot ballot = ModelCodec.decode(wire.getBallot());
-    return new Applied(
-        wire.getBatch(),
-        ballot,
-        wire.getAcknowledgements(),
-        DedupStateCodec.results(wire.getResultsList(), ballot),
-        RecordCodec.decode(wire.hasFound(), wire.getFound(), ballot));
-  }
-
-  static RegisterProto.Delayed encode(Delayed delayed) {
-    return RegisterProto.Delayed.newBuilder()
-        .setBatch(delayed.batch())
-        .setWaitMillis(delayed.waitMillis())
-        .setPostponed(delayed.isPostponed())
-        .build();
-  }
-
-  static Delayed decode(RegisterProto.Delayed wire) throws UndecodableException {
-    unless(wire.getWaitMillis() >= 0, "wait");
-    return new Delayed(wire.getBatch(), wire.getWaitMillis(), wire.getPostponed());
-  }
-
-  static RegisterProto.Declined encode(Declined declined) {
-    return RegisterProto.Declined.newBuilder()
-        .setBatch(declined.batch())
-        .setHorizonMillis(declined.horizonMillis())
-        .setUnappliedMillis(declined.unappliedMillis())
-        .build();
-  }
-
-  static Declined decode(RegisterProto.Declined wire) throws UndecodableException {
-    return new Declined(
-        wire.getBatch(),
-        ModelCodec.millis(wire.getHorizonMillis()),
-        ModelCodec.millis(wire.getUnappliedMillis()));
-  }
-
-  private static ModelProto.Condition encode(Condition condition) {
-    var wire = ModelProto.Condition.newBuilder();
+  private static void encode(ProtoWriter out, int field, Condition condition) {
+    int message = out.begin(field);
     switch (condition) {
-      case Condition.Always _ -> wire.setAlways(ModelProto.Condition.Always.getDefaultInstance());
-      case Condition.Absent _ -> wire.setAbsent(ModelProto.Condition.Absent.getDefaultInstance());
-      case Condition.Present _ ->
-          wire.setPresent(ModelProto.Condition.Present.getDefaultInstance());
-      case Condition.VersionIn versionIn -> wire.setVersionIn(encode(versionIn));
+      case Condition.Always _ -> out.empty(ModelProto.Condition.ALWAYS_FIELD_NUMBER);
+      case Condition.Absent _ -> out.empty(ModelProto.Condition.ABSENT_FIELD_NUMBER);
+      case Condition.Present _ -> out.empty(ModelProto.Condition.PRESENT_FIELD_NUMBER);
+      case Condition.VersionIn(List<Version> versions) -> {
+        int list = out.begin(ModelProto.Condition.VERSION_IN_FIELD_NUMBER);
+        for (Version version : versions) {
+          ModelCodec.encode(
+              out, ModelProto.Condition.VersionIn.VERSIONS_FIELD_NUMBER, version.ballot());
+        }
+        out.end(list);
+      }
     }
-    return wire.build();
+    out.end(message);
   }
 
-  private static ModelProto.Condition.VersionIn encode(Condition.VersionIn condition) {
-    var wire = ModelProto.Condition.VersionIn.newBuilder();
-    for (Version version : condition.versions()) {
-      wire.addVersions(ModelCodec.encode(version));
-    }
-    return wire.build();
-  }
-
-  private static Condition decode(ModelProto.Condition wire) throws UndecodableException {
-    return switch (wire.getConditionCase()) {
-      case ALWAYS -> new Condition.Always();
-      case ABSENT -> new Condition.Absent();
-      case PRESENT -> new Condition.Present();
-      case VERSION_IN -> decode(wire.getVersionIn());
-      case CONDITION_NOT_SET -> throw UndecodableException.newer();
+  private static Condition condition(ProtoReader in) throws UndecodableException {
+    int field =
+        in.oneof(
+            ModelProto.Condition.ALWAYS_FIELD_NUMBER, ModelProto.Condition.VERSION_IN_FIELD_NUMBER);
+    ProtoReader condition = in.message(field);
+    return switch (field) {
+      case ModelProto.Condition.ALWAYS_FIELD_NUMBER -> new Condition.Always();
+      case ModelProto.Condition.ABSENT_FIELD_NUMBER -> new Condition.Absent();
+      case ModelProto.Condition.PRESENT_FIELD_NUMBER -> new Condition.Present();
+      case ModelProto.Condition.VERSION_IN_FIELD_NUMBER -> versionIn(condition);
+      default -> throw UndecodableException.newer();
     };
   }
 
-  private static Condition.VersionIn decode(ModelProto.Condition.VersionIn wire)
-      throws UndecodableException {
-    unless(wire.getVersionsCount() > 0, "condition");
-    var versions = new ArrayList<Version>(wire.getVersionsCount());
-    for (ModelProto.Ballot version : wire.getVersionsList()) {
-      versions.add(ModelCodec.version(version));
-    }
+  private static Condition versionIn(ProtoReader in) throws UndecodableException {
+    List<Version> versions =
+        in.repeated(
+            ModelProto.Condition.VersionIn.VERSIONS_FIELD_NUMBER,
+            each -> new Version(ModelCodec.anyBallot(each)));
+    unless(!versions.isEmpty(), "condition");
     return new Condition.VersionIn(versions);
+  }
+
+  static void encode(ProtoWriter out, int field, Applied applied) {
+    int message = out.begin(field);
+    Ballot ballot = applied.ballot();
+    out.varint(RegisterProto.Applied.BATCH_FIELD_NUMBER, applied.batch());
+    ModelCodec.encode(out, RegisterProto.Applied.BALLOT_FIELD_NUMBER, ballot);
+    out.uint32(RegisterProto.Applied.ACKNOWLEDGEMENTS_FIELD_NUMBER, applied.acknowledgements());
+    DedupStateCodec.encodeResults(
+        out, RegisterProto.Applied.RESULTS_FIELD_NUMBER, applied.results(), ballot);
+    RecordCodec.encode(out, RegisterProto.Applied.FOUND_FIELD_NUMBER, applied.found(), ballot);
+    out.end(message);
+  }
+
+  static Applied applied(ProtoReader in) throws UndecodableException {
+    long batch = in.varint(RegisterProto.Applied.BATCH_FIELD_NUMBER);
+    Ballot ballot = ModelCodec.ballot(in.message(RegisterProto.Applied.BALLOT_FIELD_NUMBER));
+    int acknowledgements = in.uint32(RegisterProto.Applied.ACKNOWLEDGEMENTS_FIELD_NUMBER);
+    unless(acknowledgements >= 0, "acknowledgements");
+    return new Applied(
+        batch,
+        ballot,
+        acknowledgements,
+        DedupStateCodec.results(in, RegisterProto.Applied.RESULTS_FIELD_NUMBER, ballot),
+        RecordCodec.record(in, RegisterProto.Applied.FOUND_FIELD_NUMBER, ballot));
+  }
+
+  static void encode(ProtoWriter out, int field, Delayed delayed) {
+    int message = out.begin(field);
+    out.varint(RegisterProto.Delayed.BATCH_FIELD_NUMBER, delayed.batch());
+    out.uint32(RegisterProto.Delayed.WAIT_MILLIS_FIELD_NUMBER, delayed.waitMillis());
+    out.bool(RegisterProto.Delayed.POSTPONED_FIELD_NUMBER, delayed.isPostponed());
+    out.end(message);
+  }
+
+  static Delayed delayed(ProtoReader in) throws UndecodableException {
+    long batch = in.varint(RegisterProto.Delayed.BATCH_FIELD_NUMBER);
+    int waitMillis = in.uint32(RegisterProto.Delayed.WAIT_MILLIS_FIELD_NUMBER);
+    unless(waitMillis >= 0, "wait");
+    return new Delayed(batch, waitMillis, in.bool(RegisterProto.Delayed.POSTPONED_FIELD_NUMBER));
+  }
+
+  static void encode(ProtoWriter out, int field, Declined declined) {
+    int message = out.begin(field);
+    out.varint(RegisterProto.Declined.BATCH_FIELD_NUMBER, declined.batch());
+    out.varint(RegisterProto.Declined.HORIZON_MILLIS_FIELD_NUMBER, declined.horizonMillis());
+    out.varint(RegisterProto.Declined.UNAPPLIED_MILLIS_FIELD_NUMBER, declined.unappliedMillis());
+    out.end(message);
+  }
+
+  static Declined declined(ProtoReader in) throws UndecodableException {
+    return new Declined(
+        in.varint(RegisterProto.Declined.BATCH_FIELD_NUMBER),
+        ModelCodec.millis(in.varint(RegisterProto.Declined.HORIZON_MILLIS_FIELD_NUMBER)),
+        ModelCodec.millis(in.varint(RegisterProto.Declined.UNAPPLIED_MILLIS_FIELD_NUMBER)));
   }
 }

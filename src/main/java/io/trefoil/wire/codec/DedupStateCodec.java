@@ -7,6 +7,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.StoredOutcome;
@@ -24,165 +25,184 @@ final class DedupStateCodec {
 
   private DedupStateCodec() {}
 
-  static ModelProto.DedupState encode(DedupState dedupState, Ballot ballot) {
-    var wire =
-        ModelProto.DedupState.newBuilder()
-            .setHorizonMillis(dedupState.horizonMillis())
-            .setTableUntilMillis(dedupState.tableUntilMillis());
+  static void encode(ProtoWriter out, int field, DedupState dedupState, Ballot ballot) {
+    int message = out.begin(field);
     for (Receipt receipt : dedupState.receipts()) {
-      var each =
-          ModelProto.Receipt.newBuilder()
-              .setCoordinator(receipt.coordinator().bits())
-              .setBatch(receipt.batch())
-              .setUntilMillis(receipt.untilMillis());
-      receipt.results().forEach(result -> each.addResults(encode(result, ballot)));
-      receipt.kinds().forEach(kind -> each.addKinds(ModelCodec.encode(kind)));
-      wire.addReceipts(each);
+      encode(out, ModelProto.DedupState.RECEIPTS_FIELD_NUMBER, receipt, ballot);
     }
-    dedupState.outcomes().forEach(outcome -> wire.addOutcomes(encode(outcome, ballot)));
-    return wire.build();
+    out.varint(ModelProto.DedupState.HORIZON_MILLIS_FIELD_NUMBER, dedupState.horizonMillis());
+    encodeOutcomes(out, ModelProto.DedupState.OUTCOMES_FIELD_NUMBER, dedupState.outcomes(), ballot);
+    out.varint(
+        ModelProto.DedupState.TABLE_UNTIL_MILLIS_FIELD_NUMBER, dedupState.tableUntilMillis());
+    out.end(message);
   }
 
-  static DedupState decode(ModelProto.DedupState wire, Ballot ballot) throws UndecodableException {
-    var receipts = new Receipt[wire.getReceiptsCount()];
-    for (int i = 0; i < receipts.length; i++) {
-      ModelProto.Receipt each = wire.getReceipts(i);
-      receipts[i] =
-          new Receipt(
-              ModelCodec.node(each.getCoordinator()),
-              each.getBatch(),
-              ModelCodec.millis(each.getUntilMillis()),
-              results(each.getResultsList(), ballot),
-              kinds(each));
-    }
+  static DedupState dedupState(ProtoReader in, Ballot ballot) throws UndecodableException {
     return new DedupState(
-        List.of(receipts),
-        ModelCodec.millis(wire.getHorizonMillis()),
-        outcomes(wire.getOutcomesList(), ballot),
-        ModelCodec.millis(wire.getTableUntilMillis()));
+        in.repeated(ModelProto.DedupState.RECEIPTS_FIELD_NUMBER, each -> receipt(each, ballot)),
+        ModelCodec.millis(in.varint(ModelProto.DedupState.HORIZON_MILLIS_FIELD_NUMBER)),
+        outcomes(in, ModelProto.DedupState.OUTCOMES_FIELD_NUMBER, ballot),
+        ModelCodec.millis(in.varint(ModelProto.DedupState.TABLE_UNTIL_MILLIS_FIELD_NUMBER)));
   }
 
-  private static List<OperationKind> kinds(ModelProto.Receipt wire) throws UndecodableException {
-    unless(wire.getKindsCount() == wire.getResultsCount(), "kind");
-    var kinds = new OperationKind[wire.getKindsCount()];
+  private static void encode(ProtoWriter out, int field, Receipt receipt, Ballot ballot) {
+    int message = out.begin(field);
+    out.fixed64(ModelProto.Receipt.COORDINATOR_FIELD_NUMBER, receipt.coordinator().bits());
+    out.varint(ModelProto.Receipt.BATCH_FIELD_NUMBER, receipt.batch());
+    out.varint(ModelProto.Receipt.UNTIL_MILLIS_FIELD_NUMBER, receipt.untilMillis());
+    encodeResults(out, ModelProto.Receipt.RESULTS_FIELD_NUMBER, receipt.results(), ballot);
+    out.uint32s(ModelProto.Receipt.KINDS_FIELD_NUMBER, receipt.kinds(), ModelCodec::numberOf);
+    out.end(message);
+  }
+
+  private static Receipt receipt(ProtoReader in, Ballot ballot) throws UndecodableException {
+    NodeId coordinator = ModelCodec.node(in.fixed64(ModelProto.Receipt.COORDINATOR_FIELD_NUMBER));
+    long batch = in.varint(ModelProto.Receipt.BATCH_FIELD_NUMBER);
+    long untilMillis = ModelCodec.millis(in.varint(ModelProto.Receipt.UNTIL_MILLIS_FIELD_NUMBER));
+    List<ChangeResult> results = results(in, ModelProto.Receipt.RESULTS_FIELD_NUMBER, ballot);
+    int[] numbers = in.uint32s(ModelProto.Receipt.KINDS_FIELD_NUMBER);
+    unless(numbers.length == results.size(), "kind");
+    var kinds = new OperationKind[numbers.length];
     for (int i = 0; i < kinds.length; i++) {
-      kinds[i] = ModelCodec.decode(wire.getKinds(i));
+      kinds[i] = ModelCodec.operationKind(numbers[i]);
     }
-    return List.of(kinds);
+    return new Receipt(coordinator, batch, untilMillis, results, List.of(kinds));
   }
 
-  static ModelProto.StoredOutcome encode(StoredOutcome outcome, Ballot ballot) {
-    return ModelProto.StoredOutcome.newBuilder()
-        .setIdempotency(outcome.idempotency())
-        .setFingerprint(outcome.fingerprint())
-        .setUntilMillis(outcome.untilMillis())
-        .setResult(encode(outcome.result(), ballot))
-        .build();
+  static void encodeOutcomes(
+      ProtoWriter out, int field, List<StoredOutcome> outcomes, Ballot ballot) {
+    for (StoredOutcome outcome : outcomes) {
+      int message = out.begin(field);
+      out.fixed64(ModelProto.StoredOutcome.IDEMPOTENCY_FIELD_NUMBER, outcome.idempotency());
+      out.fixed64(ModelProto.StoredOutcome.FINGERPRINT_FIELD_NUMBER, outcome.fingerprint());
+      out.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER, outcome.untilMillis());
+      encode(out, ModelProto.StoredOutcome.RESULT_FIELD_NUMBER, outcome.result(), ballot);
+      out.end(message);
+    }
   }
 
-  static List<StoredOutcome> outcomes(List<ModelProto.StoredOutcome> wire, Ballot ballot)
+  static List<StoredOutcome> outcomes(ProtoReader in, int field, Ballot ballot)
       throws UndecodableException {
-    var outcomes = new StoredOutcome[wire.size()];
-    for (int i = 0; i < outcomes.length; i++) {
-      ModelProto.StoredOutcome each = wire.get(i);
-      unless(each.getIdempotency() != 0 && each.getUntilMillis() != 0, "idempotency");
-      outcomes[i] =
-          new StoredOutcome(
-              each.getIdempotency(),
-              each.getFingerprint(),
-              ModelCodec.millis(each.getUntilMillis()),
-              decode(each.getResult(), ballot));
-    }
-    return List.of(outcomes);
+    return in.repeated(field, each -> outcome(each, ballot));
   }
 
-  static ModelProto.ChangeResult encode(ChangeResult result, Ballot ballot) {
-    var wire = ModelProto.ChangeResult.newBuilder();
+  private static StoredOutcome outcome(ProtoReader in, Ballot ballot) throws UndecodableException {
+    long idempotency = in.fixed64(ModelProto.StoredOutcome.IDEMPOTENCY_FIELD_NUMBER);
+    long fingerprint = in.fixed64(ModelProto.StoredOutcome.FINGERPRINT_FIELD_NUMBER);
+    long untilMillis =
+        ModelCodec.millis(in.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER));
+    unless(idempotency != 0 && untilMillis != 0, "idempotency");
+    ChangeResult result = result(in.message(ModelProto.StoredOutcome.RESULT_FIELD_NUMBER), ballot);
+    return new StoredOutcome(idempotency, fingerprint, untilMillis, result);
+  }
+
+  static void encodeResults(ProtoWriter out, int field, List<ChangeResult> results, Ballot ballot) {
+    for (ChangeResult result : results) {
+      encode(out, field, result, ballot);
+    }
+  }
+
+  static List<ChangeResult> results(ProtoReader in, int field, Ballot ballot)
+      throws UndecodableException {
+    return in.repeated(field, each -> result(each, ballot));
+  }
+
+  private static void encode(ProtoWriter out, int field, ChangeResult result, Ballot ballot) {
+    int message = out.begin(field);
     switch (result) {
       case ChangeResult.Written(Version version, var reply) -> {
-        setVersion(wire.setKind(Kind.KIND_WRITTEN), version.ballot(), ballot);
-        reply.ifPresent(value -> wire.setReply(ModelCodec.encode(value)));
+        out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_WRITTEN_VALUE);
+        encodeVersion(out, version.ballot(), ballot);
+        reply.ifPresent(
+            value -> ModelCodec.encode(out, ModelProto.ChangeResult.REPLY_FIELD_NUMBER, value));
       }
-      case ChangeResult.Kept(var reply) ->
-          wire.setKind(Kind.KIND_KEPT).setReply(ModelCodec.encode(reply));
+      case ChangeResult.Kept(Value reply) -> {
+        out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_KEPT_VALUE);
+        ModelCodec.encode(out, ModelProto.ChangeResult.REPLY_FIELD_NUMBER, reply);
+      }
       case ChangeResult.Refused(var current) -> {
-        wire.setKind(Kind.KIND_REFUSED);
-        current.ifPresent(version -> setVersion(wire, version.ballot(), ballot));
+        out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_REFUSED_VALUE);
+        current.ifPresent(version -> encodeVersion(out, version.ballot(), ballot));
       }
-      case ChangeResult.Invalid(Cause cause) -> wire.setKind(encode(cause));
+      case ChangeResult.Invalid(Cause cause) ->
+          out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, numberOf(cause));
     }
-    return wire.build();
+    out.end(message);
   }
 
-  private static Kind encode(Cause cause) {
+  private static ChangeResult result(ProtoReader in, Ballot ballot) throws UndecodableException {
+    int kind = in.uint32(ModelProto.ChangeResult.KIND_FIELD_NUMBER);
+    Optional<Version> version = version(in, ballot);
+    Optional<Value> reply =
+        in.optional(
+            ModelProto.ChangeResult.REPLY_FIELD_NUMBER,
+            value -> ModelCodec.value(value, Operation.Call.MAX_BYTES));
+    return switch (kind) {
+      case Kind.KIND_WRITTEN_VALUE ->
+          new ChangeResult.Written(version.orElseThrow(() -> because("result")), reply);
+      case Kind.KIND_KEPT_VALUE ->
+          new ChangeResult.Kept(reply.orElseThrow(() -> because("result")));
+      case Kind.KIND_REFUSED_VALUE -> new ChangeResult.Refused(version);
+      default -> new ChangeResult.Invalid(cause(kind));
+    };
+  }
+
+  private static int numberOf(Cause cause) {
     return switch (cause) {
-      case NOT_A_NUMBER -> Kind.KIND_NOT_A_NUMBER;
-      case OVERFLOW -> Kind.KIND_OVERFLOW;
-      case TOO_LARGE -> Kind.KIND_TOO_LARGE;
-      case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED;
-      case RESERVED_KEY -> Kind.KIND_RESERVED_KEY;
-      case PROGRAM_TOO_LARGE -> Kind.KIND_PROGRAM_TOO_LARGE;
-      case REPLY_TOO_LARGE -> Kind.KIND_REPLY_TOO_LARGE;
-      case PROGRAM_FAILED -> Kind.KIND_PROGRAM_FAILED;
-      case DISK_FULL -> Kind.KIND_DISK_FULL;
-      case TIME_UNKNOWN -> Kind.KIND_TIME_UNKNOWN;
+      case NOT_A_NUMBER -> Kind.KIND_NOT_A_NUMBER_VALUE;
+      case OVERFLOW -> Kind.KIND_OVERFLOW_VALUE;
+      case TOO_LARGE -> Kind.KIND_TOO_LARGE_VALUE;
+      case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE;
+      case RESERVED_KEY -> Kind.KIND_RESERVED_KEY_VALUE;
+      case PROGRAM_TOO_LARGE -> Kind.KIND_PROGRAM_TOO_LARGE_VALUE;
+      case REPLY_TOO_LARGE -> Kind.KIND_REPLY_TOO_LARGE_VALUE;
+      case PROGRAM_FAILED -> Kind.KIND_PROGRAM_FAILED_VALUE;
+      case DISK_FULL -> Kind.KIND_DISK_FULL_VALUE;
+      case TIME_UNKNOWN -> Kind.KIND_TIME_UNKNOWN_VALUE;
     };
   }
 
-  private static void setVersion(
-      ModelProto.ChangeResult.Builder wire, Ballot version, Ballot ballot) {
+  private static Cause cause(int kind) throws UndecodableException {
+    return switch (kind) {
+      case Kind.KIND_NOT_A_NUMBER_VALUE -> Cause.NOT_A_NUMBER;
+      case Kind.KIND_OVERFLOW_VALUE -> Cause.OVERFLOW;
+      case Kind.KIND_TOO_LARGE_VALUE -> Cause.TOO_LARGE;
+      case Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE -> Cause.IDEMPOTENCY_KEY_REUSED;
+      case Kind.KIND_RESERVED_KEY_VALUE -> Cause.RESERVED_KEY;
+      case Kind.KIND_PROGRAM_TOO_LARGE_VALUE -> Cause.PROGRAM_TOO_LARGE;
+      case Kind.KIND_REPLY_TOO_LARGE_VALUE -> Cause.REPLY_TOO_LARGE;
+      case Kind.KIND_PROGRAM_FAILED_VALUE -> Cause.PROGRAM_FAILED;
+      case Kind.KIND_DISK_FULL_VALUE -> Cause.DISK_FULL;
+      case Kind.KIND_TIME_UNKNOWN_VALUE -> Cause.TIME_UNKNOWN;
+      case Kind.KIND_UNSPECIFIED_VALUE -> throw because("result");
+      default -> throw UndecodableException.newer();
+    };
+  }
+
+  private static void encodeVersion(ProtoWriter out, Ballot version, Ballot ballot) {
     if (version.sharesTermWith(ballot) && version.step() <= ballot.step()) {
-      wire.setStepsBefore(ballot.step() - version.step());
+      out.optionalVarint(
+          ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER, ballot.step() - version.step());
     } else {
-      wire.setBallot(ModelCodec.encode(version));
+      ModelCodec.encode(out, ModelProto.ChangeResult.BALLOT_FIELD_NUMBER, version);
     }
   }
 
-  static List<ChangeResult> results(List<ModelProto.ChangeResult> wire, Ballot ballot)
+  private static Optional<Version> version(ProtoReader in, Ballot ballot)
       throws UndecodableException {
-    var results = new ChangeResult[wire.size()];
-    for (int i = 0; i < results.length; i++) {
-      results[i] = decode(wire.get(i), ballot);
-    }
-    return List.of(results);
-  }
-
-  private static ChangeResult decode(ModelProto.ChangeResult wire, Ballot ballot)
-      throws UndecodableException {
-    return switch (wire.getKind()) {
-      case KIND_WRITTEN ->
-          new ChangeResult.Written(
-              version(wire, ballot).orElseThrow(() -> because("result")),
-              wire.hasReply() ? Optional.of(reply(wire)) : Optional.empty());
-      case KIND_KEPT -> new ChangeResult.Kept(reply(wire));
-      case KIND_REFUSED -> new ChangeResult.Refused(version(wire, ballot));
-      case KIND_NOT_A_NUMBER -> new ChangeResult.Invalid(Cause.NOT_A_NUMBER);
-      case KIND_OVERFLOW -> new ChangeResult.Invalid(Cause.OVERFLOW);
-      case KIND_TOO_LARGE -> new ChangeResult.Invalid(Cause.TOO_LARGE);
-      case KIND_IDEMPOTENCY_KEY_REUSED -> new ChangeResult.Invalid(Cause.IDEMPOTENCY_KEY_REUSED);
-      case KIND_RESERVED_KEY -> new ChangeResult.Invalid(Cause.RESERVED_KEY);
-      case KIND_PROGRAM_TOO_LARGE -> new ChangeResult.Invalid(Cause.PROGRAM_TOO_LARGE);
-      case KIND_REPLY_TOO_LARGE -> new ChangeResult.Invalid(Cause.REPLY_TOO_LARGE);
-      case KIND_PROGRAM_FAILED -> new ChangeResult.Invalid(Cause.PROGRAM_FAILED);
-      case KIND_DISK_FULL -> new ChangeResult.Invalid(Cause.DISK_FULL);
-      case KIND_TIME_UNKNOWN -> new ChangeResult.Invalid(Cause.TIME_UNKNOWN);
-      case UNRECOGNIZED -> throw UndecodableException.newer();
-      case KIND_UNSPECIFIED -> throw because("result");
-    };
-  }
-
-  private static Value reply(ModelProto.ChangeResult wire) throws UndecodableException {
-    return ModelCodec.decode(wire.getReply(), Operation.Call.MAX_BYTES);
-  }
-
-  private static Optional<Version> version(ModelProto.ChangeResult wire, Ballot ballot)
-      throws UndecodableException {
-    unless(wire.getStepsBefore() >= 0 && wire.getStepsBefore() <= ballot.step(), "ballot");
-    return switch (wire.getVersionCase()) {
-      case BALLOT -> Optional.of(RecordCodec.version(wire.getBallot()));
-      case STEPS_BEFORE ->
-          Optional.of(new Version(ballot.withStep(ballot.step() - wire.getStepsBefore())));
-      case VERSION_NOT_SET -> Optional.empty();
+    int field =
+        in.oneof(
+            ModelProto.ChangeResult.BALLOT_FIELD_NUMBER,
+            ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER);
+    return switch (field) {
+      case ModelProto.ChangeResult.BALLOT_FIELD_NUMBER ->
+          Optional.of(ModelCodec.version(in.message(field)));
+      case ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER -> {
+        long steps = in.varint(field);
+        unless(steps >= 0 && steps <= ballot.step(), "ballot");
+        yield Optional.of(new Version(ballot.withStep(ballot.step() - steps)));
+      }
+      default -> Optional.empty();
     };
   }
 }

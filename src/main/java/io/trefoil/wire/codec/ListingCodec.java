@@ -6,14 +6,14 @@ import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ValueSummary;
 import io.trefoil.wire.proto.ListingProto;
-import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Encodes and decodes the messages of listings.
@@ -21,116 +21,142 @@ public final class ListingCodec {
 
   private ListingCodec() {}
 
-  public static ListingProto.ListingMessage encode(ListingMessage message) {
-    var wire = ListingProto.ListingMessage.newBuilder().setNumber(message.number());
+  /// Encodes the fields of a `ListingMessage`.
+  public static void encode(ProtoWriter out, ListingMessage message) {
+    out.varint(ListingProto.ListingMessage.NUMBER_FIELD_NUMBER, message.number());
     switch (message) {
-      case ListKeys question -> wire.setList(encode(question));
-      case HeldKeys answer -> wire.setHeld(encode(answer));
+      case ListKeys question ->
+          encode(out, ListingProto.ListingMessage.LIST_FIELD_NUMBER, question);
+      case HeldKeys answer -> encode(out, ListingProto.ListingMessage.HELD_FIELD_NUMBER, answer);
     }
-    return wire.build();
   }
 
   /// Decodes a message of the listing protocol.
   ///
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
-  public static ListingMessage decode(ListingProto.ListingMessage wire)
-      throws UndecodableException {
-    return switch (wire.getBodyCase()) {
-      case LIST -> decode(wire.getNumber(), wire.getList());
-      case HELD -> decode(wire.getNumber(), wire.getHeld());
-      case BODY_NOT_SET -> throw UndecodableException.newer();
+  public static ListingMessage decode(ProtoReader in) throws UndecodableException {
+    long number = in.varint(ListingProto.ListingMessage.NUMBER_FIELD_NUMBER);
+    int field =
+        in.oneof(
+            ListingProto.ListingMessage.LIST_FIELD_NUMBER,
+            ListingProto.ListingMessage.HELD_FIELD_NUMBER);
+    return switch (field) {
+      case ListingProto.ListingMessage.LIST_FIELD_NUMBER -> listKeys(in.message(field), number);
+      case ListingProto.ListingMessage.HELD_FIELD_NUMBER -> heldKeys(in.message(field), number);
+      default -> throw UndecodableException.newer();
     };
   }
 
-  private static ListingProto.ListKeys encode(ListKeys question) {
-    var wire = ListingProto.ListKeys.newBuilder().setMost(question.most());
+  private static void encode(ProtoWriter out, int field, ListKeys question) {
+    int message = out.begin(field);
     switch (question.scope()) {
-      case KeyScope.WithPrefix(Level(String prefix, String delimiter), boolean skips) ->
-          wire.setPrefix(prefix).setDelimiter(delimiter).setSkips(skips);
-      case KeyScope.OfPartition(int partition) -> wire.setPartition(partition);
+      case KeyScope.WithPrefix(Level level, _) ->
+          out.string(ListingProto.ListKeys.PREFIX_FIELD_NUMBER, level.prefix());
+      case KeyScope.OfPartition(int partition) ->
+          out.optionalVarint(ListingProto.ListKeys.PARTITION_FIELD_NUMBER, partition);
     }
-    question.after().ifPresent(key -> wire.setAfter(key.text()));
-    return wire.build();
+    question
+        .after()
+        .ifPresent(key -> out.string(ListingProto.ListKeys.AFTER_FIELD_NUMBER, key.text()));
+    out.uint32(ListingProto.ListKeys.MOST_FIELD_NUMBER, question.most());
+    if (question.scope() instanceof KeyScope.WithPrefix(Level level, boolean skips)) {
+      if (!level.delimiter().isEmpty()) {
+        out.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER, level.delimiter());
+      }
+      out.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER, skips);
+    }
+    out.end(message);
   }
 
-  private static ListKeys decode(long number, ListingProto.ListKeys wire)
-      throws UndecodableException {
-    unless(wire.getMost() > 0, "most");
-    return new ListKeys(
-        number, scope(wire), ModelCodec.key(wire.hasAfter(), wire.getAfter()), wire.getMost());
-  }
-
-  private static KeyScope scope(ListingProto.ListKeys wire) throws UndecodableException {
-    return switch (wire.getScopeCase()) {
-      case PREFIX ->
-          new KeyScope.WithPrefix(
-              new Level(partOfKey(wire.getPrefix()), partOfKey(wire.getDelimiter())),
-              wire.getSkips());
-      case PARTITION -> new KeyScope.OfPartition(ModelCodec.partition(wire.getPartition()));
-      case SCOPE_NOT_SET -> throw UndecodableException.newer();
-    };
+  private static ListKeys listKeys(ProtoReader in, long number) throws UndecodableException {
+    int field =
+        in.oneof(
+            ListingProto.ListKeys.PREFIX_FIELD_NUMBER,
+            ListingProto.ListKeys.PARTITION_FIELD_NUMBER);
+    boolean hasPrefix = field == ListingProto.ListKeys.PREFIX_FIELD_NUMBER;
+    String prefix = hasPrefix ? partOfKey(in.string(field)) : "";
+    int partition = hasPrefix ? 0 : ModelCodec.partition(in.uint32(field));
+    Optional<Key> after = ModelCodec.optionalKey(in, ListingProto.ListKeys.AFTER_FIELD_NUMBER);
+    int most = in.uint32(ListingProto.ListKeys.MOST_FIELD_NUMBER);
+    unless(most > 0, "most");
+    String delimiter = partOfKey(in.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER));
+    boolean skips = in.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER);
+    KeyScope scope =
+        switch (field) {
+          case ListingProto.ListKeys.PREFIX_FIELD_NUMBER ->
+              new KeyScope.WithPrefix(new Level(prefix, delimiter), skips);
+          case ListingProto.ListKeys.PARTITION_FIELD_NUMBER -> new KeyScope.OfPartition(partition);
+          default -> throw UndecodableException.newer();
+        };
+    return new ListKeys(number, scope, after, most);
   }
 
   private static String partOfKey(String text) throws UndecodableException {
     return text.isEmpty() ? text : ModelCodec.key(text).text();
   }
 
-  private static ListingProto.HeldKeys encode(HeldKeys answer) {
-    var wire = ListingProto.HeldKeys.newBuilder().setEpoch(answer.epoch());
-    for (HeldKey each : answer.keys()) {
-      wire.addKeys(encode(each));
-    }
-    answer.end().ifPresent(key -> wire.setEnd(key.text()));
-    return wire.addAllDamaged(answer.damaged()).build();
+  private static void encode(ProtoWriter out, int field, HeldKeys answer) {
+    int message = out.begin(field);
+    out.varint(ListingProto.HeldKeys.EPOCH_FIELD_NUMBER, answer.epoch());
+    encodeKeys(out, ListingProto.HeldKeys.KEYS_FIELD_NUMBER, answer.keys());
+    answer.end().ifPresent(key -> out.string(ListingProto.HeldKeys.END_FIELD_NUMBER, key.text()));
+    out.uint32s(ListingProto.HeldKeys.DAMAGED_FIELD_NUMBER, answer.damaged(), Integer::intValue);
+    out.end(message);
   }
 
-  private static HeldKeys decode(long number, ListingProto.HeldKeys wire)
-      throws UndecodableException {
-    var keys = new ArrayList<HeldKey>(wire.getKeysCount());
-    for (ListingProto.HeldKey each : wire.getKeysList()) {
-      keys.add(decode(each));
-    }
+  private static HeldKeys heldKeys(ProtoReader in, long number) throws UndecodableException {
     return new HeldKeys(
         number,
-        ModelCodec.epoch(wire.getEpoch()),
-        keys,
-        ModelCodec.key(wire.hasEnd(), wire.getEnd()),
-        ModelCodec.partitions(wire.getDamagedList()));
+        ModelCodec.epoch(in.varint(ListingProto.HeldKeys.EPOCH_FIELD_NUMBER)),
+        in.repeated(ListingProto.HeldKeys.KEYS_FIELD_NUMBER, ListingCodec::heldKey),
+        ModelCodec.optionalKey(in, ListingProto.HeldKeys.END_FIELD_NUMBER),
+        ModelCodec.partitions(in.uint32s(ListingProto.HeldKeys.DAMAGED_FIELD_NUMBER)));
   }
 
-  /// Encodes what a voter holds for a key.
-  public static ListingProto.HeldKey encode(HeldKey held) {
-    var wire =
-        ListingProto.HeldKey.newBuilder()
-            .setKey(held.key().text())
-            .setAccepted(ModelCodec.encode(held.accepted()))
-            .setDeleted(held.isDeleted())
-            .setExpiresAtMillis(held.expiresAtMillis());
-    held.summary().map(ValueSummary::size).ifPresent(wire::setSize);
-    held.summary()
-        .map(ValueSummary::contentType)
-        .filter(type -> !type.equals(Value.OCTETS))
-        .ifPresent(wire::setContentType);
-    if (!held.version().ballot().equals(held.accepted())) {
-      wire.setVersion(ModelCodec.encode(held.version()));
+  static void encodeKeys(ProtoWriter out, int field, List<HeldKey> keys) {
+    for (HeldKey held : keys) {
+      int message = out.begin(field);
+      encode(out, held);
+      out.end(message);
     }
-    return wire.build();
+  }
+
+  /// Encodes the fields of what a voter holds for a key.
+  public static void encode(ProtoWriter out, HeldKey held) {
+    out.string(ListingProto.HeldKey.KEY_FIELD_NUMBER, held.key().text());
+    ModelCodec.encode(out, ListingProto.HeldKey.ACCEPTED_FIELD_NUMBER, held.accepted());
+    ModelCodec.encodeUnless(
+        out, ListingProto.HeldKey.VERSION_FIELD_NUMBER, held.version().ballot(), held.accepted());
+    out.bool(ListingProto.HeldKey.DELETED_FIELD_NUMBER, held.isDeleted());
+    out.varint(ListingProto.HeldKey.EXPIRES_AT_MILLIS_FIELD_NUMBER, held.expiresAtMillis());
+    if (held.summary().isPresent()) {
+      ValueSummary summary = held.summary().get();
+      out.optionalVarint(ListingProto.HeldKey.SIZE_FIELD_NUMBER, summary.size());
+      ModelCodec.encodeContentType(
+          out, ListingProto.HeldKey.CONTENT_TYPE_FIELD_NUMBER, summary.contentType());
+    }
   }
 
   /// Decodes what a voter holds for a key.
   ///
   /// @throws UndecodableException if it is invalid
-  public static HeldKey decode(ListingProto.HeldKey wire) throws UndecodableException {
-    unless(wire.getExpiresAtMillis() >= 0, "expiry");
-    unless(wire.getSize() >= 0, "size");
-    String type = wire.hasContentType() ? wire.getContentType() : Value.OCTETS;
-    Ballot accepted = ModelCodec.drawn(wire.getAccepted());
-    return new HeldKey(
-        ModelCodec.key(wire.getKey()),
-        accepted,
-        wire.hasVersion() ? RecordCodec.version(wire.getVersion()) : new Version(accepted),
-        wire.getDeleted(),
-        wire.getExpiresAtMillis(),
-        wire.hasSize() ? Optional.of(new ValueSummary(wire.getSize(), type)) : Optional.empty());
+  public static HeldKey heldKey(ProtoReader in) throws UndecodableException {
+    Key key = ModelCodec.key(in.string(ListingProto.HeldKey.KEY_FIELD_NUMBER));
+    Ballot accepted = ModelCodec.drawn(in.message(ListingProto.HeldKey.ACCEPTED_FIELD_NUMBER));
+    Version version =
+        in.optional(ListingProto.HeldKey.VERSION_FIELD_NUMBER, ModelCodec::version)
+            .orElse(new Version(accepted));
+    boolean isDeleted = in.bool(ListingProto.HeldKey.DELETED_FIELD_NUMBER);
+    long expiresAtMillis = in.varint(ListingProto.HeldKey.EXPIRES_AT_MILLIS_FIELD_NUMBER);
+    unless(expiresAtMillis >= 0, "expiry");
+    return new HeldKey(key, accepted, version, isDeleted, expiresAtMillis, summary(in));
+  }
+
+  private static Optional<ValueSummary> summary(ProtoReader in) throws UndecodableException {
+    boolean isPresent = in.has(ListingProto.HeldKey.SIZE_FIELD_NUMBER);
+    int size = in.uint32(ListingProto.HeldKey.SIZE_FIELD_NUMBER);
+    unless(size >= 0, "size");
+    String type = ModelCodec.contentType(in, ListingProto.HeldKey.CONTENT_TYPE_FIELD_NUMBER);
+    return isPresent ? Optional.of(new ValueSummary(size, type)) : Optional.empty();
   }
 }

@@ -3,8 +3,6 @@ package io.trefoil.wire.codec;
 import static io.trefoil.wire.codec.UndecodableException.because;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -17,6 +15,7 @@ import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.proto.ModelProto;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,49 +24,55 @@ public final class ModelCodec {
 
   private ModelCodec() {}
 
-  public static ModelProto.Ballot encode(Ballot ballot) {
-    return ModelProto.Ballot.newBuilder()
-        .setEpoch(ballot.epoch())
-        .setAt(ballot.at().bits())
-        .setNode(ballot.node().bits())
-        .setDraw(ballot.draw())
-        .setStep(ballot.step())
-        .build();
+  /// Encodes a ballot as a field.
+  public static void encode(ProtoWriter out, int field, Ballot ballot) {
+    int message = out.begin(field);
+    out.varint(ModelProto.Ballot.EPOCH_FIELD_NUMBER, ballot.epoch());
+    out.fixed64(ModelProto.Ballot.AT_FIELD_NUMBER, ballot.at().bits());
+    out.fixed64(ModelProto.Ballot.NODE_FIELD_NUMBER, ballot.node().bits());
+    out.varint(ModelProto.Ballot.DRAW_FIELD_NUMBER, ballot.draw());
+    out.varint(ModelProto.Ballot.STEP_FIELD_NUMBER, ballot.step());
+    out.end(message);
   }
 
-  static ModelProto.Ballot encode(Version version) {
-    return encode(version.ballot());
+  /// Encodes a ballot as a field, unless it is the one that the decoder assumes without the field.
+  public static void encodeUnless(ProtoWriter out, int field, Ballot ballot, Ballot assumed) {
+    if (!ballot.equals(assumed)) {
+      encode(out, field, ballot);
+    }
   }
 
   /// Decodes a real ballot or [Ballot#ZERO].
-  public static Ballot decode(ModelProto.Ballot wire) throws UndecodableException {
-    if (wire.getEpoch() > 0) {
-      return drawn(wire);
-    }
-    boolean zero =
-        wire.getEpoch() == 0 && wire.getAt() == 0 && wire.getNode() == 0 && wire.getDraw() == 0;
-    unless(zero && wire.getStep() == 0, "ballot");
-    return Ballot.ZERO;
+  public static Ballot ballot(ProtoReader in) throws UndecodableException {
+    Ballot ballot = anyBallot(in);
+    unless(isDrawn(ballot) || ballot.equals(Ballot.ZERO), "ballot");
+    return ballot;
   }
 
   /// Decodes a real ballot, not [Ballot#ZERO].
-  static Ballot drawn(ModelProto.Ballot wire) throws UndecodableException {
-    unless(wire.getEpoch() > 0 && wire.getStep() >= 0, "ballot");
-    return any(wire);
+  static Ballot drawn(ProtoReader in) throws UndecodableException {
+    Ballot ballot = anyBallot(in);
+    unless(isDrawn(ballot), "ballot");
+    return ballot;
   }
 
-  /// Decodes a version that a client may have invented.
-  static Version version(ModelProto.Ballot wire) {
-    return new Version(any(wire));
+  private static boolean isDrawn(Ballot ballot) {
+    return ballot.epoch() > 0 && ballot.step() >= 0;
   }
 
-  private static Ballot any(ModelProto.Ballot wire) {
+  /// Decodes the version of a write.
+  static Version version(ProtoReader in) throws UndecodableException {
+    return new Version(ballot(in));
+  }
+
+  /// Decodes a ballot without any check, because a client may have invented it.
+  static Ballot anyBallot(ProtoReader in) throws UndecodableException {
     return new Ballot(
-        wire.getEpoch(),
-        new HybridTimestamp(wire.getAt()),
-        new NodeId(wire.getNode()),
-        wire.getDraw(),
-        wire.getStep());
+        in.varint(ModelProto.Ballot.EPOCH_FIELD_NUMBER),
+        new HybridTimestamp(in.fixed64(ModelProto.Ballot.AT_FIELD_NUMBER)),
+        new NodeId(in.fixed64(ModelProto.Ballot.NODE_FIELD_NUMBER)),
+        in.varint(ModelProto.Ballot.DRAW_FIELD_NUMBER),
+        in.varint(ModelProto.Ballot.STEP_FIELD_NUMBER));
   }
 
   static Key key(String text) throws UndecodableException {
@@ -95,6 +100,12 @@ public final class ModelCodec {
     return wire;
   }
 
+  /// Checks the number of a node's run, which counts from 1.
+  public static long run(long wire) throws UndecodableException {
+    unless(wire > 0, "run");
+    return wire;
+  }
+
   /// Decodes the id of a real node, not [NodeId#NONE].
   public static NodeId node(long wire) throws UndecodableException {
     unless(wire != 0, "node");
@@ -111,16 +122,16 @@ public final class ModelCodec {
   }
 
   /// Checks a list of partitions.
-  static List<Integer> partitions(List<Integer> wire) throws UndecodableException {
+  static List<Integer> partitions(int... wire) throws UndecodableException {
     for (int each : wire) {
       partition(each);
     }
-    return List.copyOf(wire);
+    return Arrays.stream(wire).boxed().toList();
   }
 
   /// Decodes a key that may have been left out.
-  static Optional<Key> key(boolean present, String text) throws UndecodableException {
-    return present ? Optional.of(key(text)) : Optional.empty();
+  static Optional<Key> optionalKey(ProtoReader in, int field) throws UndecodableException {
+    return in.has(field) ? Optional.of(key(in.string(field))) : Optional.empty();
   }
 
   /// Checks the length of a name, a zone or the like; it may be empty.
@@ -153,56 +164,64 @@ public final class ModelCodec {
     return new Address(wire.getHost(), wire.getPort());
   }
 
-  /// The bytes are shared, not copied.
-  static ModelProto.Value encode(Value value) {
-    var wire =
-        ModelProto.Value.newBuilder().setOctets(UnsafeByteOperations.unsafeWrap(value.bytes()));
-    if (!value.contentType().equals(Value.OCTETS)) {
-      wire.setContentType(value.contentType());
+  static void encode(ProtoWriter out, int field, Value value) {
+    int message = out.begin(field);
+    if (value.bytes().length > 0) {
+      out.bytes(ModelProto.Value.OCTETS_FIELD_NUMBER, value.bytes());
     }
-    return wire.build();
+    encodeContentType(out, ModelProto.Value.CONTENT_TYPE_FIELD_NUMBER, value.contentType());
+    out.end(message);
   }
 
-  static Value decode(ModelProto.Value wire) throws UndecodableException {
-    return decode(wire, WireLimits.VALUE_BYTES);
+  static Value value(ProtoReader in) throws UndecodableException {
+    return value(in, WireLimits.VALUE_BYTES);
   }
 
-  static Value decode(ModelProto.Value wire, int mostBytes) throws UndecodableException {
-    ByteString octets = wire.getOctets();
-    unless(octets.size() <= mostBytes, "value");
-    return new Value(
-        octets.toByteArray(), wire.hasContentType() ? wire.getContentType() : Value.OCTETS);
+  static Value value(ProtoReader in, int maxBytes) throws UndecodableException {
+    byte[] octets = in.bytes(ModelProto.Value.OCTETS_FIELD_NUMBER);
+    unless(octets.length <= maxBytes, "value");
+    return new Value(octets, contentType(in, ModelProto.Value.CONTENT_TYPE_FIELD_NUMBER));
   }
 
-  static ModelProto.OperationKind encode(OperationKind kind) {
+  static void encodeContentType(ProtoWriter out, int field, String contentType) {
+    if (!contentType.equals(Value.OCTETS)) {
+      out.string(field, contentType);
+    }
+  }
+
+  static String contentType(ProtoReader in, int field) throws UndecodableException {
+    return in.has(field) ? in.string(field) : Value.OCTETS;
+  }
+
+  static int numberOf(OperationKind kind) {
     return switch (kind) {
-      case CREATE -> ModelProto.OperationKind.OPERATION_KIND_CREATE;
-      case READ -> ModelProto.OperationKind.OPERATION_KIND_READ;
-      case UPDATE -> ModelProto.OperationKind.OPERATION_KIND_UPDATE;
-      case WRITE -> ModelProto.OperationKind.OPERATION_KIND_WRITE;
-      case DELETE -> ModelProto.OperationKind.OPERATION_KIND_DELETE;
-      case ADD -> ModelProto.OperationKind.OPERATION_KIND_ADD;
-      case CALL -> ModelProto.OperationKind.OPERATION_KIND_CALL;
-      case EXPIRE -> ModelProto.OperationKind.OPERATION_KIND_EXPIRE;
-      case INSPECT -> ModelProto.OperationKind.OPERATION_KIND_INSPECT;
-      case REPAIR -> ModelProto.OperationKind.OPERATION_KIND_REPAIR;
+      case CREATE -> ModelProto.OperationKind.OPERATION_KIND_CREATE_VALUE;
+      case READ -> ModelProto.OperationKind.OPERATION_KIND_READ_VALUE;
+      case UPDATE -> ModelProto.OperationKind.OPERATION_KIND_UPDATE_VALUE;
+      case WRITE -> ModelProto.OperationKind.OPERATION_KIND_WRITE_VALUE;
+      case DELETE -> ModelProto.OperationKind.OPERATION_KIND_DELETE_VALUE;
+      case ADD -> ModelProto.OperationKind.OPERATION_KIND_ADD_VALUE;
+      case CALL -> ModelProto.OperationKind.OPERATION_KIND_CALL_VALUE;
+      case EXPIRE -> ModelProto.OperationKind.OPERATION_KIND_EXPIRE_VALUE;
+      case INSPECT -> ModelProto.OperationKind.OPERATION_KIND_INSPECT_VALUE;
+      case REPAIR -> ModelProto.OperationKind.OPERATION_KIND_REPAIR_VALUE;
     };
   }
 
-  static OperationKind decode(ModelProto.OperationKind wire) throws UndecodableException {
-    return switch (wire) {
-      case OPERATION_KIND_CREATE -> OperationKind.CREATE;
-      case OPERATION_KIND_READ -> OperationKind.READ;
-      case OPERATION_KIND_UPDATE -> OperationKind.UPDATE;
-      case OPERATION_KIND_WRITE -> OperationKind.WRITE;
-      case OPERATION_KIND_DELETE -> OperationKind.DELETE;
-      case OPERATION_KIND_ADD -> OperationKind.ADD;
-      case OPERATION_KIND_CALL -> OperationKind.CALL;
-      case OPERATION_KIND_EXPIRE -> OperationKind.EXPIRE;
-      case OPERATION_KIND_REPAIR -> OperationKind.REPAIR;
-      case OPERATION_KIND_INSPECT -> OperationKind.INSPECT;
-      case UNRECOGNIZED -> throw UndecodableException.newer();
-      case OPERATION_KIND_UNSPECIFIED -> throw because("kind");
+  static OperationKind operationKind(int number) throws UndecodableException {
+    return switch (number) {
+      case ModelProto.OperationKind.OPERATION_KIND_CREATE_VALUE -> OperationKind.CREATE;
+      case ModelProto.OperationKind.OPERATION_KIND_READ_VALUE -> OperationKind.READ;
+      case ModelProto.OperationKind.OPERATION_KIND_UPDATE_VALUE -> OperationKind.UPDATE;
+      case ModelProto.OperationKind.OPERATION_KIND_WRITE_VALUE -> OperationKind.WRITE;
+      case ModelProto.OperationKind.OPERATION_KIND_DELETE_VALUE -> OperationKind.DELETE;
+      case ModelProto.OperationKind.OPERATION_KIND_ADD_VALUE -> OperationKind.ADD;
+      case ModelProto.OperationKind.OPERATION_KIND_CALL_VALUE -> OperationKind.CALL;
+      case ModelProto.OperationKind.OPERATION_KIND_EXPIRE_VALUE -> OperationKind.EXPIRE;
+      case ModelProto.OperationKind.OPERATION_KIND_INSPECT_VALUE -> OperationKind.INSPECT;
+      case ModelProto.OperationKind.OPERATION_KIND_REPAIR_VALUE -> OperationKind.REPAIR;
+      case ModelProto.OperationKind.OPERATION_KIND_UNSPECIFIED_VALUE -> throw because("kind");
+      default -> throw UndecodableException.newer();
     };
   }
 }

@@ -1,9 +1,8 @@
 package io.trefoil.wire.codec;
 
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.DedupState;
-import io.trefoil.core.model.Record;
-import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
@@ -11,120 +10,128 @@ import io.trefoil.core.register.protocol.RegisterMessage.Promised;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
 import io.trefoil.core.register.protocol.RegisterMessage.Recalled;
 import io.trefoil.core.register.protocol.RegisterMessage.StoreOutcomes;
-import io.trefoil.wire.proto.ModelProto;
+import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.wire.proto.RegisterProto;
-import java.util.List;
+import java.util.Arrays;
 
 /// Encodes and decodes what only proposers ask of replicas, and the answers with content.
 final class ProposalCodec {
 
   private ProposalCodec() {}
 
-  static RegisterProto.Prepare encode(Prepare prepare) {
-    return RegisterProto.Prepare.newBuilder()
-        .setRoundId(RegisterCodec.encode(prepare.roundId()))
-        .setLocation(RegisterCodec.encode(prepare.location()))
-        .setBallot(ModelCodec.encode(prepare.ballot()))
-        .setMayBeAhead(prepare.mayBeAhead())
-        .build();
+  static void encode(ProtoWriter out, int field, Prepare prepare) {
+    int message = out.begin(field);
+    RegisterCodec.encode(out, RegisterProto.Prepare.ROUND_ID_FIELD_NUMBER, prepare.roundId());
+    RegisterCodec.encode(out, RegisterProto.Prepare.LOCATION_FIELD_NUMBER, prepare.location());
+    ModelCodec.encode(out, RegisterProto.Prepare.BALLOT_FIELD_NUMBER, prepare.ballot());
+    out.bool(RegisterProto.Prepare.MAY_BE_AHEAD_FIELD_NUMBER, prepare.mayBeAhead());
+    out.end(message);
   }
 
-  static Prepare decode(RegisterProto.Prepare wire) throws UndecodableException {
+  static Prepare prepare(ProtoReader in) throws UndecodableException {
     return new Prepare(
-        RegisterCodec.decode(wire.getRoundId()),
-        RegisterCodec.decode(wire.getLocation()),
-        ModelCodec.drawn(wire.getBallot()),
-        wire.getMayBeAhead());
+        RegisterCodec.roundId(in.message(RegisterProto.Prepare.ROUND_ID_FIELD_NUMBER)),
+        RegisterCodec.location(in.message(RegisterProto.Prepare.LOCATION_FIELD_NUMBER)),
+        ModelCodec.drawn(in.message(RegisterProto.Prepare.BALLOT_FIELD_NUMBER)),
+        in.bool(RegisterProto.Prepare.MAY_BE_AHEAD_FIELD_NUMBER));
   }
 
-  static RegisterProto.Promised encode(Promised promised) {
+  static void encode(ProtoWriter out, int field, Promised promised) {
+    int message = out.begin(field);
     Ballot accepted = promised.accepted();
-    var wire =
-        RegisterProto.Promised.newBuilder()
-            .setRoundId(RegisterCodec.encode(promised.roundId()))
-            .setAccepted(ModelCodec.encode(accepted))
-            .setDedupState(DedupStateCodec.encode(promised.dedupState(), accepted));
-    promised.record().ifPresent(record -> wire.setRecord(RecordCodec.encode(record, accepted)));
-    return wire.build();
+    RegisterCodec.encode(out, RegisterProto.Promised.ROUND_ID_FIELD_NUMBER, promised.roundId());
+    ModelCodec.encode(out, RegisterProto.Promised.ACCEPTED_FIELD_NUMBER, accepted);
+    RecordCodec.encode(
+        out, RegisterProto.Promised.RECORD_FIELD_NUMBER, promised.record(), accepted);
+    DedupStateCodec.encode(
+        out, RegisterProto.Promised.DEDUP_STATE_FIELD_NUMBER, promised.dedupState(), accepted);
+    out.end(message);
   }
 
-  static Promised decode(RegisterProto.Promised wire) throws UndecodableException {
-    Ballot accepted = ModelCodec.decode(wire.getAccepted());
+  static Promised promised(ProtoReader in) throws UndecodableException {
+    RoundId roundId =
+        RegisterCodec.roundId(in.message(RegisterProto.Promised.ROUND_ID_FIELD_NUMBER));
+    Ballot accepted = ModelCodec.ballot(in.message(RegisterProto.Promised.ACCEPTED_FIELD_NUMBER));
     return new Promised(
-        RegisterCodec.decode(wire.getRoundId()),
+        roundId,
         accepted,
-        RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
-        DedupStateCodec.decode(wire.getDedupState(), accepted));
+        RecordCodec.record(in, RegisterProto.Promised.RECORD_FIELD_NUMBER, accepted),
+        DedupStateCodec.dedupState(
+            in.message(RegisterProto.Promised.DEDUP_STATE_FIELD_NUMBER), accepted));
   }
 
-  static RegisterProto.Accept encode(Accept accept) {
+  static void encode(ProtoWriter out, int field, Accept accept) {
+    int message = out.begin(field);
     Proposal proposal = accept.proposal();
-    var wire =
-        RegisterProto.Accept.newBuilder()
-            .setRoundId(RegisterCodec.encode(accept.roundId()))
-            .setLocation(RegisterCodec.encode(accept.location()))
-            .setBallot(ModelCodec.encode(proposal.ballot()))
-            .setRecord(
-                RecordCodec.encode(proposal.record(), proposal.dedupState(), proposal.ballot()))
-            .setIsRepair(proposal.isRepair());
-
-    return wire.build();
+    RegisterCodec.encode(out, RegisterProto.Accept.ROUND_ID_FIELD_NUMBER, accept.roundId());
+    RegisterCodec.encode(out, RegisterProto.Accept.LOCATION_FIELD_NUMBER, accept.location());
+    ModelCodec.encode(out, RegisterProto.Accept.BALLOT_FIELD_NUMBER, proposal.ballot());
+    Register state =
+        Register.accepting(proposal.ballot(), proposal.record(), proposal.dedupState());
+    RecordCodec.encode(out, RegisterProto.Accept.RECORD_FIELD_NUMBER, state);
+    out.bool(RegisterProto.Accept.IS_REPAIR_FIELD_NUMBER, proposal.isRepair());
+    out.end(message);
   }
 
-  static Accept decode(RegisterProto.Accept wire) throws UndecodableException {
-    Ballot ballot = ModelCodec.drawn(wire.getBallot());
-    Record record = RecordCodec.decode(wire.getRecord(), ballot);
-    DedupState dedupState = RecordCodec.dedupState(wire.getRecord(), ballot);
-    return new Accept(
-        RegisterCodec.decode(wire.getRoundId()),
-        RegisterCodec.decode(wire.getLocation()),
-        new Proposal(ballot, record, dedupState, wire.getIsRepair()));
+  static Accept accept(ProtoReader in) throws UndecodableException {
+    RoundId roundId = RegisterCodec.roundId(in.message(RegisterProto.Accept.ROUND_ID_FIELD_NUMBER));
+    KeyLocation location =
+        RegisterCodec.location(in.message(RegisterProto.Accept.LOCATION_FIELD_NUMBER));
+    Ballot ballot = ModelCodec.drawn(in.message(RegisterProto.Accept.BALLOT_FIELD_NUMBER));
+    Register state =
+        RecordCodec.accepting(in.message(RegisterProto.Accept.RECORD_FIELD_NUMBER), ballot);
+    boolean isRepair = in.bool(RegisterProto.Accept.IS_REPAIR_FIELD_NUMBER);
+    var proposal = new Proposal(ballot, state.record().orElseThrow(), state.dedupState(), isRepair);
+    return new Accept(roundId, location, proposal);
   }
 
-  static RegisterProto.StoreOutcomes encode(StoreOutcomes request) {
-    return RegisterProto.StoreOutcomes.newBuilder()
-        .setRoundId(RegisterCodec.encode(request.roundId()))
-        .setLocation(RegisterCodec.encode(request.location()))
-        .addAllOutcomes(encode(request.outcomes()))
-        .build();
+  static void encode(ProtoWriter out, int field, StoreOutcomes request) {
+    int message = out.begin(field);
+    RegisterCodec.encode(out, RegisterProto.StoreOutcomes.ROUND_ID_FIELD_NUMBER, request.roundId());
+    RegisterCodec.encode(
+        out, RegisterProto.StoreOutcomes.LOCATION_FIELD_NUMBER, request.location());
+    DedupStateCodec.encodeOutcomes(
+        out, RegisterProto.StoreOutcomes.OUTCOMES_FIELD_NUMBER, request.outcomes(), Ballot.ZERO);
+    out.end(message);
   }
 
-  static StoreOutcomes decode(RegisterProto.StoreOutcomes wire) throws UndecodableException {
+  static StoreOutcomes storeOutcomes(ProtoReader in) throws UndecodableException {
     return new StoreOutcomes(
-        RegisterCodec.decode(wire.getRoundId()),
-        RegisterCodec.decode(wire.getLocation()),
-        DedupStateCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
+        RegisterCodec.roundId(in.message(RegisterProto.StoreOutcomes.ROUND_ID_FIELD_NUMBER)),
+        RegisterCodec.location(in.message(RegisterProto.StoreOutcomes.LOCATION_FIELD_NUMBER)),
+        DedupStateCodec.outcomes(
+            in, RegisterProto.StoreOutcomes.OUTCOMES_FIELD_NUMBER, Ballot.ZERO));
   }
 
-  static RegisterProto.Recall encode(Recall recall) {
-    return RegisterProto.Recall.newBuilder()
-        .setRoundId(RegisterCodec.encode(recall.roundId()))
-        .setLocation(RegisterCodec.encode(recall.location()))
-        .addAllIdempotencies(recall.idempotencies())
-        .build();
+  static void encode(ProtoWriter out, int field, Recall recall) {
+    int message = out.begin(field);
+    RegisterCodec.encode(out, RegisterProto.Recall.ROUND_ID_FIELD_NUMBER, recall.roundId());
+    RegisterCodec.encode(out, RegisterProto.Recall.LOCATION_FIELD_NUMBER, recall.location());
+    long[] hashes = recall.idempotencies().stream().mapToLong(Long::longValue).toArray();
+    out.fixed64s(RegisterProto.Recall.IDEMPOTENCIES_FIELD_NUMBER, hashes);
+    out.end(message);
   }
 
-  static Recall decode(RegisterProto.Recall wire) throws UndecodableException {
+  static Recall recall(ProtoReader in) throws UndecodableException {
     return new Recall(
-        RegisterCodec.decode(wire.getRoundId()),
-        RegisterCodec.decode(wire.getLocation()),
-        List.copyOf(wire.getIdempotenciesList()));
+        RegisterCodec.roundId(in.message(RegisterProto.Recall.ROUND_ID_FIELD_NUMBER)),
+        RegisterCodec.location(in.message(RegisterProto.Recall.LOCATION_FIELD_NUMBER)),
+        Arrays.stream(in.fixed64s(RegisterProto.Recall.IDEMPOTENCIES_FIELD_NUMBER))
+            .boxed()
+            .toList());
   }
 
-  static RegisterProto.Recalled encode(Recalled recalled) {
-    return RegisterProto.Recalled.newBuilder()
-        .setRoundId(RegisterCodec.encode(recalled.roundId()))
-        .addAllOutcomes(encode(recalled.outcomes()))
-        .build();
+  static void encode(ProtoWriter out, int field, Recalled recalled) {
+    int message = out.begin(field);
+    RegisterCodec.encode(out, RegisterProto.Recalled.ROUND_ID_FIELD_NUMBER, recalled.roundId());
+    DedupStateCodec.encodeOutcomes(
+        out, RegisterProto.Recalled.OUTCOMES_FIELD_NUMBER, recalled.outcomes(), Ballot.ZERO);
+    out.end(message);
   }
 
-  static Recalled decode(RegisterProto.Recalled wire) throws UndecodableException {
+  static Recalled recalled(ProtoReader in) throws UndecodableException {
     return new Recalled(
-        RegisterCodec.decode(wire.getRoundId()),
-        DedupStateCodec.outcomes(wire.getOutcomesList(), Ballot.ZERO));
-  }
-
-  private static List<ModelProto.StoredOutcome> encode(List<StoredOutcome> outcomes) {
-    return outcomes.stream().map(outcome -> DedupStateCodec.encode(outcome, Ballot.ZERO)).toList();
+        RegisterCodec.roundId(in.message(RegisterProto.Recalled.ROUND_ID_FIELD_NUMBER)),
+        DedupStateCodec.outcomes(in, RegisterProto.Recalled.OUTCOMES_FIELD_NUMBER, Ballot.ZERO));
   }
 }

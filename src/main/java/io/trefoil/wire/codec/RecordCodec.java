@@ -5,59 +5,109 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.wire.proto.ModelProto;
+import io.trefoil.wire.proto.StorageProto;
 import java.util.Optional;
 
-/// Encodes and decodes records, for the network and the disk. A record always comes with the ballot
-/// under which it was accepted. That is usually its version, which is then left out.
+/// Encodes and decodes records and registers, for the network and the disk. A record always comes
+/// after the ballot under which it was accepted. That is usually its version, which is then left
+/// out.
 public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /// Encodes the record and the dedup state of a register.
-  public static ModelProto.Record encode(Record record, DedupState dedupState, Ballot accepted) {
-    return encode(record, accepted)
-        .setDedupState(DedupStateCodec.encode(dedupState, accepted))
-        .build();
-  }
-
-  static ModelProto.Record.Builder encode(Record record, Ballot accepted) {
-    var wire = ModelProto.Record.newBuilder().setExpiresAtMillis(record.expiresAtMillis());
-    if (!record.version().ballot().equals(accepted)) {
-      wire.setVersion(ModelCodec.encode(record.version()));
+  /// Encodes a record without its dedup state, if there is a record.
+  static void encode(ProtoWriter out, int field, Optional<Record> record, Ballot accepted) {
+    if (record.isPresent()) {
+      encode(out, field, record.get(), Optional.empty(), accepted);
     }
-    record.value().ifPresent(value -> wire.setValue(ModelCodec.encode(value)));
-    record.base().ifPresent(base -> wire.setBase(ModelCodec.encode(base)));
-    return wire;
   }
 
-  /// Decodes a record that may have been left out.
-  public static Optional<Record> decode(boolean present, ModelProto.Record wire, Ballot accepted)
+  /// Encodes the record and the dedup state of a register; nothing if it has no record.
+  static void encode(ProtoWriter out, int field, Register register) {
+    if (register.record().isPresent()) {
+      encode(
+          out,
+          field,
+          register.record().get(),
+          Optional.of(register.dedupState()),
+          register.accepted());
+    }
+  }
+
+  private static void encode(
+      ProtoWriter out, int field, Record record, Optional<DedupState> dedupState, Ballot accepted) {
+    int message = out.begin(field);
+    ModelCodec.encodeUnless(
+        out, ModelProto.Record.VERSION_FIELD_NUMBER, record.version().ballot(), accepted);
+    if (record.value().isPresent()) {
+      ModelCodec.encode(out, ModelProto.Record.VALUE_FIELD_NUMBER, record.value().get());
+    }
+    out.varint(ModelProto.Record.EXPIRES_AT_MILLIS_FIELD_NUMBER, record.expiresAtMillis());
+    if (dedupState.isPresent()) {
+      DedupStateCodec.encode(
+          out, ModelProto.Record.DEDUP_STATE_FIELD_NUMBER, dedupState.get(), accepted);
+    }
+    if (record.base().isPresent()) {
+      ModelCodec.encode(out, ModelProto.Record.BASE_FIELD_NUMBER, record.base().get().ballot());
+    }
+    out.end(message);
+  }
+
+  /// Decodes a record that needs no dedup state, and may have been left out.
+  static Optional<Record> record(ProtoReader in, int field, Ballot accepted)
       throws UndecodableException {
-    return present ? Optional.of(decode(wire, accepted)) : Optional.empty();
+    return in.has(field) ? decode(in.message(field), accepted, false).record() : Optional.empty();
   }
 
-  static Record decode(ModelProto.Record wire, Ballot accepted) throws UndecodableException {
-    unless(wire.getExpiresAtMillis() >= 0, "expiry");
-    Version version = wire.hasVersion() ? version(wire.getVersion()) : new Version(accepted);
-    Optional<Value> value =
-        wire.hasValue() ? Optional.of(ModelCodec.decode(wire.getValue())) : Optional.empty();
-    Optional<Version> base =
-        wire.hasBase() ? Optional.of(version(wire.getBase())) : Optional.empty();
-    return new Record(version, value, wire.getExpiresAtMillis(), base);
+  /// Decodes a record with its dedup state, as the register that has accepted them.
+  static Register accepting(ProtoReader in, Ballot accepted) throws UndecodableException {
+    return decode(in, accepted, !accepted.equals(Ballot.ZERO));
   }
 
-  /// Decodes the dedup state that came with a record.
-  public static DedupState dedupState(ModelProto.Record wire, Ballot accepted)
+  private static Register decode(ProtoReader in, Ballot accepted, boolean needsDedupState)
       throws UndecodableException {
-    unless(wire.hasDedupState() || accepted.equals(Ballot.ZERO), "record");
-    return DedupStateCodec.decode(wire.getDedupState(), accepted);
+    Optional<Version> version =
+        in.optional(ModelProto.Record.VERSION_FIELD_NUMBER, ModelCodec::version);
+    Optional<Value> value = in.optional(ModelProto.Record.VALUE_FIELD_NUMBER, ModelCodec::value);
+    long expiresAtMillis = in.varint(ModelProto.Record.EXPIRES_AT_MILLIS_FIELD_NUMBER);
+    unless(expiresAtMillis >= 0, "expiry");
+    unless(in.has(ModelProto.Record.DEDUP_STATE_FIELD_NUMBER) || !needsDedupState, "record");
+    DedupState dedupState =
+        DedupStateCodec.dedupState(
+            in.message(ModelProto.Record.DEDUP_STATE_FIELD_NUMBER), accepted);
+    Optional<Version> base = in.optional(ModelProto.Record.BASE_FIELD_NUMBER, ModelCodec::version);
+    var record = new Record(version.orElse(new Version(accepted)), value, expiresAtMillis, base);
+    return Register.accepting(accepted, record, dedupState);
   }
 
-  /// Decodes the version of a write.
-  static Version version(ModelProto.Ballot wire) throws UndecodableException {
-    return new Version(ModelCodec.decode(wire));
+  /// Encodes a register as it is stored.
+  public static void encode(ProtoWriter out, Register register) {
+    ModelCodec.encodeUnless(
+        out,
+        StorageProto.StoredRegister.PROMISED_FIELD_NUMBER,
+        register.promised(),
+        register.accepted());
+    ModelCodec.encode(out, StorageProto.StoredRegister.ACCEPTED_FIELD_NUMBER, register.accepted());
+    encode(out, StorageProto.StoredRegister.RECORD_FIELD_NUMBER, register);
+  }
+
+  /// Decodes a stored register.
+  public static Register register(ProtoReader in) throws UndecodableException {
+    Optional<Ballot> promise =
+        in.optional(StorageProto.StoredRegister.PROMISED_FIELD_NUMBER, ModelCodec::ballot);
+    Ballot accepted =
+        ModelCodec.ballot(in.message(StorageProto.StoredRegister.ACCEPTED_FIELD_NUMBER));
+    Ballot promised = promise.orElse(accepted);
+    unless(!accepted.above(promised), "the promise is below the accepted ballot");
+    if (!in.has(StorageProto.StoredRegister.RECORD_FIELD_NUMBER)) {
+      unless(accepted.equals(Ballot.ZERO), "record");
+      return Register.EMPTY.promising(promised);
+    }
+    return accepting(in.message(StorageProto.StoredRegister.RECORD_FIELD_NUMBER), accepted)
+        .promising(promised);
   }
 }

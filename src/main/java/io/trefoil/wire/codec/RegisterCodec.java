@@ -1,6 +1,23 @@
 package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.ACCEPTED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.ACCEPT_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.APPLIED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.DECLINED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.DELAYED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.OUTBID_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.PREPARE_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.PROMISED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.READ_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.RECALLED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.RECALL_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.REPORTED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.SETTLE_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.STORE_OUTCOMES_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.SUBMIT_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.TOO_FAR_AHEAD_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.WRONG_EPOCH_FIELD_NUMBER;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -26,7 +43,6 @@ import io.trefoil.core.register.protocol.RegisterMessage.TooFarAhead;
 import io.trefoil.core.register.protocol.RegisterMessage.WrongEpoch;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.wire.proto.RegisterProto;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Encodes and decodes the messages of the registers.
@@ -34,196 +50,204 @@ public final class RegisterCodec {
 
   private RegisterCodec() {}
 
-  public static RegisterProto.RegisterMessage encode(RegisterMessage message) {
-    var wire = RegisterProto.RegisterMessage.newBuilder();
+  /// Encodes the fields of a `RegisterMessage`.
+  public static void encode(ProtoWriter out, RegisterMessage message) {
     switch (message) {
-      case Read read -> wire.setRead(encode(read));
-      case Reported reported -> wire.setReported(encode(reported));
-      case Prepare prepare -> wire.setPrepare(ProposalCodec.encode(prepare));
-      case Promised promised -> wire.setPromised(ProposalCodec.encode(promised));
-      case Accept accept -> wire.setAccept(ProposalCodec.encode(accept));
-      case Accepted accepted -> wire.setAccepted(encode(accepted));
-      case Outbid outbid -> wire.setOutbid(encode(outbid));
-      case TooFarAhead tooFarAhead -> wire.setTooFarAhead(encode(tooFarAhead));
-      case WrongEpoch wrongEpoch -> wire.setWrongEpoch(encode(wrongEpoch));
-      case Settle settle -> wire.setSettle(encode(settle));
-      case Submit submit -> wire.setSubmit(BatchCodec.encode(submit));
-      case Applied applied -> wire.setApplied(BatchCodec.encode(applied));
-      case Declined declined -> wire.setDeclined(BatchCodec.encode(declined));
-      case Delayed delayed -> wire.setDelayed(BatchCodec.encode(delayed));
-      case StoreOutcomes request -> wire.setStoreOutcomes(ProposalCodec.encode(request));
-      case Recall recall -> wire.setRecall(ProposalCodec.encode(recall));
-      case Recalled recalled -> wire.setRecalled(ProposalCodec.encode(recalled));
+      case Read read -> encode(out, READ_FIELD_NUMBER, read);
+      case Reported reported -> encode(out, REPORTED_FIELD_NUMBER, reported);
+      case Accept accept -> ProposalCodec.encode(out, ACCEPT_FIELD_NUMBER, accept);
+      case Accepted accepted -> encode(out, ACCEPTED_FIELD_NUMBER, accepted);
+      case Prepare prepare -> ProposalCodec.encode(out, PREPARE_FIELD_NUMBER, prepare);
+      case Promised promised -> ProposalCodec.encode(out, PROMISED_FIELD_NUMBER, promised);
+      case Outbid outbid -> encode(out, OUTBID_FIELD_NUMBER, outbid);
+      case TooFarAhead refusal -> encode(out, TOO_FAR_AHEAD_FIELD_NUMBER, refusal);
+      case WrongEpoch refusal -> encode(out, WRONG_EPOCH_FIELD_NUMBER, refusal);
+      case Settle settle -> encode(out, SETTLE_FIELD_NUMBER, settle);
+      case Submit submit -> BatchCodec.encode(out, SUBMIT_FIELD_NUMBER, submit);
+      case Applied applied -> BatchCodec.encode(out, APPLIED_FIELD_NUMBER, applied);
+      case Declined declined -> BatchCodec.encode(out, DECLINED_FIELD_NUMBER, declined);
+      case StoreOutcomes request -> ProposalCodec.encode(out, STORE_OUTCOMES_FIELD_NUMBER, request);
+      case Recall recall -> ProposalCodec.encode(out, RECALL_FIELD_NUMBER, recall);
+      case Recalled recalled -> ProposalCodec.encode(out, RECALLED_FIELD_NUMBER, recalled);
+      case Delayed delayed -> BatchCodec.encode(out, DELAYED_FIELD_NUMBER, delayed);
     }
-    return wire.build();
   }
 
   /// Decodes a message of the register protocol.
   ///
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
-  public static RegisterMessage decode(RegisterProto.RegisterMessage wire)
-      throws UndecodableException {
-    return switch (wire.getBodyCase()) {
-      case READ -> decode(wire.getRead());
-      case REPORTED -> decode(wire.getReported());
-      case PREPARE -> ProposalCodec.decode(wire.getPrepare());
-      case PROMISED -> ProposalCodec.decode(wire.getPromised());
-      case ACCEPT -> ProposalCodec.decode(wire.getAccept());
-      case ACCEPTED -> new Accepted(decode(wire.getAccepted().getRoundId()));
-      case OUTBID -> decode(wire.getOutbid());
-      case TOO_FAR_AHEAD -> decode(wire.getTooFarAhead());
-      case WRONG_EPOCH -> decode(wire.getWrongEpoch());
-      case SETTLE -> decode(wire.getSettle());
-      case SUBMIT -> BatchCodec.decode(wire.getSubmit());
-      case APPLIED -> BatchCodec.decode(wire.getApplied());
-      case DECLINED -> BatchCodec.decode(wire.getDeclined());
-      case DELAYED -> BatchCodec.decode(wire.getDelayed());
-      case STORE_OUTCOMES -> ProposalCodec.decode(wire.getStoreOutcomes());
-      case RECALL -> ProposalCodec.decode(wire.getRecall());
-      case RECALLED -> ProposalCodec.decode(wire.getRecalled());
-      case BODY_NOT_SET -> throw UndecodableException.newer();
+  public static RegisterMessage decode(ProtoReader in) throws UndecodableException {
+    int field = in.oneof(READ_FIELD_NUMBER, DELAYED_FIELD_NUMBER);
+    return switch (field) {
+      case READ_FIELD_NUMBER -> read(in.message(field));
+      case REPORTED_FIELD_NUMBER -> reported(in.message(field));
+      case ACCEPT_FIELD_NUMBER -> ProposalCodec.accept(in.message(field));
+      case ACCEPTED_FIELD_NUMBER -> accepted(in.message(field));
+      case PREPARE_FIELD_NUMBER -> ProposalCodec.prepare(in.message(field));
+      case PROMISED_FIELD_NUMBER -> ProposalCodec.promised(in.message(field));
+      case OUTBID_FIELD_NUMBER -> outbid(in.message(field));
+      case TOO_FAR_AHEAD_FIELD_NUMBER -> tooFarAhead(in.message(field));
+      case WRONG_EPOCH_FIELD_NUMBER -> wrongEpoch(in.message(field));
+      case SETTLE_FIELD_NUMBER -> settle(in.message(field));
+      case SUBMIT_FIELD_NUMBER -> BatchCodec.submit(in.message(field));
+      case APPLIED_FIELD_NUMBER -> BatchCodec.applied(in.message(field));
+      case DECLINED_FIELD_NUMBER -> BatchCodec.declined(in.message(field));
+      case STORE_OUTCOMES_FIELD_NUMBER -> ProposalCodec.storeOutcomes(in.message(field));
+      case RECALL_FIELD_NUMBER -> ProposalCodec.recall(in.message(field));
+      case RECALLED_FIELD_NUMBER -> ProposalCodec.recalled(in.message(field));
+      case DELAYED_FIELD_NUMBER -> BatchCodec.delayed(in.message(field));
+      default -> throw UndecodableException.newer();
     };
   }
 
-  static RegisterProto.RoundId encode(RoundId roundId) {
-    return RegisterProto.RoundId.newBuilder()
-        .setOperation(roundId.operation())
-        .setRound(roundId.round())
-        .build();
+  static void encode(ProtoWriter out, int field, RoundId roundId) {
+    int message = out.begin(field);
+    out.varint(RegisterProto.RoundId.OPERATION_FIELD_NUMBER, roundId.operation());
+    out.uint32(RegisterProto.RoundId.ROUND_FIELD_NUMBER, roundId.round());
+    out.end(message);
   }
 
-  static RoundId decode(RegisterProto.RoundId wire) throws UndecodableException {
-    unless(wire.getRound() > 0, "round");
-    return new RoundId(wire.getOperation(), wire.getRound());
+  static RoundId roundId(ProtoReader in) throws UndecodableException {
+    var roundId =
+        new RoundId(
+            in.varint(RegisterProto.RoundId.OPERATION_FIELD_NUMBER),
+            in.uint32(RegisterProto.RoundId.ROUND_FIELD_NUMBER));
+    unless(roundId.round() > 0, "round");
+    return roundId;
   }
 
-  static RegisterProto.KeyLocation encode(KeyLocation location) {
-    return RegisterProto.KeyLocation.newBuilder()
-        .setKey(location.key().text())
-        .setPartition(location.partition())
-        .setEpoch(location.epoch())
-        .build();
+  static void encode(ProtoWriter out, int field, KeyLocation location) {
+    int message = out.begin(field);
+    out.string(RegisterProto.KeyLocation.KEY_FIELD_NUMBER, location.key().text());
+    out.uint32(RegisterProto.KeyLocation.PARTITION_FIELD_NUMBER, location.partition());
+    out.varint(RegisterProto.KeyLocation.EPOCH_FIELD_NUMBER, location.epoch());
+    out.end(message);
   }
 
-  static KeyLocation decode(RegisterProto.KeyLocation wire) throws UndecodableException {
+  static KeyLocation location(ProtoReader in) throws UndecodableException {
     return new KeyLocation(
-        ModelCodec.key(wire.getKey()),
-        ModelCodec.partition(wire.getPartition()),
-        ModelCodec.epoch(wire.getEpoch()));
+        ModelCodec.key(in.string(RegisterProto.KeyLocation.KEY_FIELD_NUMBER)),
+        ModelCodec.partition(in.uint32(RegisterProto.KeyLocation.PARTITION_FIELD_NUMBER)),
+        ModelCodec.epoch(in.varint(RegisterProto.KeyLocation.EPOCH_FIELD_NUMBER)));
   }
 
-  private static RegisterProto.Read encode(Read read) {
-    return RegisterProto.Read.newBuilder()
-        .setRoundId(encode(read.roundId()))
-        .setLocation(encode(read.location()))
-        .setKind(ModelCodec.encode(read.kind()))
-        .setForBallot(read.isForBallot())
-        .setAsksIfChosen(read.asksIfChosen())
-        .build();
+  private static void encode(ProtoWriter out, int field, Read read) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.Read.ROUND_ID_FIELD_NUMBER, read.roundId());
+    encode(out, RegisterProto.Read.LOCATION_FIELD_NUMBER, read.location());
+    out.varint(RegisterProto.Read.KIND_FIELD_NUMBER, ModelCodec.numberOf(read.kind()));
+    out.bool(RegisterProto.Read.FOR_BALLOT_FIELD_NUMBER, read.isForBallot());
+    out.bool(RegisterProto.Read.ASKS_IF_CHOSEN_FIELD_NUMBER, read.asksIfChosen());
+    out.end(message);
   }
 
-  private static Read decode(RegisterProto.Read wire) throws UndecodableException {
+  private static Read read(ProtoReader in) throws UndecodableException {
     return new Read(
-        decode(wire.getRoundId()),
-        decode(wire.getLocation()),
-        ModelCodec.decode(wire.getKind()),
-        wire.getForBallot(),
-        wire.getAsksIfChosen());
+        roundId(in.message(RegisterProto.Read.ROUND_ID_FIELD_NUMBER)),
+        location(in.message(RegisterProto.Read.LOCATION_FIELD_NUMBER)),
+        ModelCodec.operationKind(in.uint32(RegisterProto.Read.KIND_FIELD_NUMBER)),
+        in.bool(RegisterProto.Read.FOR_BALLOT_FIELD_NUMBER),
+        in.bool(RegisterProto.Read.ASKS_IF_CHOSEN_FIELD_NUMBER));
   }
 
-  private static RegisterProto.Reported encode(Reported reported) {
-    var wire =
-        RegisterProto.Reported.newBuilder()
-            .setRoundId(encode(reported.roundId()))
-            .setAccepted(ModelCodec.encode(reported.accepted()))
-            .setIsChosen(reported.isChosen());
-    reported
-        .record()
-        .ifPresent(record -> wire.setRecord(RecordCodec.encode(record, reported.accepted())));
-    return wire.build();
+  private static void encode(ProtoWriter out, int field, Reported reported) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.Reported.ROUND_ID_FIELD_NUMBER, reported.roundId());
+    ModelCodec.encode(out, RegisterProto.Reported.ACCEPTED_FIELD_NUMBER, reported.accepted());
+    RecordCodec.encode(
+        out, RegisterProto.Reported.RECORD_FIELD_NUMBER, reported.record(), reported.accepted());
+    out.bool(RegisterProto.Reported.IS_CHOSEN_FIELD_NUMBER, reported.isChosen());
+    out.end(message);
   }
 
-  private static Reported decode(RegisterProto.Reported wire) throws UndecodableException {
-    Ballot accepted = ModelCodec.decode(wire.getAccepted());
+  private static Reported reported(ProtoReader in) throws UndecodableException {
+    RoundId roundId = roundId(in.message(RegisterProto.Reported.ROUND_ID_FIELD_NUMBER));
+    Ballot accepted = ModelCodec.ballot(in.message(RegisterProto.Reported.ACCEPTED_FIELD_NUMBER));
     return new Reported(
-        decode(wire.getRoundId()),
+        roundId,
         accepted,
-        RecordCodec.decode(wire.hasRecord(), wire.getRecord(), accepted),
-        wire.getIsChosen());
+        RecordCodec.record(in, RegisterProto.Reported.RECORD_FIELD_NUMBER, accepted),
+        in.bool(RegisterProto.Reported.IS_CHOSEN_FIELD_NUMBER));
   }
 
-  private static RegisterProto.Accepted encode(Accepted accepted) {
-    return RegisterProto.Accepted.newBuilder().setRoundId(encode(accepted.roundId())).build();
+  private static void encode(ProtoWriter out, int field, Accepted accepted) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.Accepted.ROUND_ID_FIELD_NUMBER, accepted.roundId());
+    out.end(message);
   }
 
-  private static RegisterProto.Outbid encode(Outbid outbid) {
-    return RegisterProto.Outbid.newBuilder()
-        .setRoundId(encode(outbid.roundId()))
-        .setHighest(ModelCodec.encode(outbid.highest()))
-        .build();
+  private static Accepted accepted(ProtoReader in) throws UndecodableException {
+    return new Accepted(roundId(in.message(RegisterProto.Accepted.ROUND_ID_FIELD_NUMBER)));
   }
 
-  private static Outbid decode(RegisterProto.Outbid wire) throws UndecodableException {
-    return new Outbid(decode(wire.getRoundId()), ModelCodec.decode(wire.getHighest()));
+  private static void encode(ProtoWriter out, int field, Outbid outbid) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.Outbid.ROUND_ID_FIELD_NUMBER, outbid.roundId());
+    ModelCodec.encode(out, RegisterProto.Outbid.HIGHEST_FIELD_NUMBER, outbid.highest());
+    out.end(message);
   }
 
-  private static RegisterProto.TooFarAhead encode(TooFarAhead tooFarAhead) {
-    return RegisterProto.TooFarAhead.newBuilder()
-        .setRoundId(encode(tooFarAhead.roundId()))
-        .setWallMillis(tooFarAhead.wallMillis())
-        .build();
+  private static Outbid outbid(ProtoReader in) throws UndecodableException {
+    return new Outbid(
+        roundId(in.message(RegisterProto.Outbid.ROUND_ID_FIELD_NUMBER)),
+        ModelCodec.ballot(in.message(RegisterProto.Outbid.HIGHEST_FIELD_NUMBER)));
   }
 
-  private static TooFarAhead decode(RegisterProto.TooFarAhead wire) throws UndecodableException {
-    return new TooFarAhead(decode(wire.getRoundId()), wire.getWallMillis());
+  private static void encode(ProtoWriter out, int field, TooFarAhead refusal) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.TooFarAhead.ROUND_ID_FIELD_NUMBER, refusal.roundId());
+    out.varint(RegisterProto.TooFarAhead.WALL_MILLIS_FIELD_NUMBER, refusal.wallMillis());
+    out.end(message);
   }
 
-  private static RegisterProto.WrongEpoch encode(WrongEpoch wrongEpoch) {
-    return RegisterProto.WrongEpoch.newBuilder()
-        .setRoundId(encode(wrongEpoch.roundId()))
-        .setEpoch(wrongEpoch.epoch())
-        .build();
+  private static TooFarAhead tooFarAhead(ProtoReader in) throws UndecodableException {
+    return new TooFarAhead(
+        roundId(in.message(RegisterProto.TooFarAhead.ROUND_ID_FIELD_NUMBER)),
+        in.varint(RegisterProto.TooFarAhead.WALL_MILLIS_FIELD_NUMBER));
   }
 
-  private static WrongEpoch decode(RegisterProto.WrongEpoch wire) throws UndecodableException {
-    return new WrongEpoch(decode(wire.getRoundId()), ModelCodec.epoch(wire.getEpoch()));
+  private static void encode(ProtoWriter out, int field, WrongEpoch refusal) {
+    int message = out.begin(field);
+    encode(out, RegisterProto.WrongEpoch.ROUND_ID_FIELD_NUMBER, refusal.roundId());
+    out.varint(RegisterProto.WrongEpoch.EPOCH_FIELD_NUMBER, refusal.epoch());
+    out.end(message);
   }
 
-  private static RegisterProto.Settle encode(Settle settle) {
-    var wire = RegisterProto.Settle.newBuilder();
+  private static WrongEpoch wrongEpoch(ProtoReader in) throws UndecodableException {
+    return new WrongEpoch(
+        roundId(in.message(RegisterProto.WrongEpoch.ROUND_ID_FIELD_NUMBER)),
+        ModelCodec.epoch(in.varint(RegisterProto.WrongEpoch.EPOCH_FIELD_NUMBER)));
+  }
+
+  private static void encode(ProtoWriter out, int field, Settle settle) {
+    int message = out.begin(field);
+    int list =
+        switch (settle.holders()) {
+          case ALL -> RegisterProto.Settle.SETTLED_FIELD_NUMBER;
+          case QUORUM -> RegisterProto.Settle.CHOSEN_FIELD_NUMBER;
+        };
     for (Settled settled : settle.settled()) {
-      switch (settle.holders()) {
-        case ALL -> wire.addSettled(encode(settled));
-        case QUORUM -> wire.addChosen(encode(settled));
-      }
+      int each = out.begin(list);
+      out.string(RegisterProto.Settle.Settled.KEY_FIELD_NUMBER, settled.key().text());
+      out.uint32(RegisterProto.Settle.Settled.PARTITION_FIELD_NUMBER, settled.partition());
+      ModelCodec.encode(out, RegisterProto.Settle.Settled.BALLOT_FIELD_NUMBER, settled.ballot());
+      out.end(each);
     }
-    return wire.build();
+    out.end(message);
   }
 
-  private static RegisterProto.Settle.Settled encode(Settled settled) {
-    return RegisterProto.Settle.Settled.newBuilder()
-        .setKey(settled.key().text())
-        .setPartition(settled.partition())
-        .setBallot(ModelCodec.encode(settled.ballot()))
-        .build();
+  private static Settle settle(ProtoReader in) throws UndecodableException {
+    List<Settled> onAll =
+        in.repeated(RegisterProto.Settle.SETTLED_FIELD_NUMBER, RegisterCodec::settled);
+    List<Settled> chosen =
+        in.repeated(RegisterProto.Settle.CHOSEN_FIELD_NUMBER, RegisterCodec::settled);
+    return chosen.isEmpty() ? new Settle(Holders.ALL, onAll) : new Settle(Holders.QUORUM, chosen);
   }
 
-  private static Settle decode(RegisterProto.Settle wire) throws UndecodableException {
-    return wire.getChosenCount() == 0
-        ? new Settle(Holders.ALL, decode(wire.getSettledList()))
-        : new Settle(Holders.QUORUM, decode(wire.getChosenList()));
-  }
-
-  private static List<Settled> decode(List<RegisterProto.Settle.Settled> wire)
-      throws UndecodableException {
-    var settled = new ArrayList<Settled>(wire.size());
-    for (RegisterProto.Settle.Settled each : wire) {
-      settled.add(
-          new Settled(
-              ModelCodec.key(each.getKey()),
-              ModelCodec.partition(each.getPartition()),
-              ModelCodec.drawn(each.getBallot())));
-    }
-    return settled;
+  private static Settled settled(ProtoReader in) throws UndecodableException {
+    return new Settled(
+        ModelCodec.key(in.string(RegisterProto.Settle.Settled.KEY_FIELD_NUMBER)),
+        ModelCodec.partition(in.uint32(RegisterProto.Settle.Settled.PARTITION_FIELD_NUMBER)),
+        ModelCodec.drawn(in.message(RegisterProto.Settle.Settled.BALLOT_FIELD_NUMBER)));
   }
 }

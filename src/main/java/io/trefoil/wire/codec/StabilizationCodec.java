@@ -1,10 +1,17 @@
 package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.COMPARED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.COMPARED_MANY_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.COMPARE_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.COMPARE_MANY_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.EPOCH_MISMATCH_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.FETCH_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.NUMBER_FIELD_NUMBER;
+import static io.trefoil.wire.proto.StabilizationProto.StabilizationMessage.PAGE_FIELD_NUMBER;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.stabilization.protocol.BucketSums;
@@ -19,11 +26,18 @@ import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fetch;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Fingerprint;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Page;
 import io.trefoil.wire.proto.StabilizationProto;
+import io.trefoil.wire.proto.StabilizationProto.CompareReplicas;
+import io.trefoil.wire.proto.StabilizationProto.ComparedReplicas;
+import io.trefoil.wire.proto.StabilizationProto.CopyEntry;
+import io.trefoil.wire.proto.StabilizationProto.CopyPage;
+import io.trefoil.wire.proto.StabilizationProto.FetchPage;
+import io.trefoil.wire.proto.StabilizationProto.ReplicaFingerprint;
 import io.trefoil.wire.proto.StorageProto;
+import io.trefoil.wire.proto.StorageProto.SavedReplica;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// Encodes and decodes the messages by which a partition's voters compare and repair their
 /// replicas.
@@ -31,273 +45,270 @@ public final class StabilizationCodec {
 
   private StabilizationCodec() {}
 
-  public static StabilizationProto.StabilizationMessage encode(StabilizationMessage message) {
-    var wire = StabilizationProto.StabilizationMessage.newBuilder().setNumber(message.number());
+  /// Encodes the fields of a `StabilizationMessage`.
+  public static void encode(ProtoWriter out, StabilizationMessage message) {
+    out.varint(NUMBER_FIELD_NUMBER, message.number());
     switch (message) {
-      case Compare compare -> wire.setCompare(encode(compare));
-      case Compared compared -> wire.setCompared(encode(compared));
-      case CompareMany request -> wire.setCompareMany(encode(request));
-      case ComparedMany answer ->
-          wire.setComparedMany(
-              StabilizationProto.ComparedMany.newBuilder()
-                  .setRun(answer.run())
-                  .addAllEqual(answer.equal()));
-      case Fetch fetch -> wire.setFetch(encode(fetch));
-      case Page page -> wire.setPage(encode(page));
-      case EpochMismatch epochMismatch ->
-          wire.setEpochMismatch(
-              StabilizationProto.EpochMismatch.newBuilder().setEpoch(epochMismatch.epoch()));
+      case Compare compare -> encode(out, COMPARE_FIELD_NUMBER, compare);
+      case Compared compared -> encode(out, COMPARED_FIELD_NUMBER, compared);
+      case CompareMany request -> encode(out, COMPARE_MANY_FIELD_NUMBER, request);
+      case ComparedMany answer -> encode(out, COMPARED_MANY_FIELD_NUMBER, answer);
+      case Fetch fetch -> encode(out, FETCH_FIELD_NUMBER, fetch);
+      case Page page -> encode(out, PAGE_FIELD_NUMBER, page);
+      case EpochMismatch refusal -> encode(out, EPOCH_MISMATCH_FIELD_NUMBER, refusal);
     }
-    return wire.build();
   }
 
   /// Decodes a message of the stabilization protocol.
   ///
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
-  public static StabilizationMessage decode(StabilizationProto.StabilizationMessage wire)
-      throws UndecodableException {
-    long number = wire.getNumber();
-    return switch (wire.getBodyCase()) {
-      case COMPARE -> decode(number, wire.getCompare());
-      case COMPARED -> decode(number, wire.getCompared());
-      case COMPARE_MANY -> decode(number, wire.getCompareMany());
-      case COMPARED_MANY -> decode(number, wire.getComparedMany());
-      case FETCH -> decode(number, wire.getFetch());
-      case PAGE -> decode(number, wire.getPage());
-      case EPOCH_MISMATCH ->
-          new EpochMismatch(number, ModelCodec.epoch(wire.getEpochMismatch().getEpoch()));
-      case BODY_NOT_SET -> throw UndecodableException.newer();
+  public static StabilizationMessage decode(ProtoReader in) throws UndecodableException {
+    long number = in.varint(NUMBER_FIELD_NUMBER);
+    int field = in.oneof(COMPARE_FIELD_NUMBER, COMPARED_MANY_FIELD_NUMBER);
+    return switch (field) {
+      case COMPARE_FIELD_NUMBER -> compare(in.message(field), number);
+      case COMPARED_FIELD_NUMBER -> compared(in.message(field), number);
+      case COMPARE_MANY_FIELD_NUMBER -> compareMany(in.message(field), number);
+      case COMPARED_MANY_FIELD_NUMBER -> comparedMany(in.message(field), number);
+      case FETCH_FIELD_NUMBER -> fetch(in.message(field), number);
+      case PAGE_FIELD_NUMBER -> page(in.message(field), number);
+      case EPOCH_MISMATCH_FIELD_NUMBER -> epochMismatch(in.message(field), number);
+      default -> throw UndecodableException.newer();
     };
   }
 
-  private static StabilizationProto.CompareReplicas encode(Compare compare) {
-    return StabilizationProto.CompareReplicas.newBuilder()
-        .setPartition(compare.partition())
-        .setEpoch(compare.epoch())
-        .setRun(compare.run())
-        .addAllSums(encode(compare.sums()))
-        .addAllWithout(texts(compare.without()))
-        .setFloor(ModelCodec.encode(compare.floor()))
-        .build();
+  private static void encode(ProtoWriter out, int field, Compare compare) {
+    int message = out.begin(field);
+    out.uint32(CompareReplicas.PARTITION_FIELD_NUMBER, compare.partition());
+    out.varint(CompareReplicas.EPOCH_FIELD_NUMBER, compare.epoch());
+    out.varint(CompareReplicas.RUN_FIELD_NUMBER, compare.run());
+    out.fixed64s(CompareReplicas.SUMS_FIELD_NUMBER, compare.sums().toArray());
+    ModelCodec.encode(out, CompareReplicas.FLOOR_FIELD_NUMBER, compare.floor());
+    encodeKeys(out, CompareReplicas.WITHOUT_FIELD_NUMBER, compare.without());
+    out.end(message);
   }
 
-  private static Compare decode(long number, StabilizationProto.CompareReplicas wire)
-      throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
+  private static Compare compare(ProtoReader in, long number) throws UndecodableException {
     return new Compare(
         number,
-        ModelCodec.partition(wire.getPartition()),
-        ModelCodec.epoch(wire.getEpoch()),
-        wire.getRun(),
-        sums(wire.getSumsList()),
-        ModelCodec.decode(wire.getFloor()),
-        fewKeys(wire.getWithoutList()));
+        ModelCodec.partition(in.uint32(CompareReplicas.PARTITION_FIELD_NUMBER)),
+        ModelCodec.epoch(in.varint(CompareReplicas.EPOCH_FIELD_NUMBER)),
+        ModelCodec.run(in.varint(CompareReplicas.RUN_FIELD_NUMBER)),
+        sums(in.fixed64s(CompareReplicas.SUMS_FIELD_NUMBER)),
+        ModelCodec.ballot(in.message(CompareReplicas.FLOOR_FIELD_NUMBER)),
+        keys(in, CompareReplicas.WITHOUT_FIELD_NUMBER, StabilizationMessage.MAX_KEYS));
   }
 
-  private static StabilizationProto.ComparedReplicas encode(Compared compared) {
-    var wire =
-        StabilizationProto.ComparedReplicas.newBuilder()
-            .setRun(compared.run())
-            .addAllSums(encode(compared.sums()))
-            .addAllSuspects(texts(compared.suspects()));
-    if (!compared.floor().equals(Ballot.ZERO)) {
-      wire.setFloor(ModelCodec.encode(compared.floor()));
-    }
-    return wire.build();
+  private static void encode(ProtoWriter out, int field, Compared compared) {
+    int message = out.begin(field);
+    out.varint(ComparedReplicas.RUN_FIELD_NUMBER, compared.run());
+    out.fixed64s(ComparedReplicas.SUMS_FIELD_NUMBER, compared.sums().toArray());
+    ModelCodec.encodeUnless(
+        out, ComparedReplicas.FLOOR_FIELD_NUMBER, compared.floor(), Ballot.ZERO);
+    encodeKeys(out, ComparedReplicas.SUSPECTS_FIELD_NUMBER, compared.suspects());
+    out.end(message);
   }
 
-  private static Compared decode(long number, StabilizationProto.ComparedReplicas wire)
-      throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
+  private static Compared compared(ProtoReader in, long number) throws UndecodableException {
     return new Compared(
         number,
-        wire.getRun(),
-        sums(wire.getSumsList()),
-        ModelCodec.decode(wire.getFloor()),
-        fewKeys(wire.getSuspectsList()));
+        ModelCodec.run(in.varint(ComparedReplicas.RUN_FIELD_NUMBER)),
+        sums(in.fixed64s(ComparedReplicas.SUMS_FIELD_NUMBER)),
+        ModelCodec.ballot(in.message(ComparedReplicas.FLOOR_FIELD_NUMBER)),
+        keys(in, ComparedReplicas.SUSPECTS_FIELD_NUMBER, StabilizationMessage.MAX_KEYS));
   }
 
-  private static StabilizationProto.CompareMany encode(CompareMany request) {
-    var wire = StabilizationProto.CompareMany.newBuilder().setRun(request.run());
+  private static void encode(ProtoWriter out, int field, CompareMany request) {
+    int message = out.begin(field);
+    out.varint(StabilizationProto.CompareMany.RUN_FIELD_NUMBER, request.run());
     for (Fingerprint replica : request.replicas()) {
-      wire.addReplicas(
-          StabilizationProto.ReplicaFingerprint.newBuilder()
-              .setPartition(replica.partition())
-              .setEpoch(replica.epoch())
-              .setHash(replica.hash()));
+      int each = out.begin(StabilizationProto.CompareMany.REPLICAS_FIELD_NUMBER);
+      out.uint32(ReplicaFingerprint.PARTITION_FIELD_NUMBER, replica.partition());
+      out.varint(ReplicaFingerprint.EPOCH_FIELD_NUMBER, replica.epoch());
+      out.fixed64(ReplicaFingerprint.HASH_FIELD_NUMBER, replica.hash());
+      out.end(each);
     }
-    return wire.build();
+    out.end(message);
   }
 
-  private static CompareMany decode(long number, StabilizationProto.CompareMany wire)
+  private static CompareMany compareMany(ProtoReader in, long number) throws UndecodableException {
+    long run = ModelCodec.run(in.varint(StabilizationProto.CompareMany.RUN_FIELD_NUMBER));
+    List<Fingerprint> replicas =
+        in.repeated(
+            StabilizationProto.CompareMany.REPLICAS_FIELD_NUMBER, StabilizationCodec::fingerprint);
+    unless(replicas.size() <= StabilizationMessage.MAX_REPLICAS, "replicas");
+    return new CompareMany(number, run, replicas);
+  }
+
+  private static Fingerprint fingerprint(ProtoReader in) throws UndecodableException {
+    return new Fingerprint(
+        ModelCodec.partition(in.uint32(ReplicaFingerprint.PARTITION_FIELD_NUMBER)),
+        ModelCodec.epoch(in.varint(ReplicaFingerprint.EPOCH_FIELD_NUMBER)),
+        in.fixed64(ReplicaFingerprint.HASH_FIELD_NUMBER));
+  }
+
+  private static void encode(ProtoWriter out, int field, ComparedMany answer) {
+    int message = out.begin(field);
+    out.varint(StabilizationProto.ComparedMany.RUN_FIELD_NUMBER, answer.run());
+    out.uint32s(
+        StabilizationProto.ComparedMany.EQUAL_FIELD_NUMBER, answer.equal(), Integer::intValue);
+    out.end(message);
+  }
+
+  private static ComparedMany comparedMany(ProtoReader in, long number)
       throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
-    unless(wire.getReplicasCount() <= StabilizationMessage.MAX_REPLICAS, "replicas");
-    List<Fingerprint> replicas = new ArrayList<>(wire.getReplicasCount());
-    for (StabilizationProto.ReplicaFingerprint replica : wire.getReplicasList()) {
-      int partition = ModelCodec.partition(replica.getPartition());
-      replicas.add(
-          new Fingerprint(partition, ModelCodec.epoch(replica.getEpoch()), replica.getHash()));
-    }
-    return new CompareMany(number, wire.getRun(), replicas);
+    long run = ModelCodec.run(in.varint(StabilizationProto.ComparedMany.RUN_FIELD_NUMBER));
+    int[] equal = in.uint32s(StabilizationProto.ComparedMany.EQUAL_FIELD_NUMBER);
+    unless(equal.length <= StabilizationMessage.MAX_REPLICAS, "replicas");
+    return new ComparedMany(number, run, ModelCodec.partitions(equal));
   }
 
-  private static ComparedMany decode(long number, StabilizationProto.ComparedMany wire)
-      throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
-    unless(wire.getEqualCount() <= StabilizationMessage.MAX_REPLICAS, "replicas");
-    return new ComparedMany(number, wire.getRun(), ModelCodec.partitions(wire.getEqualList()));
+  private static void encode(ProtoWriter out, int field, Fetch fetch) {
+    int message = out.begin(field);
+    out.uint32(FetchPage.PARTITION_FIELD_NUMBER, fetch.partition());
+    out.varint(FetchPage.EPOCH_FIELD_NUMBER, fetch.epoch());
+    out.fixed64(FetchPage.MASK_FIELD_NUMBER, fetch.mask());
+    fetch.after().ifPresent(key -> out.string(FetchPage.AFTER_FIELD_NUMBER, key.text()));
+    encodeKeys(out, FetchPage.KEYS_FIELD_NUMBER, fetch.keys());
+    out.end(message);
   }
 
-  private static StabilizationProto.FetchPage encode(Fetch fetch) {
-    var wire =
-        StabilizationProto.FetchPage.newBuilder()
-            .setPartition(fetch.partition())
-            .setEpoch(fetch.epoch())
-            .setMask(fetch.mask())
-            .addAllKeys(texts(fetch.keys()));
-    fetch.after().ifPresent(key -> wire.setAfter(key.text()));
-    return wire.build();
-  }
-
-  private static Fetch decode(long number, StabilizationProto.FetchPage wire)
-      throws UndecodableException {
-    unless(wire.getMask() != 0, "mask");
+  private static Fetch fetch(ProtoReader in, long number) throws UndecodableException {
+    int partition = ModelCodec.partition(in.uint32(FetchPage.PARTITION_FIELD_NUMBER));
+    long epoch = ModelCodec.epoch(in.varint(FetchPage.EPOCH_FIELD_NUMBER));
+    long mask = in.fixed64(FetchPage.MASK_FIELD_NUMBER);
+    unless(mask != 0, "mask");
     return new Fetch(
         number,
-        ModelCodec.partition(wire.getPartition()),
-        ModelCodec.epoch(wire.getEpoch()),
-        wire.getMask(),
-        ModelCodec.key(wire.hasAfter(), wire.getAfter()),
-        fewKeys(wire.getKeysList()));
+        partition,
+        epoch,
+        mask,
+        ModelCodec.optionalKey(in, FetchPage.AFTER_FIELD_NUMBER),
+        keys(in, FetchPage.KEYS_FIELD_NUMBER, StabilizationMessage.MAX_KEYS));
   }
 
-  private static StabilizationProto.CopyPage encode(Page page) {
-    var wire = StabilizationProto.CopyPage.newBuilder();
-    page.after().ifPresent(key -> wire.setAfter(key.text()));
+  private static void encode(ProtoWriter out, int field, Page page) {
+    int message = out.begin(field);
+    page.after().ifPresent(key -> out.string(CopyPage.AFTER_FIELD_NUMBER, key.text()));
     for (StoredRegister entry : page.entries()) {
       if (entry.register().record().isPresent()) {
-        wire.addEntries(encode(entry));
-      } else {
-        wire.addPromises(encode(entry));
+        encode(out, CopyPage.ENTRIES_FIELD_NUMBER, entry);
       }
     }
-    page.next().ifPresent(key -> wire.setNext(key.text()));
-    if (!page.floor().equals(Ballot.ZERO)) {
-      wire.setFloor(ModelCodec.encode(page.floor()));
+    page.next().ifPresent(key -> out.string(CopyPage.NEXT_FIELD_NUMBER, key.text()));
+    ModelCodec.encodeUnless(out, CopyPage.FLOOR_FIELD_NUMBER, page.floor(), Ballot.ZERO);
+    for (StoredRegister entry : page.entries()) {
+      if (entry.register().record().isEmpty()) {
+        encode(out, CopyPage.PROMISES_FIELD_NUMBER, entry);
+      }
     }
-    return wire.build();
+    out.end(message);
   }
 
-  private static Page decode(long number, StabilizationProto.CopyPage wire)
-      throws UndecodableException {
-    var entries = new ArrayList<StoredRegister>(wire.getEntriesCount());
-    for (StabilizationProto.CopyEntry entry : wire.getEntriesList()) {
-      entries.add(decode(entry));
-    }
-    for (StabilizationProto.CopyEntry promise : wire.getPromisesList()) {
-      Ballot promised = ModelCodec.drawn(promise.getPromised());
-      Register register = Register.EMPTY.promising(promised);
-      entries.add(new StoredRegister(ModelCodec.key(promise.getKey()), register));
-    }
+  private static Page page(ProtoReader in, long number) throws UndecodableException {
+    Optional<Key> after = ModelCodec.optionalKey(in, CopyPage.AFTER_FIELD_NUMBER);
+    var entries =
+        new ArrayList<>(in.repeated(CopyPage.ENTRIES_FIELD_NUMBER, StabilizationCodec::entry));
+    Optional<Key> next = ModelCodec.optionalKey(in, CopyPage.NEXT_FIELD_NUMBER);
+    Ballot floor = ModelCodec.ballot(in.message(CopyPage.FLOOR_FIELD_NUMBER));
+    entries.addAll(in.repeated(CopyPage.PROMISES_FIELD_NUMBER, StabilizationCodec::promise));
     entries.sort(Comparator.comparing(StoredRegister::key));
-    return new Page(
-        number,
-        ModelCodec.key(wire.hasAfter(), wire.getAfter()),
-        entries,
-        ModelCodec.key(wire.hasNext(), wire.getNext()),
-        ModelCodec.decode(wire.getFloor()));
+    return new Page(number, after, entries, next, floor);
   }
 
-  private static StabilizationProto.CopyEntry encode(StoredRegister entry) {
+  private static void encode(ProtoWriter out, int field, StoredRegister entry) {
+    int message = out.begin(field);
     Register register = entry.register();
-    var wire = StabilizationProto.CopyEntry.newBuilder().setKey(entry.key().text());
-    register
-        .record()
-        .ifPresent(
-            record ->
-                wire.setAccepted(ModelCodec.encode(register.accepted()))
-                    .setRecord(
-                        RecordCodec.encode(record, register.dedupState(), register.accepted())));
-    if (!register.promised().equals(register.accepted())) {
-      wire.setPromised(ModelCodec.encode(register.promised()));
-    }
-    return wire.build();
+    out.string(CopyEntry.KEY_FIELD_NUMBER, entry.key().text());
+    ModelCodec.encodeUnless(out, CopyEntry.ACCEPTED_FIELD_NUMBER, register.accepted(), Ballot.ZERO);
+    RecordCodec.encode(out, CopyEntry.RECORD_FIELD_NUMBER, register);
+    ModelCodec.encodeUnless(
+        out, CopyEntry.PROMISED_FIELD_NUMBER, register.promised(), register.accepted());
+    out.end(message);
   }
 
-  private static StoredRegister decode(StabilizationProto.CopyEntry wire)
+  private static StoredRegister entry(ProtoReader in) throws UndecodableException {
+    Key key = ModelCodec.key(in.string(CopyEntry.KEY_FIELD_NUMBER));
+    Ballot accepted = ModelCodec.drawn(in.message(CopyEntry.ACCEPTED_FIELD_NUMBER));
+    Register register = RecordCodec.accepting(in.message(CopyEntry.RECORD_FIELD_NUMBER), accepted);
+    Ballot promised = accepted.max(ModelCodec.ballot(in.message(CopyEntry.PROMISED_FIELD_NUMBER)));
+    return new StoredRegister(key, register.promising(promised));
+  }
+
+  private static StoredRegister promise(ProtoReader in) throws UndecodableException {
+    Key key = ModelCodec.key(in.string(CopyEntry.KEY_FIELD_NUMBER));
+    unless(
+        !in.has(CopyEntry.ACCEPTED_FIELD_NUMBER) && !in.has(CopyEntry.RECORD_FIELD_NUMBER),
+        "record");
+    Ballot promised = ModelCodec.drawn(in.message(CopyEntry.PROMISED_FIELD_NUMBER));
+    return new StoredRegister(key, Register.EMPTY.promising(promised));
+  }
+
+  private static void encode(ProtoWriter out, int field, EpochMismatch refusal) {
+    int message = out.begin(field);
+    out.varint(StabilizationProto.EpochMismatch.EPOCH_FIELD_NUMBER, refusal.epoch());
+    out.end(message);
+  }
+
+  private static EpochMismatch epochMismatch(ProtoReader in, long number)
       throws UndecodableException {
-    Ballot accepted = ModelCodec.drawn(wire.getAccepted());
-    Record record = RecordCodec.decode(wire.getRecord(), accepted);
-    Register register =
-        Register.accepting(accepted, record, RecordCodec.dedupState(wire.getRecord(), accepted));
-    Ballot promised = accepted.max(ModelCodec.decode(wire.getPromised()));
-    return new StoredRegister(ModelCodec.key(wire.getKey()), register.promising(promised));
+    return new EpochMismatch(
+        number, ModelCodec.epoch(in.varint(StabilizationProto.EpochMismatch.EPOCH_FIELD_NUMBER)));
   }
 
-  /// Encodes what a clean stop saves.
-  public static StorageProto.SavedReplicas encode(SavedReplicas saved) {
-    var wire = StorageProto.SavedReplicas.newBuilder();
+  /// Encodes the fields of what a clean stop saves.
+  public static void encode(ProtoWriter out, SavedReplicas saved) {
+    out.varint(StorageProto.SavedReplicas.RUN_FIELD_NUMBER, saved.run());
+    out.signed(StorageProto.SavedReplicas.LAST_SCRUBBED_FIELD_NUMBER, saved.lastScrubbed());
     for (SavedReplicas.Entry replica : saved.replicas()) {
-      wire.addReplicas(
-          StorageProto.SavedReplica.newBuilder()
-              .setPartition(replica.partition())
-              .setEpoch(replica.epoch())
-              .addAllSums(encode(replica.sums()))
-              .setLoose(replica.loose())
-              .setKeys(replica.keys())
-              .setBytes(replica.bytes())
-              .addAllSuspects(texts(replica.suspects())));
+      int each = out.begin(StorageProto.SavedReplicas.REPLICAS_FIELD_NUMBER);
+      out.uint32(SavedReplica.PARTITION_FIELD_NUMBER, replica.partition());
+      out.varint(SavedReplica.EPOCH_FIELD_NUMBER, replica.epoch());
+      out.fixed64s(SavedReplica.SUMS_FIELD_NUMBER, replica.sums().toArray());
+      out.varint(SavedReplica.KEYS_FIELD_NUMBER, replica.keys());
+      out.varint(SavedReplica.BYTES_FIELD_NUMBER, replica.bytes());
+      encodeKeys(out, SavedReplica.SUSPECTS_FIELD_NUMBER, replica.suspects());
+      out.varint(SavedReplica.LOOSE_FIELD_NUMBER, replica.loose());
+      out.end(each);
     }
-    return wire.setRun(saved.run()).setLastScrubbed(saved.lastScrubbed()).build();
   }
 
   /// Decodes what a clean stop has saved.
-  public static SavedReplicas decode(StorageProto.SavedReplicas wire) throws UndecodableException {
-    List<SavedReplicas.Entry> replicas = new ArrayList<>();
-    for (StorageProto.SavedReplica replica : wire.getReplicasList()) {
-      replicas.add(
-          new SavedReplicas.Entry(
-              ModelCodec.partition(replica.getPartition()),
-              ModelCodec.epoch(replica.getEpoch()),
-              sums(replica.getSumsList()),
-              replica.getLoose(),
-              replica.getKeys(),
-              replica.getBytes(),
-              keys(replica.getSuspectsList())));
-    }
-    return new SavedReplicas(wire.getRun(), wire.getLastScrubbed(), replicas);
+  public static SavedReplicas saved(ProtoReader in) throws UndecodableException {
+    return new SavedReplicas(
+        in.varint(StorageProto.SavedReplicas.RUN_FIELD_NUMBER),
+        in.sint32(StorageProto.SavedReplicas.LAST_SCRUBBED_FIELD_NUMBER),
+        in.repeated(
+            StorageProto.SavedReplicas.REPLICAS_FIELD_NUMBER, StabilizationCodec::savedReplica));
   }
 
-  private static List<String> texts(List<Key> keys) {
-    return keys.stream().map(Key::text).toList();
+  private static SavedReplicas.Entry savedReplica(ProtoReader in) throws UndecodableException {
+    int partition = ModelCodec.partition(in.uint32(SavedReplica.PARTITION_FIELD_NUMBER));
+    long epoch = ModelCodec.epoch(in.varint(SavedReplica.EPOCH_FIELD_NUMBER));
+    BucketSums sums = sums(in.fixed64s(SavedReplica.SUMS_FIELD_NUMBER));
+    long keys = in.varint(SavedReplica.KEYS_FIELD_NUMBER);
+    long bytes = in.varint(SavedReplica.BYTES_FIELD_NUMBER);
+    List<Key> suspects = keys(in, SavedReplica.SUSPECTS_FIELD_NUMBER, Integer.MAX_VALUE);
+    long loose = in.varint(SavedReplica.LOOSE_FIELD_NUMBER);
+    return new SavedReplicas.Entry(partition, epoch, sums, loose, keys, bytes, suspects);
   }
 
-  private static List<Key> fewKeys(List<String> wire) throws UndecodableException {
-    unless(wire.size() <= StabilizationMessage.MAX_KEYS, "keys");
-    return keys(wire);
+  private static void encodeKeys(ProtoWriter out, int field, List<Key> keys) {
+    keys.forEach(key -> out.string(field, key.text()));
   }
 
-  private static List<Key> keys(List<String> wire) throws UndecodableException {
-    List<Key> keys = new ArrayList<>(wire.size());
-    for (String text : wire) {
-      keys.add(ModelCodec.key(text));
+  private static List<Key> keys(ProtoReader in, int field, int maxCount)
+      throws UndecodableException {
+    List<Key> keys = new ArrayList<>();
+    while (in.has(field)) {
+      unless(keys.size() < maxCount, "keys");
+      keys.add(ModelCodec.key(in.string(field)));
     }
     return keys;
   }
 
-  private static List<Long> encode(BucketSums sums) {
-    List<Long> wire = new ArrayList<>(BucketSums.BUCKETS);
-    for (long sum : sums.toArray()) {
-      wire.add(sum);
-    }
-    return wire;
-  }
-
-  private static BucketSums sums(List<Long> wire) throws UndecodableException {
-    unless(wire.size() == BucketSums.BUCKETS, "sums");
-    long[] sums = new long[BucketSums.BUCKETS];
-    Arrays.setAll(sums, wire::get);
-    return BucketSums.of(sums);
+  private static BucketSums sums(long... wire) throws UndecodableException {
+    unless(wire.length == BucketSums.BUCKETS, "sums");
+    return BucketSums.of(wire);
   }
 }

@@ -2,23 +2,20 @@ package io.trefoil.wire.packet;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Node;
 import io.trefoil.wire.codec.ModelCodec;
+import io.trefoil.wire.codec.ProtoReader;
+import io.trefoil.wire.codec.ProtoWriter;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.PacketProto;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Encodes and decodes packets; `packet.proto` describes their layout.
 ///
@@ -67,13 +64,13 @@ public final class PacketCodec {
   /// @param packetEncryptor encrypts the packet
   public static byte[] encode(
       PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
-    return write(0, packetEncryptor, body(header, messages));
+    return write(0, packetEncryptor, header::encode, messages);
   }
 
   /// Encodes a packet for a stream, with its length first.
   public static byte[] encodeForStream(
       PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
-    return withLength(write(LENGTH_BYTES, packetEncryptor, body(header, messages)));
+    return withLength(write(LENGTH_BYTES, packetEncryptor, header::encode, messages));
   }
 
   /// Encodes the first packet of a stream, with its length first.
@@ -82,61 +79,40 @@ public final class PacketCodec {
   public static byte[] encodeHello(
       PacketEncryptor packetEncryptor, PacketHeader header, Address address) {
     var hello = PacketProto.Hello.newBuilder().setAddress(ModelCodec.encode(address)).build();
-    var body = new Body(header.encode(), Optional.of(hello), List.of());
-    return withLength(write(LENGTH_BYTES, packetEncryptor, body));
+    Consumer<ProtoWriter> head =
+        out -> {
+          header.encode(out);
+          int message = out.begin(PacketProto.Packet.HELLO_FIELD_NUMBER);
+          out.generated(hello);
+          out.end(message);
+        };
+    return withLength(write(LENGTH_BYTES, packetEncryptor, head, List.of()));
   }
 
-  private static Body body(PacketHeader header, List<EncodedMessage> messages) {
-    return new Body(header.encode(), Optional.empty(), messages);
-  }
-
-  /// The part of a packet that can be encrypted.
-  private record Body(
-      PacketProto.Header header, Optional<PacketProto.Hello> hello, List<EncodedMessage> messages) {
-
-    int size() {
-      int size =
-          CodedOutputStream.computeMessageSize(PacketProto.Packet.HEADER_FIELD_NUMBER, header);
-      if (hello.isPresent()) {
-        size +=
-            CodedOutputStream.computeMessageSize(
-                PacketProto.Packet.HELLO_FIELD_NUMBER, hello.get());
-      }
-      for (EncodedMessage message : messages) {
-        size += message.bytes();
-      }
-      return size;
+  /// @param head writes the fields before the messages
+  private static byte[] write(
+      int offset,
+      PacketEncryptor packetEncryptor,
+      Consumer<ProtoWriter> head,
+      List<EncodedMessage> messages) {
+    ProtoWriter.Measured fields = ProtoWriter.measure(head);
+    int size = fields.bytes();
+    for (EncodedMessage message : messages) {
+      size += message.bytes();
     }
-
-    void write(byte[] bytes, int offset, int size) {
-      try {
-        var out = CodedOutputStream.newInstance(bytes, offset, size);
-        out.writeMessage(PacketProto.Packet.HEADER_FIELD_NUMBER, header);
-        if (hello.isPresent()) {
-          out.writeMessage(PacketProto.Packet.HELLO_FIELD_NUMBER, hello.get());
-        }
-        for (EncodedMessage message : messages) {
-          out.writeMessage(PacketProto.Packet.MESSAGES_FIELD_NUMBER, message.wire());
-        }
-        out.checkNoSpaceLeft();
-      } catch (IOException e) {
-        throw new UncheckedIOException("the array has the exact size", e);
-      }
-    }
-  }
-
-  private static byte[] write(int offset, PacketEncryptor packetEncryptor, Body body) {
-    int size = body.size();
     byte kind = packetEncryptor.takeKey();
     boolean isEncrypted = kind != EncryptionHeader.UNENCRYPTED;
-    int head = isEncrypted ? EncryptionHeader.HEAD_BYTES : FRAME_BYTES;
+    int frame = isEncrypted ? EncryptionHeader.HEAD_BYTES : FRAME_BYTES;
     int tail = isEncrypted ? EncryptionHeader.TAG_BYTES : 0;
-    var bytes = new byte[offset + head + size + tail];
+    var bytes = new byte[offset + frame + size + tail];
     bytes[offset] = MAGIC_1;
     bytes[offset + 1] = MAGIC_2;
     bytes[offset + 2] = VERSION;
     bytes[offset + 3] = kind;
-    body.write(bytes, offset + head, size);
+    int next = fields.writeTo(bytes, offset + frame);
+    for (EncodedMessage message : messages) {
+      next = message.writeTo(bytes, next);
+    }
     if (isEncrypted) {
       packetEncryptor.encrypt(bytes, offset);
     }
@@ -149,7 +125,7 @@ public final class PacketCodec {
 
   /// Decodes a packet.
   ///
-  /// @param bytes one packet without its length; must not change afterwards
+  /// @param bytes one packet without its length
   /// @param cluster a hash of this cluster's name
   /// @param packetOpener decrypts the packet
   public static DecodedPacket decode(byte[] bytes, long cluster, PacketOpener packetOpener) {
@@ -157,17 +133,9 @@ public final class PacketCodec {
       checkFrame(bytes);
       PacketOpener.Opened opened = packetOpener.open(bytes);
       unless(opened.size() <= WireLimits.MAP_PACKET_BYTES, "too-large");
-      PacketProto.Packet packet = parse(opened);
-      unless(packet.getHeader().getCluster() == cluster, "foreign-cluster");
-      PacketHeader header = PacketHeader.decode(packet.getHeader());
-      unless(opened.isOf(header), "malformed");
-      return decode(packet, header, opened.size());
+      return ProtoReader.decode(opened.bytes(), opened.from(), in -> decode(in, cluster, opened));
     } catch (UndecodableException e) {
       return new DecodedPacket.Rejected(e.getMessage());
-    } catch (InvalidProtocolBufferException _) {
-      return new DecodedPacket.Rejected("malformed");
-    } catch (IOException e) {
-      throw new UncheckedIOException("an array is read without I/O", e);
     }
   }
 
@@ -178,34 +146,29 @@ public final class PacketCodec {
     unless(bytes.length <= WireLimits.ENCRYPTED_PACKET_BYTES, "too-large");
   }
 
-  private static PacketProto.Packet parse(PacketOpener.Opened opened) throws IOException {
-    byte[] bytes = opened.bytes();
-    CodedInputStream body =
-        UnsafeByteOperations.unsafeWrap(bytes, opened.from(), bytes.length - opened.from())
-            .newCodedInput();
-    body.enableAliasing(true);
-    return PacketProto.Packet.parseFrom(body);
-  }
-
-  private static DecodedPacket decode(PacketProto.Packet packet, PacketHeader header, int size)
+  private static DecodedPacket decode(ProtoReader in, long cluster, PacketOpener.Opened opened)
       throws UndecodableException {
-    var envelopes = new ArrayList<Envelope>(packet.getMessagesCount());
+    PacketHeader header =
+        PacketHeader.decode(in.message(PacketProto.Packet.HEADER_FIELD_NUMBER), cluster);
+    unless(opened.isOf(header), ProtoReader.MALFORMED);
+    Optional<Address> hello =
+        in.optional(
+            PacketProto.Packet.HELLO_FIELD_NUMBER,
+            each -> ModelCodec.decode(each.generated(PacketProto.Hello.parser()).getAddress()));
+    var envelopes = new ArrayList<Envelope>();
     int skipped = 0;
-    for (PacketProto.Message wire : packet.getMessagesList()) {
-      unless(size <= WireLimits.PACKET_BYTES || wire.hasMap(), "too-large");
+    while (in.has(PacketProto.Packet.MESSAGES_FIELD_NUMBER)) {
       try {
-        envelopes.add(header.envelope(EncodedMessage.decode(wire)));
+        ProtoReader message = in.message(PacketProto.Packet.MESSAGES_FIELD_NUMBER);
+        envelopes.add(header.envelope(EncodedMessage.decode(message, opened.size())));
       } catch (UndecodableException e) {
         if (!e.isNewer()) {
           throw e;
         }
+        in.abandonMessage();
         skipped++;
       }
     }
-    Optional<Address> hello =
-        packet.hasHello()
-            ? Optional.of(ModelCodec.decode(packet.getHello().getAddress()))
-            : Optional.empty();
     return new DecodedPacket.Packet(header, hello, envelopes, skipped);
   }
 }

@@ -8,8 +8,11 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.wire.codec.ModelCodec;
+import io.trefoil.wire.codec.ProtoReader;
+import io.trefoil.wire.codec.ProtoWriter;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.proto.PacketProto;
+import io.trefoil.wire.proto.PacketProto.Header;
 
 /// The header of a packet, which applies to all its messages.
 ///
@@ -55,38 +58,40 @@ public record PacketHeader(
     return new Envelope(cluster, from, run, origin, to, epoch, at, clocks, message);
   }
 
-  PacketProto.Header encode() {
-    return PacketProto.Header.newBuilder()
-        .setCluster(cluster)
-        .setSender(from.bits())
-        .setRun(run)
-        .setOrigin(origin)
-        .setTarget(to.bits())
-        .setEpoch(epoch)
-        .setAt(at.bits())
-        .setWallMillis(clocks.wallMillis())
-        .setNanos(clocks.nanos())
-        .setAgreedMillis(clocks.agreedMillis())
-        .setEchoRun(clocks.echoRun())
-        .setEchoNanos(clocks.echoNanos())
-        .build();
+  /// Encodes the header as the first field of a packet.
+  void encode(ProtoWriter out) {
+    int message = out.begin(PacketProto.Packet.HEADER_FIELD_NUMBER);
+    out.fixed64(Header.CLUSTER_FIELD_NUMBER, cluster);
+    out.fixed64(Header.SENDER_FIELD_NUMBER, from.bits());
+    out.varint(Header.RUN_FIELD_NUMBER, run);
+    out.fixed64(Header.TARGET_FIELD_NUMBER, to.bits());
+    out.varint(Header.EPOCH_FIELD_NUMBER, epoch);
+    out.fixed64(Header.AT_FIELD_NUMBER, at.bits());
+    out.varint(Header.WALL_MILLIS_FIELD_NUMBER, clocks.wallMillis());
+    out.varint(Header.NANOS_FIELD_NUMBER, clocks.nanos());
+    out.varint(Header.ECHO_RUN_FIELD_NUMBER, clocks.echoRun());
+    out.varint(Header.ECHO_NANOS_FIELD_NUMBER, clocks.echoNanos());
+    out.varint(Header.AGREED_MILLIS_FIELD_NUMBER, clocks.agreedMillis());
+    out.fixed32(Header.ORIGIN_FIELD_NUMBER, origin);
+    out.end(message);
   }
 
-  static PacketHeader decode(PacketProto.Header wire) throws UndecodableException {
-    unless(wire.getRun() > 0, "run");
-    return new PacketHeader(
-        wire.getCluster(),
-        ModelCodec.node(wire.getSender()),
-        wire.getRun(),
-        wire.getOrigin(),
-        new NodeId(wire.getTarget()),
-        ModelCodec.epoch(wire.getEpoch()),
-        new HybridTimestamp(wire.getAt()),
+  /// @param cluster the hash of this cluster's name
+  static PacketHeader decode(ProtoReader in, long cluster) throws UndecodableException {
+    unless(in.fixed64(Header.CLUSTER_FIELD_NUMBER) == cluster, "foreign-cluster");
+    NodeId from = ModelCodec.node(in.fixed64(Header.SENDER_FIELD_NUMBER));
+    long run = ModelCodec.run(in.varint(Header.RUN_FIELD_NUMBER));
+    NodeId to = new NodeId(in.fixed64(Header.TARGET_FIELD_NUMBER));
+    long epoch = ModelCodec.epoch(in.varint(Header.EPOCH_FIELD_NUMBER));
+    var at = new HybridTimestamp(in.fixed64(Header.AT_FIELD_NUMBER));
+    var clocks =
         new ClockReading(
-            wire.getWallMillis(),
-            wire.getNanos(),
-            wire.getEchoRun(),
-            wire.getEchoNanos(),
-            wire.getAgreedMillis()));
+            in.varint(Header.WALL_MILLIS_FIELD_NUMBER),
+            in.varint(Header.NANOS_FIELD_NUMBER),
+            in.varint(Header.ECHO_RUN_FIELD_NUMBER),
+            in.varint(Header.ECHO_NANOS_FIELD_NUMBER),
+            in.varint(Header.AGREED_MILLIS_FIELD_NUMBER));
+    int origin = in.fixed32(Header.ORIGIN_FIELD_NUMBER);
+    return new PacketHeader(cluster, from, run, origin, to, epoch, at, clocks);
   }
 }

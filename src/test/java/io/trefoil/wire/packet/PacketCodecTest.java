@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.listing.protocol.ListingMessage;
@@ -204,7 +205,7 @@ class PacketCodecTest {
         UnknownFieldSet.newBuilder()
             .addField(99, field(ByteString.copyFrom(new byte[WireLimits.PACKET_BYTES])))
             .build());
-    var map = EncodedMessage.of(new Message.OfMap(MapMessage.Pull.tell(1))).wire();
+    var map = generated(new Message.OfMap(MapMessage.Pull.tell(1)));
 
     assertEquals("too-large", rejected(frame(padded.build())));
     DecodedPacket.Packet packet = decoded(frame(padded.setMap(map.getMap()).build()));
@@ -217,11 +218,10 @@ class PacketCodecTest {
     unknown.setUnknownFields(
         UnknownFieldSet.newBuilder().addField(99, field(ByteString.copyFromUtf8("new"))).build());
     var nack = new Message.OfMembership(new MembershipMessage.Nack(1));
-    var newKind = EncodedMessage.of(new RandomMessages(1).next()).wire().toBuilder();
+    var newKind = generated(new RandomMessages(1).next()).toBuilder();
     newKind.getRegisterBuilder().getReadBuilder().setKindValue(99);
 
-    DecodedPacket.Packet packet =
-        decoded(frame(unknown.build(), EncodedMessage.of(nack).wire(), newKind.build()));
+    DecodedPacket.Packet packet = decoded(frame(unknown.build(), generated(nack), newKind.build()));
 
     assertEquals(List.of(HEADER.envelope(nack)), packet.envelopes());
     assertEquals(2, packet.skipped());
@@ -229,8 +229,8 @@ class PacketCodecTest {
 
   @Test
   void aMistakeInOneMessageRejectsThePacket() {
-    var nack = EncodedMessage.of(new Message.OfMembership(new MembershipMessage.Nack(1))).wire();
-    var read = EncodedMessage.of(new RandomMessages(1).next()).wire().toBuilder();
+    var nack = generated(new Message.OfMembership(new MembershipMessage.Nack(1)));
+    var read = generated(new RandomMessages(1).next()).toBuilder();
     read.getRegisterBuilder().getReadBuilder().getLocationBuilder().setKey("");
 
     assertEquals("key", rejected(frame(nack, read.build())));
@@ -308,6 +308,17 @@ class PacketCodecTest {
     byte[] whole = Arrays.copyOf(frame, frame.length + body.length);
     System.arraycopy(body, 0, whole, frame.length, body.length);
     return whole;
+  }
+
+  private static PacketProto.Message generated(Message message) {
+    byte[] bytes = PacketCodec.encode(HEADER.envelope(message));
+    try {
+      return PacketProto.Packet.parser()
+          .parseFrom(bytes, PacketCodec.FRAME_BYTES, bytes.length - PacketCodec.FRAME_BYTES)
+          .getMessages(0);
+    } catch (InvalidProtocolBufferException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static UnknownFieldSet.Field field(ByteString bytes) {
