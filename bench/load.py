@@ -7,9 +7,10 @@ and peak_mib (resident, of the largest node).
 import json
 import math
 import os
+import random
 import subprocess
 import sys
-from statistics import median
+from statistics import geometric_mean, median, stdev
 from typing import NamedTuple
 
 from clusters import TOP, program
@@ -104,10 +105,14 @@ def warm_up(cluster, loads, seconds):
 def alternate(players, play, rounds):
     """Calls play for each player in each round. Returns a list with each player's figures, and ratios to the first.
 
-    The speed of a shared machine changes within minutes. Short trials give all players the same machine, so the median
-    of the rounds' ratios is steadier than any rate.
+    The speed of a shared machine swings by 30 % within seconds. Many short trials in random order give all players the
+    same machine, so a ratio is much steadier than any rate.
     """
-    first, *others = zip(*([play(player) for player in players] for _ in range(rounds)))
+    def play_round():
+        results = {n: play(players[n]) for n in random.sample(range(len(players)), len(players))}
+        return [results[n] for n in range(len(players))]
+
+    first, *others = zip(*(play_round() for _ in range(rounds)))
     return [summary(first), *(summary(list(map(beside, trials, first))) for trials in others)]
 
 
@@ -118,8 +123,14 @@ def beside(figures, base):
 
 
 def summary(trials):
+    """Medians; for ratios the geometric mean. rate_error is the standard error of rate_ratio."""
     columns = {name: [each[name] for each in trials if name in each] for figures in trials for name in figures}
-    figures = {name: {"failed": sum, "peak_mib": max}.get(name, median)(values) for name, values in columns.items()}
-    if ratios := columns.get("rate_ratio"):
-        figures |= {"lowest_ratio": min(ratios), "highest_ratio": max(ratios)}
+    ways = {"failed": sum, "peak_mib": max, "rate_ratio": mean_ratio, "cpu_us_ratio": mean_ratio}
+    figures = {name: ways.get(name, median)(values) for name, values in columns.items()}
+    if len(ratios := columns.get("rate_ratio", [])) > 1:
+        figures["rate_error"] = stdev(ratios) / math.sqrt(len(ratios))
     return figures
+
+
+def mean_ratio(ratios):
+    return geometric_mean(ratios) if all(ratios) else 0.0

@@ -27,7 +27,11 @@ LINES = (
 
 
 def phrases(figures):
-    lines = [", ".join(form.format(figures[name]) for name, form in line.items() if name in figures) for line in LINES]
+    def phrase(name, form):
+        has_error = name == "rate_ratio" and "rate_error" in figures
+        return form.format(figures[name]) + (f" ± {figures['rate_error']:.2f}" if has_error else "")
+
+    lines = [", ".join(phrase(name, form) for name, form in line.items() if name in figures) for line in LINES]
     if figures.get("failed"):
         lines.append(f"{figures['failed']:,} failed")
     lines += [f"{count:,} × {cause}" for cause, count in figures.get("failures", {}).items()]
@@ -54,7 +58,7 @@ def table(results):
 
 
 def draw(rows, path):
-    """Bars for the ratios to etcd, with lines from the lowest round to the highest."""
+    """Bars for the ratios to etcd, with their standard errors."""
     try:
         from matplotlib import pyplot
     except ImportError:
@@ -64,14 +68,13 @@ def draw(rows, path):
     names = builds(rows.values())
     height = 0.8 / len(names)
     for i, name in enumerate(names):
-        ratios, lowest, highest = ([row[name].get(field, float("nan")) for row in rows.values()]
-                                   for field in ("rate_ratio", "lowest_ratio", "highest_ratio"))
+        ratios, errors = ([row[name].get(field, float("nan")) for row in rows.values()]
+                          for field in ("rate_ratio", "rate_error"))
         places = [n - 0.4 + (i + 0.5) * height for n in range(len(rows))]
-        axes.barh(places, ratios, height, label=name)
-        axes.hlines(places, lowest, highest, color="black", linewidth=0.7)
+        axes.barh(places, ratios, height, xerr=errors, error_kw={"linewidth": 0.7}, label=name)
     axes.axvline(1, color="gray", linestyle="--", label="etcd")
     axes.set_yticks(range(len(rows)), list(rows))
-    axes.set(ylim=(len(rows) - 0.4, -0.6), xlabel="throughput as a multiple of etcd's (lines: lowest to highest round)")
+    axes.set(ylim=(len(rows) - 0.4, -0.6), xlabel="throughput as a multiple of etcd's (lines: one standard error)")
     axes.spines[["top", "right"]].set_visible(False)
     axes.legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=len(names) + 1, frameon=False)
     figure.savefig(path, metadata={"Date": None})

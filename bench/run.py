@@ -21,7 +21,7 @@ from resp import redis
 from speed import CELLS, growth, speed
 
 PARTS = {part.__name__: part for part in (speed, redis, growth, heal, restart, overload)}
-OVERLOAD_DEFAULTS = {"keys": 10_000, "seconds": 10}
+PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6}}
 
 
 def build(text):
@@ -53,8 +53,8 @@ def parse():
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
         help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
     add("--keys", type=positive, default=100_000, help="the number of keys; overload: 10,000")
-    add("--rounds", type=positive, default=3, help="trials of each store for each row")
-    add("--seconds", type=positive, default=2, help="the length of a trial; overload: 10")
+    add("--rounds", type=positive, default=20, help="trials of each store for each row; heal, restart: 6")
+    add("--seconds", type=positive, default=1, help="the length of a trial; overload: 10")
     add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
     add("--no-etcd", action="store_true", help="speed: ratios are to the first build")
@@ -67,8 +67,7 @@ def parse():
     add("--logs", type=Path, metavar="FOLDER", help="overload: keeps the nodes' logs, events and last metrics there")
     add("--port", type=positive, default=18300, help="the first port; each cluster takes 30")
     add("--json", type=Path, default=RESULTS, help="the file of results")
-    if parser.parse_args().part == "overload":
-        parser.set_defaults(**OVERLOAD_DEFAULTS)
+    parser.set_defaults(**PART_DEFAULTS.get(parser.parse_args().part, {}))
     options = parser.parse_args()
     if options.large_kib > 1024:
         parser.error("a value has at most 1024 KiB")

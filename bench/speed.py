@@ -6,6 +6,8 @@ from clusters import PORTS, Etcd, Trefoil
 from load import Load, alternate, trial, warm_up
 
 LARGE = Load(32, clients=16, value_bytes=1 << 20, prefix="large")
+NEW_KEYS = 2**31  # so many that hardly any is chosen twice
+MAX_RESTARTS = 3  # Each takes half a minute.
 
 
 def loads(keys):
@@ -23,6 +25,7 @@ def loads(keys):
         "ten-keys-mixed": Load(min(10, keys)),
         "hot-add": Load(1, reads=0, add=True, prefix="counter"),
         "hot-once": Load(1, reads=0, once=True, prefix="once"),
+        "insert-64": Load(NEW_KEYS, reads=0, prefix="new"),
         "large-16": LARGE,
     }
 
@@ -65,7 +68,7 @@ def speed(options):
             seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
             yield from row(cell, lambda cluster: trial(cluster, load, seconds), options.rounds)
         if "restarted" in options.cells:
-            yield from row("restarted", restarted, options.rounds)
+            yield from row("restarted", restarted, min(options.rounds, MAX_RESTARTS))
 
 
 def growth(options):
