@@ -4,6 +4,7 @@ import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Message;
 import io.trefoil.transport.message.AddressCache;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketListener;
@@ -162,9 +163,14 @@ public final class Transport implements PeerStreams {
 
   /// A message that goes to several peers is encoded once.
   private OutgoingMessage encode(Envelope envelope) {
-    boolean isSame = last != null && last.envelope().message().equals(envelope.message());
+    boolean isSame = last != null && content(last.envelope()) == content(envelope);
     last = isSame ? new OutgoingMessage(envelope, last.encoded()) : OutgoingMessage.of(envelope);
     return last;
+  }
+
+  /// Each copy of a register's message has a wrapper of its own.
+  private static Object content(Envelope envelope) {
+    return envelope.message() instanceof Message.OfRegister(var inner) ? inner : envelope.message();
   }
 
   private PeerChannel newChannel(Address destination) {

@@ -49,7 +49,7 @@ public record Record(
 
   /// The size of the value in bytes; 0 for a tombstone.
   public int valueBytes() {
-    return value.map(present -> present.bytes().length).orElse(0);
+    return value.isPresent() ? value.get().bytes().length : 0;
   }
 
   /// Whether the record has a value that has not expired.

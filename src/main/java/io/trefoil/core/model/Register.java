@@ -18,7 +18,12 @@ public record Register(
 
   /// The approximate memory of the value and the dedup state, in bytes.
   public int memoryBytes() {
-    return record.map(Record::valueBytes).orElse(0) + dedupState.memoryBytes();
+    return valueBytes() + dedupState.memoryBytes();
+  }
+
+  /// The size of the value in bytes; 0 if there is none.
+  public int valueBytes() {
+    return record.isPresent() ? record.get().valueBytes() : 0;
   }
 
   /// The horizon that must remain if this register is removed, in milliseconds since 1970. It

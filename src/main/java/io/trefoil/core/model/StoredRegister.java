@@ -43,7 +43,7 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
     return new StoredRegister(
         key,
         new Register(register.promised(), register.accepted(), record, dedupState),
-        valueBytes(register));
+        register.valueBytes());
   }
 
   /// Approximate size on disk or on the wire in bytes.
@@ -52,13 +52,9 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
     return key.bytes() + bytesOf(register);
   }
 
-  private static int valueBytes(Register register) {
-    return register.record().flatMap(Record::value).map(v -> v.bytes().length).orElse(0);
-  }
-
   /// The same as [#bytes], without the key.
   public static int bytesOf(Register register) {
-    return FRAME_BYTES + valueBytes(register) + register.dedupState().bytes();
+    return FRAME_BYTES + register.valueBytes() + register.dedupState().bytes();
   }
 
   /// The sum of [#bytes] of some registers.

@@ -147,7 +147,7 @@ final class CommitThread {
 
   private static int valueBytes(Write write) {
     return write instanceof Write.OfRegister(RegisterWrite.Changed(_, _, _, var register, _))
-        ? register.record().flatMap(r -> r.value()).map(v -> v.bytes().length).orElse(0)
+        ? register.valueBytes()
         : 0;
   }
 

@@ -3,7 +3,6 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
@@ -367,7 +366,7 @@ final class KeyQueue implements SlowLane.Waiter {
       var paxos = new PaxosRound(context, term, work, this::evaluate, this::ended);
       round = Optional.of(paxos);
       failureReason = paxos::failureReason;
-      storedBytes = own.record().map(Record::valueBytes).orElse(0) + own.dedupState().replyBytes();
+      storedBytes = own.valueBytes() + own.dedupState().replyBytes();
       // In a prepare, every voter sends the state with its promise.
       int states = paxos.maySkipPrepare(own) ? 1 : context.trips().voters(partition).all().size();
       heldBytes = (long) own.memoryBytes() * states;
