@@ -41,11 +41,10 @@ public interface Store extends AutoCloseable {
   /// @throws IOException if it cannot be read; the store must not be used any more
   Register load(int partition, Key key) throws IOException;
 
-  /// Reads a register if that does not need the disk.
+  /// Reads a register if it is at hand. This never waits for the disk.
   ///
-  /// @return empty if it needs the disk, or if the register is damaged
-  /// @throws IOException if it cannot be read; the store must not be used any more
-  Optional<Register> loadFromMemory(int partition, Key key) throws IOException;
+  /// @return empty if [#load] must read it
+  Optional<Register> loadFromMemory(int partition, Key key);
 
   /// Reads a page of registers; may wait for the disk. Over several partitions, those that were
   /// damaged at the time of opening are left out, and those of [#leaveOut].
@@ -82,7 +81,7 @@ public interface Store extends AutoCloseable {
   /// @throws IOException if some of it remains
   default void deleteSetAside() throws IOException {}
 
-  /// The bytes that its cache and its write buffers take outside the heap; 0 once it is closed.
+  /// The bytes that its caches and its write buffers take outside the heap; 0 once it is closed.
   default long memoryBytes() {
     return 0;
   }

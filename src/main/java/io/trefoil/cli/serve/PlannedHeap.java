@@ -71,7 +71,7 @@ final class PlannedHeap {
   static List<String> javaOptions(MemoryPlan plan, List<String> given) {
     List<String> options = new ArrayList<>(List.of("-Xmx" + plan.heap(), "-Xms" + plan.heap()));
     if (!has(given, ".*MaxDirectMemorySize=.*")) {
-      options.add("-XX:MaxDirectMemorySize=" + 2 * plan.network());
+      options.add("-XX:MaxDirectMemorySize=" + (2 * plan.network() + plan.rowCache()));
     }
     if (plan.heap() <= SERIAL_HEAP && !has(given, "(-XX:)?\\+Use\\w+GC")) {
       options.add("-XX:+UseSerialGC");

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.config.Config;
 /// @param scripts Lua's heap. It is the same in every plan: a script must end alike on all nodes
 /// @param heap Java's heap, of which the budgets of clients, registers, watches and peers are parts
 /// @param network Netty's buffers outside the heap
-/// @param store RocksDB's cache, with its write buffers
+/// @param store RocksDB's cache with its write buffers, and the [#rowCache]
 public record MemoryPlan(long program, long scripts, long heap, long network, long store) {
 
   /// The setting.
@@ -140,6 +140,12 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   /// The budget for the registers.
   public RegisterMemory registers() {
     return RegisterMemory.of(heap / 4);
+  }
+
+  /// The part of the store's memory that holds small registers. It is a direct buffer, and those
+  /// may by default be only as large as the heap.
+  public int rowCache() {
+    return (int) Math.min(Math.min(store * 2 / 5, heap / 2), 1L << 30);
   }
 
   /// The budget for watches: the change log, and what a node with watchers remembers.

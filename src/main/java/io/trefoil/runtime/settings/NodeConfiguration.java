@@ -49,7 +49,12 @@ public record NodeConfiguration(
 
   /// The settings of a store on disk.
   public StoreSettings store() {
-    return new StoreSettings(dataDir, node.cluster(), reserveBytes, memory.store());
+    return new StoreSettings(
+        dataDir,
+        node.cluster(),
+        reserveBytes,
+        memory.store() - memory.rowCache(),
+        memory.rowCache());
   }
 
   /// The node's settings once its sockets are bound.

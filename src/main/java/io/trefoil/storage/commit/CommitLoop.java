@@ -30,9 +30,9 @@ import java.util.concurrent.RejectedExecutionException;
 ///
 /// A read sees every write submitted before it, and nothing that a crash could undo. So a scan
 /// waits until all those writes are durable, and the read of a register until those of its key and
-/// the erasure of its partition are. A register is read at once if that needs no disk, else on a
-/// reader thread, which never waits for a sync. Scans of whole partitions have a thread of their
-/// own, so that no client waits behind them.
+/// the erasure of its partition are. A register is read at once if the store has it at hand, else
+/// on a reader thread, which never waits for a sync. Scans of whole partitions have a thread of
+/// their own, so that no client waits behind them.
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {
@@ -54,12 +54,16 @@ public final class CommitLoop implements AutoCloseable {
 
   private final Queue<PendingRead> pendingReads = new ArrayDeque<>();
   private List<PendingWrite> iteration = new ArrayList<>();
+  private List<Load> loads = new ArrayList<>();
   private long submittedWrites;
   private long committedWrites;
   private boolean stopped;
 
   /// A write that is not committed yet.
   record PendingWrite(long requestId, Write write) {}
+
+  /// A register that a reader thread must read.
+  private record Load(long requestId, int partition, Key key) {}
 
   /// A read that starts after so many committed writes.
   private record PendingRead(long barrier, Runnable start) {}
@@ -110,15 +114,14 @@ public final class CommitLoop implements AutoCloseable {
       pendingReads.add(new PendingRead(submittedWrites, () -> fetch(requestId, partition, key)));
       return;
     }
-    try {
-      Optional<Register> found = store.loadFromMemory(partition, key);
-      if (found.isPresent()) {
-        listener.fetched(requestId, found.get());
-      } else {
-        readers.execute(() -> load(requestId, partition, key));
-      }
-    } catch (IOException failure) {
-      failed(failure.getMessage());
+    Optional<Register> found = store.loadFromMemory(partition, key);
+    if (found.isPresent()) {
+      listener.fetched(requestId, found.get());
+      return;
+    }
+    loads.add(new Load(requestId, partition, key));
+    if (loads.size() == 1) {
+      loop.execute(this::beginLoads);
     }
   }
 
@@ -172,14 +175,29 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  private void load(long requestId, int partition, Key key) {
+  /// The loads of one iteration go to a reader together, and return together, because waking a
+  /// thread costs as much as a read.
+  private void beginLoads() {
+    List<Load> group = loads;
+    loads = new ArrayList<>();
+    if (!stopped) {
+      readers.execute(
+          () -> {
+            List<Runnable> reports = group.stream().map(this::load).toList();
+            onLoop(() -> reports.forEach(Runnable::run));
+          });
+    }
+  }
+
+  /// Reads a register, and returns the task that reports the result on the event loop.
+  private Runnable load(Load load) {
     try {
-      Register register = store.load(partition, key);
-      onLoop(() -> fetched(requestId, register));
+      Register register = store.load(load.partition(), load.key());
+      return () -> fetched(load.requestId(), register);
     } catch (DamagedRegisterException damaged) {
-      onLoop(() -> unreadable(requestId, damaged));
+      return () -> unreadable(load.requestId(), damaged);
     } catch (IOException | RuntimeException | Error failure) {
-      failed(String.valueOf(failure.getMessage()));
+      return () -> failed(String.valueOf(failure.getMessage()));
     }
   }
 

@@ -15,19 +15,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /// Reads registers. If one is damaged, this node's replica of its partition is marked as damaged,
 /// so that it is known after a restart. Any thread may use it.
 final class RegisterReader implements IndexScan.Source {
 
+  /// How many probes are left out after one has failed.
+  private static final int SKIPPED_PROBES = 8;
+
   private final RocksDatabase database;
   private final StoreCodecs codecs;
   private final IndexTable index;
   private final DamageMark mark;
+  private final RowCache cache;
+  private final AtomicInteger skippedProbes = new AtomicInteger();
 
   /// The partitions that the node knows to be damaged.
   private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
@@ -38,11 +43,13 @@ final class RegisterReader implements IndexScan.Source {
       StoreCodecs codecs,
       IndexTable index,
       DamageMark mark,
+      RowCache cache,
       List<Integer> damaged) {
     this.database = database;
     this.codecs = codecs;
     this.index = index;
     this.mark = mark;
+    this.cache = cache;
     this.damaged.addAll(damaged);
   }
 
@@ -58,8 +65,13 @@ final class RegisterReader implements IndexScan.Source {
 
   /// The same as [io.trefoil.storage.Store#load].
   Register load(int partition, Key key) throws IOException {
+    byte[] name = RegisterKey.of(partition, key);
+    long stamp = cache.stamp();
     try {
-      return decode(database.db().get(RegisterKey.of(partition, key)));
+      byte[] stored = database.db().get(name);
+      Register register = decode(stored);
+      cache.fill(name, stored == null ? RowCache.ABSENT : stored, stamp);
+      return register;
     } catch (RocksDBException | IllegalArgumentException failure) {
       if (isDamage(failure)) {
         recordDamage(partition, failure);
@@ -70,16 +82,31 @@ final class RegisterReader implements IndexScan.Source {
   }
 
   /// The same as [io.trefoil.storage.Store#loadFromMemory].
-  Optional<Register> loadFromMemory(int partition, Key key) throws IOException {
+  Optional<Register> loadFromMemory(int partition, Key key) {
+    byte[] name = RegisterKey.of(partition, key);
     try {
-      byte[] stored = database.db().get(database.memoryOnly(), RegisterKey.of(partition, key));
-      return Optional.of(decode(stored));
-    } catch (RocksDBException | IllegalArgumentException failure) {
-      if (isDamage(failure) || DamageMark.code(failure) == Status.Code.Incomplete) {
-        return Optional.empty();
-      }
-      throw unreadable(key, failure);
+      return cache.get(name).or(() -> probe(name)).map(this::decode);
+    } catch (IllegalArgumentException _) {
+      return Optional.empty(); // The load will find the damage, and may wait to record it.
     }
+  }
+
+  /// Asks RocksDB for what it knows without the disk. That is enough for nearly all new keys.
+  ///
+  /// In a store that is much larger than its memory, most probes fail, and the load then repeats
+  /// their work. So after a failure the next ones are left out.
+  private Optional<byte[]> probe(byte[] name) {
+    if (skippedProbes.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+      return Optional.empty();
+    }
+    long stamp = cache.stamp();
+    Optional<byte[]> row = database.getFromMemory(name);
+    if (row.isEmpty()) {
+      skippedProbes.set(SKIPPED_PROBES);
+    } else if (row.get().length > 0) {
+      cache.fill(name, row.get(), stamp);
+    }
+    return row;
   }
 
   /// The same as [io.trefoil.storage.Store#scan].
@@ -196,7 +223,9 @@ final class RegisterReader implements IndexScan.Source {
 
   /// Decodes a register; null stands for none.
   Register decode(byte[] stored) {
-    return stored == null ? Register.EMPTY : codecs.registers().decode().apply(stored);
+    return stored == null || stored == RowCache.ABSENT
+        ? Register.EMPTY
+        : codecs.registers().decode().apply(stored);
   }
 
   /// Whether only a part of the store is damaged, not all of it.
@@ -206,6 +235,7 @@ final class RegisterReader implements IndexScan.Source {
 
   private void recordDamage(int partition, Exception failure) throws IOException {
     mark.note(failure);
+    cache.clear();
     try (WriteBatch batch = new WriteBatch()) {
       batch.put(database.node(), NodeStateTable.damage(partition), NodeStateTable.reason(failure));
       database.write(batch, true);

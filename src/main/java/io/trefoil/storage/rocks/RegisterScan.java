@@ -42,7 +42,7 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
                 .before()
                 .map(key -> RegisterKey.of(partition, key))
                 .orElse(RegisterKey.first(partition + 1)));
-    this.options = new ReadOptions().setFillCache(false).setIterateUpperBound(end);
+    this.options = within(end);
     this.rows = db.newIterator(options);
     byte[] place =
         after.map(key -> RegisterKey.of(partition, key)).orElse(RegisterKey.first(partition));
@@ -50,6 +50,16 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
     if (after.isPresent() && rows.isValid() && Arrays.equals(rows.key(), place)) {
       rows.next();
     }
+  }
+
+  /// Options for an iterator that stays in the partition in which it begins.
+  ///
+  /// @param end where it stops at the latest
+  static ReadOptions within(Slice end) {
+    return new ReadOptions()
+        .setFillCache(false)
+        .setIterateUpperBound(end)
+        .setPrefixSameAsStart(true);
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +29,8 @@ import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.HashLinkedListMemTableConfig;
+import org.rocksdb.Holder;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
@@ -81,6 +84,13 @@ public final class RocksDatabase implements AutoCloseable {
   /// search the buffer.
   private static final double WRITE_BUFFER_FILTER_SHARE = 0.01;
 
+  /// The write buffer of the registers is a hash table by partition, because one list of all rows
+  /// is slow to search. A list with more rows becomes a skip list. An iterator that is not limited
+  /// to one partition must sort the whole buffer first; see [RegisterScan#within].
+  private static final int WRITE_BUFFER_LISTS = 16_384;
+
+  private static final int MAX_LIST_ROWS = 32;
+
   /// A table is compacted soon if this share of its rows are deletions. Until then the values that
   /// they delete take space.
   private static final double DELETIONS = 0.25;
@@ -105,6 +115,7 @@ public final class RocksDatabase implements AutoCloseable {
   private final ColumnFamilyHandle index;
   private final WriteOptions withSync = new WriteOptions().setSync(true);
   private final WriteOptions withoutSync = new WriteOptions();
+
   private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
   private final CompactRangeOptions wholly =
       new CompactRangeOptions()
@@ -213,16 +224,32 @@ public final class RocksDatabase implements AutoCloseable {
         familyOptions(common, cache, filter)
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
+    ColumnFamilyOptions registerFamily =
+        new ColumnFamilyOptions(family)
+            .useFixedLengthPrefixExtractor(Integer.BYTES)
+            .setMemTableConfig(
+                new HashLinkedListMemTableConfig()
+                    .setBucketCount(WRITE_BUFFER_LISTS)
+                    .setThresholdUseSkiplist(MAX_LIST_ROWS));
     ColumnFamilyOptions indexFamily =
         familyOptions(common, cache, filter)
             .setWriteBufferSize(INDEX_BUFFER_BYTES)
             .setLevel0FileNumCompactionTrigger(INDEX_FILES);
     DBOptions options = options().setWriteBufferManager(buffers);
     List<AutoCloseable> natives =
-        List.of(options, family, indexFamily, common, deletions, filter, buffers, cache);
+        List.of(
+            options,
+            family,
+            registerFamily,
+            indexFamily,
+            common,
+            deletions,
+            filter,
+            buffers,
+            cache);
     List<ColumnFamilyDescriptor> families =
         List.of(
-            new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family),
+            new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, registerFamily),
             new ColumnFamilyDescriptor("node".getBytes(StandardCharsets.US_ASCII), family),
             new ColumnFamilyDescriptor("index".getBytes(StandardCharsets.US_ASCII), indexFamily));
     List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -313,9 +340,14 @@ public final class RocksDatabase implements AutoCloseable {
     return index;
   }
 
-  /// Options for reads that must not wait for the disk.
-  ReadOptions memoryOnly() {
-    return memoryOnly;
+  /// Reads a row of the registers from the write buffers, the filters and the block cache.
+  ///
+  /// @return [RowCache#ABSENT] if there is no such row; empty if only the disk can tell
+  Optional<byte[]> getFromMemory(byte[] name) {
+    var value = new Holder<byte[]>();
+    return db.keyMayExist(memoryOnly, name, value)
+        ? Optional.ofNullable(value.getValue()).filter(found -> found.length > 0)
+        : Optional.of(RowCache.ABSENT);
   }
 
   /// Writes a batch. Batches are written one at a time, so that the sequence number tells what was
@@ -442,12 +474,15 @@ public final class RocksDatabase implements AutoCloseable {
     }
   }
 
-  /// The MANIFEST lists the closed logs with their sizes, so that a missing or truncated one is
-  /// noticed. Java has no method for this option.
   private static DBOptions options() {
-    Properties tracking = new Properties();
-    tracking.setProperty("track_and_verify_wals_in_manifest", "true");
-    return DBOptions.getDBOptionsFromProps(tracking)
+    // Java has no methods for these. With the first, the MANIFEST lists the closed logs with their
+    // sizes, so that a missing or truncated one is noticed. With the second, an iterator sees all
+    // partitions unless it asks for only one.
+    Properties more = new Properties();
+    more.setProperty("track_and_verify_wals_in_manifest", "true");
+    more.setProperty("prefix_seek_opt_in_only", "true");
+    return DBOptions.getDBOptionsFromProps(more)
+        .setAllowConcurrentMemtableWrite(false)
         .setMaxManifestFileSize(MAX_MANIFEST_BYTES)
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -59,6 +60,7 @@ public final class RocksStore implements Store {
   private final RecoveredState recoveredState;
   private final IndexTable index;
   private final ChangeLogTable log;
+  private final RowCache cache;
   private final RegisterReader reader;
   private final DamageMark mark;
   private final SpaceReclaimer reclaimer;
@@ -76,6 +78,9 @@ public final class RocksStore implements Store {
   /// Only the thread that commits uses it.
   private final WriteCounter writes;
 
+  /// What the cache must learn once the running commit is in the database.
+  private final List<Runnable> cacheUpdates = new ArrayList<>();
+
   private boolean isReclaimRefused;
   private boolean isClosed;
 
@@ -84,6 +89,7 @@ public final class RocksStore implements Store {
       DiskSpaceGuard diskSpaceGuard,
       RocksDatabase database,
       StoreCodecs codecs,
+      RowCache cache,
       RecoveredState recoveredState)
       throws RocksDBException {
     this.directory = directory;
@@ -98,7 +104,9 @@ public final class RocksStore implements Store {
     this.manifest = new ManifestChecksum(directory.databaseFolder());
     this.verifier = new TableVerifier(database);
     this.hasSetAside = Files.exists(directory.setAsideFolder());
-    this.reader = new RegisterReader(database, codecs, index, mark, recoveredState.damaged());
+    this.cache = cache;
+    this.reader =
+        new RegisterReader(database, codecs, index, mark, cache, recoveredState.damaged());
     this.writes = new WriteCounter(recoveredState.writes());
   }
 
@@ -148,7 +156,9 @@ public final class RocksStore implements Store {
       RecoveredState recoveredState =
           new NodeStateTable(settings.directory(), database, codecs)
               .start(settings.cluster(), random);
-      var store = new RocksStore(directory, diskSpaceGuard, database, codecs, recoveredState);
+      var cache = new RowCache(settings.rowCacheBytes());
+      var store =
+          new RocksStore(directory, diskSpaceGuard, database, codecs, cache, recoveredState);
       store.manifest.update(database.db());
       store.repeat(CHECK_PERIOD, store::check);
       store.repeat(SpaceReclaimer.PERIOD, store.reclaimer::run);
@@ -217,9 +227,12 @@ public final class RocksStore implements Store {
       batch.put(database.node(), NodeStateTable.WRITES, NodeStateTable.bytes(writes.counted()));
       reclaimer.record(batch);
       database.write(batch, durable);
+      cacheUpdates.forEach(Runnable::run);
     } catch (RocksDBException failure) {
       mark.note(failure);
       throw new IOException("The store cannot be written: " + failure.getMessage(), failure);
+    } finally {
+      cacheUpdates.clear();
     }
   }
 
@@ -246,7 +259,7 @@ public final class RocksStore implements Store {
   }
 
   @Override
-  public Optional<Register> loadFromMemory(int partition, Key key) throws IOException {
+  public Optional<Register> loadFromMemory(int partition, Key key) {
     return reader.loadFromMemory(partition, key);
   }
 
@@ -306,7 +319,7 @@ public final class RocksStore implements Store {
 
   @Override
   public synchronized long memoryBytes() {
-    return isClosed ? 0 : database.memoryBytes();
+    return isClosed ? 0 : database.memoryBytes() + cache.bytes();
   }
 
   @Override
@@ -366,14 +379,19 @@ public final class RocksStore implements Store {
               Indexed before,
               Register register,
               var row) -> {
-        batch.put(RegisterKey.of(partition, key), codecs.registers().encode().apply(register));
+        byte[] name = RegisterKey.of(partition, key);
+        byte[] value = codecs.registers().encode().apply(register);
+        batch.put(name, value);
+        cacheUpdates.add(cache.update(name, value));
         update(batch, partition, key, before, Indexed.of(register));
         if (row.isPresent()) {
           log.put(batch, row.get());
         }
       }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
-        batch.delete(RegisterKey.of(replica.partition(), key));
+        byte[] name = RegisterKey.of(replica.partition(), key);
+        batch.delete(name);
+        cacheUpdates.add(cache.update(name, RowCache.ABSENT));
         update(batch, replica.partition(), key, before, Indexed.NOT);
         put(batch, replica);
       }
@@ -385,6 +403,9 @@ public final class RocksStore implements Store {
           batch.deleteRange(RegisterKey.first(partition), RegisterKey.first(partition + 1));
           batch.delete(database.node(), NodeStateTable.replica(partition));
           batch.delete(database.node(), NodeStateTable.damage(partition));
+        }
+        if (!erased.isEmpty()) {
+          cacheUpdates.add(cache::clear);
         }
         for (PartitionReplica replica : kept) {
           put(batch, replica);

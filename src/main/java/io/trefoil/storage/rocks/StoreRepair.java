@@ -183,7 +183,7 @@ final class StoreRepair {
 
   private void copyReplica(int partition) throws RocksDBException {
     try (Slice end = new Slice(RegisterKey.first(partition + 1));
-        ReadOptions options = new ReadOptions().setFillCache(false).setIterateUpperBound(end);
+        ReadOptions options = RegisterScan.within(end);
         RocksIterator rows = from.db().newIterator(options)) {
       for (rows.seek(RegisterKey.first(partition)); rows.isValid(); rows.next()) {
         copyRow(partition, rows.key(), rows.value());

@@ -86,7 +86,8 @@ class MemoryPlanTest {
   @Test
   void theStoreGetsItsPart() {
     var node = SettingsReaderTest.read("127.0.0.1", Map.of(MemoryPlan.KEY, "1G"));
-    assertEquals(388 << 20, node.store().memoryBytes());
+    assertEquals(388 << 20, node.store().memoryBytes() + node.store().rowCacheBytes());
+    assertEquals(32 << 20, MemoryPlan.of(512 << 20, false, false).rowCache());
   }
 
   /// One address may have half of each.

@@ -32,7 +32,7 @@ class RocksDatabaseTest {
         fill(files);
         byte[] key = RegisterKey.of(0, new Key("key 300000"));
         byte[] value = files.db().get(key);
-        assertArrayEquals(value, files.db().get(files.memoryOnly(), key));
+        assertArrayEquals(value, files.getFromMemory(key).orElseThrow());
       }
     }
   }
