@@ -54,16 +54,13 @@ public final class CommitLoop implements AutoCloseable {
 
   private final Queue<PendingRead> pendingReads = new ArrayDeque<>();
   private List<PendingWrite> iteration = new ArrayList<>();
-  private List<Load> loads = new ArrayList<>();
+  private List<Runnable> loads = new ArrayList<>();
   private long submittedWrites;
   private long committedWrites;
   private boolean stopped;
 
   /// A write that is not committed yet.
   record PendingWrite(long requestId, Write write) {}
-
-  /// A register that a reader thread must read.
-  private record Load(long requestId, int partition, Key key) {}
 
   /// A read that starts after so many committed writes.
   private record PendingRead(long barrier, Runnable start) {}
@@ -119,7 +116,7 @@ public final class CommitLoop implements AutoCloseable {
       listener.fetched(requestId, found.get());
       return;
     }
-    loads.add(new Load(requestId, partition, key));
+    loads.add(() -> load(requestId, partition, key));
     if (loads.size() == 1) {
       loop.execute(this::beginLoads);
     }
@@ -175,29 +172,24 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  /// The loads of one iteration go to a reader together, and return together, because waking a
-  /// thread costs as much as a read.
+  /// The loads of one iteration go to a reader together, because waking a thread costs as much as a
+  /// read. Each result returns at once, since it may be large, and the next read slow.
   private void beginLoads() {
-    List<Load> group = loads;
+    List<Runnable> group = loads;
     loads = new ArrayList<>();
     if (!stopped) {
-      readers.execute(
-          () -> {
-            List<Runnable> reports = group.stream().map(this::load).toList();
-            onLoop(() -> reports.forEach(Runnable::run));
-          });
+      readers.execute(() -> group.forEach(Runnable::run));
     }
   }
 
-  /// Reads a register, and returns the task that reports the result on the event loop.
-  private Runnable load(Load load) {
+  private void load(long requestId, int partition, Key key) {
     try {
-      Register register = store.load(load.partition(), load.key());
-      return () -> fetched(load.requestId(), register);
+      Register register = store.load(partition, key);
+      onLoop(() -> fetched(requestId, register));
     } catch (DamagedRegisterException damaged) {
-      return () -> unreadable(load.requestId(), damaged);
+      onLoop(() -> unreadable(requestId, damaged));
     } catch (IOException | RuntimeException | Error failure) {
-      return () -> failed(String.valueOf(failure.getMessage()));
+      failed(String.valueOf(failure.getMessage()));
     }
   }
 

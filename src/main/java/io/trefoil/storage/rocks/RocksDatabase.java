@@ -115,7 +115,6 @@ public final class RocksDatabase implements AutoCloseable {
   private final ColumnFamilyHandle index;
   private final WriteOptions withSync = new WriteOptions().setSync(true);
   private final WriteOptions withoutSync = new WriteOptions();
-
   private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
   private final CompactRangeOptions wholly =
       new CompactRangeOptions()
@@ -340,7 +339,8 @@ public final class RocksDatabase implements AutoCloseable {
     return index;
   }
 
-  /// Reads a row of the registers from the write buffers, the filters and the block cache.
+  /// Reads a row of the registers from the write buffers, the filters and the block cache. This
+  /// reads no file, and so can meet no damage.
   ///
   /// @return [RowCache#ABSENT] if there is no such row; empty if only the disk can tell
   Optional<byte[]> getFromMemory(byte[] name) {
