@@ -36,9 +36,7 @@ import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.wire.StorageCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,22 +58,6 @@ class ProposersTest extends RegisterScript {
     DedupState dedupState = accepts.getLast().proposal().dedupState();
     assertTrue(dedupState.outcomes().getFirst().untilMillis() > network.now().wallMillis());
     assertTrue(dedupState.tableUntilMillis() > network.now().wallMillis());
-  }
-
-  /// Its batch waits in a queue, as under load. Another proposer would only compete with it.
-  @Test
-  void aProposerThatAnswersAsAVoterIsNotReplaced() {
-    write(put("a"), 3, 0, 1, 2);
-    List<Integer> proposers = new ArrayList<>();
-    isLost = packet -> packet.message() instanceof Submit && proposers.add(to(packet));
-    network.ask(3, put("b"));
-
-    for (int i = 0; i < 10; i++) {
-      network.ask(3, get(new Key("other")));
-      network.run(20, connect(3, 0, 1, 2));
-    }
-
-    assertEquals(Set.of(0), Set.copyOf(proposers));
   }
 
   @Test

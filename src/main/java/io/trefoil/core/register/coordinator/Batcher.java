@@ -299,13 +299,11 @@ public final class Batcher {
   ///
   /// A small batch travels in a datagram, which may simply be lost, so the proposer is suspected
   /// only after the second attempt. A large batch travels over a stream and has had extra time, so
-  /// one attempt is enough. A proposer that has answered as a voter meanwhile is only slow. Another
-  /// one would be no faster, and the two would outbid each other.
+  /// one attempt is enough.
   private void repeat(KeyBatch batch, RegisterTurn turn) {
     NodeId proposer = batch.proposers.getLast();
     boolean isOverdue = batch.sendings > 1 || transferNanos(batch) > choice.timeoutNanos(proposer);
-    boolean isWorking = batch.isDelayed || trips.hasAnswered(proposer, batch.sentNanos);
-    if (isOverdue && !isWorking || batch.sendings >= MAX_SENDINGS) {
+    if (isOverdue && !batch.isDelayed || batch.sendings >= MAX_SENDINGS) {
       choice.suspect(proposer, batch.sentNanos, turn.now());
     }
     if (batch.sendings >= MAX_SENDINGS || !choice.isAnswering(proposer, turn.now())) {

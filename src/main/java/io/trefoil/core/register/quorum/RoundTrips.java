@@ -101,11 +101,6 @@ public final class RoundTrips {
     return windows.showsLife(voter, sinceNanos, now.nanos());
   }
 
-  /// Whether a node has answered a question of this one after a time on the monotonic clock.
-  public boolean hasAnswered(NodeId voter, long sinceNanos) {
-    return windows.hasAnswered(voter, sinceNanos);
-  }
-
   /// How long each voter takes to answer.
   public AnswerTimes answerTimes() {
     return answerTimes;

@@ -160,12 +160,6 @@ final class VoterWindows {
             >= Math.min(sinceNanos, nanos - Math.min(4 * window.slowestNanos, LOST_NANOS));
   }
 
-  /// Whether a voter has answered a question after `sinceNanos`.
-  boolean hasAnswered(NodeId voter, long sinceNanos) {
-    Window window = windows.get(voter);
-    return window != null && window.answeredNanos > sinceNanos;
-  }
-
   /// Whether a voter is behind, and its window is full now.
   boolean isFull(NodeId voter) {
     Window window = windows.get(voter);
