@@ -56,7 +56,8 @@ public final class Overload implements Workload {
   /// The first part of each phase is not measured.
   private static final Duration LEAD_IN = Duration.ofSeconds(2);
 
-  private static final Duration MEASURED = Duration.ofSeconds(5);
+  /// A crowd's operations end in waves, so a rate over a short time is off by some percent.
+  private static final Duration MEASURED = Duration.ofSeconds(10);
 
   /// Where the cluster is slow, and where the load enters.
   public enum Shape {
