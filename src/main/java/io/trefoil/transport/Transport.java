@@ -163,14 +163,18 @@ public final class Transport implements PeerStreams {
 
   /// A message that goes to several peers is encoded once.
   private OutgoingMessage encode(Envelope envelope) {
-    boolean isSame = last != null && content(last.envelope()) == content(envelope);
+    boolean isSame = last != null && isSame(last.envelope().message(), envelope.message());
     last = isSame ? new OutgoingMessage(envelope, last.encoded()) : OutgoingMessage.of(envelope);
     return last;
   }
 
-  /// Each copy of a register's message has a wrapper of its own.
-  private static Object content(Envelope envelope) {
-    return envelope.message() instanceof Message.OfRegister(var inner) ? inner : envelope.message();
+  /// The messages of the registers are compared by identity, because they are many, and two
+  /// different ones may differ only deep inside.
+  private static boolean isSame(Message one, Message other) {
+    return one instanceof Message.OfRegister(var first)
+            && other instanceof Message.OfRegister(var second)
+        ? first == second
+        : one.equals(other);
   }
 
   private PeerChannel newChannel(Address destination) {
