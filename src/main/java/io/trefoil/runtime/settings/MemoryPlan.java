@@ -142,8 +142,9 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
     return RegisterMemory.of(heap / 4);
   }
 
-  /// The part of the store's memory that holds small registers. It is a direct buffer, and those
-  /// may by default be only as large as the heap.
+  /// The part of the store's memory that holds small registers: two fifths, and at most 1 GiB. It
+  /// is also at most half as large as the heap, because Java by default allows direct buffers only
+  /// as much memory as the heap has.
   public int rowCache() {
     return (int) Math.min(Math.min(store * 2 / 5, heap / 2), 1L << 30);
   }

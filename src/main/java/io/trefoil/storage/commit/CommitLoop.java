@@ -172,8 +172,9 @@ public final class CommitLoop implements AutoCloseable {
     }
   }
 
-  /// The loads of one iteration go to a reader together, because waking a thread costs as much as a
-  /// read. Each result returns at once, since it may be large, and the next read slow.
+  /// Hands the loads of one iteration to a reader together, because waking a thread costs as much
+  /// as a read. The results return one by one, so that large values do not pile up, and no result
+  /// waits for a slow read.
   private void beginLoads() {
     List<Runnable> group = loads;
     loads = new ArrayList<>();

@@ -71,8 +71,8 @@ final class ChangeLogTable {
     batch.put(database.node(), RANGE, range);
   }
 
-  /// Adds to a batch that no later start shall find the log. This run does not continue it, so it
-  /// would lack this run's changes, even if it could be read again.
+  /// Adds a write to a batch that hides the log from all later starts. This run does not continue
+  /// the log, so it would lack this run's changes, even if it could be read again.
   void abandon(WriteBatch batch) throws RocksDBException {
     batch.delete(database.node(), RUNS);
   }

@@ -223,9 +223,9 @@ final class Feed {
     return mark.isWhole() && run < mark.run() || goesOnFrom(mark) && decided() < mark.after();
   }
 
-  /// Translates a watcher's mark so that it can be compared with [Place]s. A mark names the voter's
-  /// run at its time, and a place names [#log]. So a mark within this log gets that number. Any
-  /// other mark must not have it, and gets 0 if it happens to.
+  /// Translates a watcher's mark so that it can be compared with [Place]s, which name this log by
+  /// [#log]. A mark within this log gets that number as its run. A mark outside of it keeps its
+  /// run, or gets 0 if it would otherwise look like one within.
   Mark comparable(Mark mark) {
     long other = mark.run() == log ? 0 : mark.run();
     return new Mark(contains(mark) ? log : other, mark.after(), mark.isWhole());
