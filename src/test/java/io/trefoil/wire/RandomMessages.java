@@ -260,7 +260,7 @@ public final class RandomMessages {
           new RegisterMessage.Prepare(roundId(), location(), values.ballot(), values.coin());
       case RegisterMessage.Prepare _ -> promised();
       case RegisterMessage.Promised _ ->
-          new RegisterMessage.Accept(roundId(), location(), proposal());
+          new RegisterMessage.Accept(roundId(), location(), proposal(), values.coin());
       case RegisterMessage.Accept _ -> new RegisterMessage.Outbid(roundId(), values.ballotOrZero());
       case RegisterMessage.Outbid _ -> new RegisterMessage.TooFarAhead(roundId(), values.bits());
       case RegisterMessage.TooFarAhead _ ->

@@ -25,6 +25,13 @@ public enum Rule {
   /// replica accepts each further step before it is sent to others. Otherwise the next step could
   /// build on an older state, and undo an acknowledged write.
   ACCEPT_OWN_STEP_FIRST,
+  /// The first write of a key is proposed with only the proposer's own promise. Another voter
+  /// accepts it only if it has no record for the key either, and no later horizon. Otherwise the
+  /// write would replace a value that the proposer has missed.
+  ACCEPT_FIRST_WRITE_IF_EMPTY,
+  /// The proposer's own replica accepts a first write only after another voter has. Otherwise a
+  /// write that the others refuse would still have the highest ballot, and win the next prepare.
+  ACCEPT_OWN_FIRST_WRITE_LAST,
   /// A restarted proposer does not continue a term of an earlier run. The term's last step may be
   /// missing from its disk, and the next step would undo it.
   END_TERMS_AT_RESTART,

@@ -26,6 +26,11 @@ public final class Quorum {
     return isMajority(set.old(), nodes);
   }
 
+  /// Whether any two of the voters are a quorum, and the partition is not moving.
+  public static boolean isMetByAnyTwo(ReplicaSet set) {
+    return !set.isMoving() && size(set) <= 2;
+  }
+
   /// How many of the old voters a quorum has at least.
   public static int size(ReplicaSet set) {
     return set.old().size() / 2 + 1;

@@ -70,6 +70,7 @@ final class ProposalCodec {
         Register.accepting(proposal.ballot(), proposal.record(), proposal.dedupState());
     RecordCodec.encode(out, RegisterProto.Accept.RECORD_FIELD_NUMBER, state);
     out.bool(RegisterProto.Accept.IS_REPAIR_FIELD_NUMBER, proposal.isRepair());
+    out.bool(RegisterProto.Accept.IF_EMPTY_FIELD_NUMBER, accept.ifEmpty());
     out.end(message);
   }
 
@@ -82,7 +83,8 @@ final class ProposalCodec {
         RecordCodec.accepting(in.message(RegisterProto.Accept.RECORD_FIELD_NUMBER), ballot);
     boolean isRepair = in.bool(RegisterProto.Accept.IS_REPAIR_FIELD_NUMBER);
     var proposal = new Proposal(ballot, state.record().orElseThrow(), state.dedupState(), isRepair);
-    return new Accept(roundId, location, proposal);
+    boolean ifEmpty = in.bool(RegisterProto.Accept.IF_EMPTY_FIELD_NUMBER);
+    return new Accept(roundId, location, proposal, ifEmpty);
   }
 
   static void encode(ProtoWriter out, int field, StoreOutcomes request) {

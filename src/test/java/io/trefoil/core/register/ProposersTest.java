@@ -62,6 +62,8 @@ class ProposersTest extends RegisterScript {
 
   @Test
   void onlyTheFirstChangeOfATermIsPrepared() {
+    write(put("of another term"), 1, 0, 2);
+    network.site(0).start();
     List<Prepare> prepares = collect(Prepare.class);
     write(put("a"), 3, 0, 1, 2);
     assertEquals(2, prepares.size(), "a quorum");

@@ -206,6 +206,14 @@ class RegisterRulesTest extends RegisterScript {
     assertEquals("3", read(1, 2));
   }
 
+  /// Node 0 takes the second addition for the first write of the key.
+  @RuleTest({Rule.ACCEPT_FIRST_WRITE_IF_EMPTY, Rule.ACCEPT_OWN_FIRST_WRITE_LAST})
+  void aProposerThatHasMissedAKeyDoesNotCreateItAgain() {
+    write(add(5), 1, 2);
+    write(add(1), 0, 1, 2);
+    assertEquals("6", read(1, 2));
+  }
+
   @RuleTest(Rule.END_TERMS_AT_RESTART)
   void aProposerWhoseLastStepWasNotOnItsDiskLosesNoChange() {
     write(add(1), 0, 1, 2);

@@ -52,10 +52,12 @@ class TurmoilTest {
     assertTrue(done.get() > 3L * HISTORIES, "a good third of the nine operations end definitely");
   }
 
-  /// Without this rule many histories break, whatever the seeds are.
-  @Test
-  void theCheckNoticesAWriteThatIsDoneTwice() {
-    Set<Rule> others = EnumSet.complementOf(EnumSet.of(Rule.KEEP_RECEIPTS));
+  /// Without one of these rules many histories break, whatever the seeds are.
+  @ParameterizedTest
+  @EnumSource(
+      names = {"KEEP_RECEIPTS", "ACCEPT_FIRST_WRITE_IF_EMPTY", "ACCEPT_OWN_FIRST_WRITE_LAST"})
+  void theCheckNoticesAWriteThatIsLostOrDoneTwice(Rule rule) {
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(
         LongStream.range(0, 20_000)
             .mapToObj(seed -> new Turmoil(seed, others, false).run())

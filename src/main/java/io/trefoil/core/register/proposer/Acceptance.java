@@ -22,6 +22,11 @@ import java.util.function.BooleanSupplier;
 /// The proposal is chosen when a quorum has accepted it, and the round ends there. The acceptance
 /// then *lingers*: it goes on asking the slower voters for a while. If all voters accept, they are
 /// told that the ballot is settled, which saves a repair of the key later.
+///
+/// For a [first write][PaxosRound], only this node has promised so far. The other voters are asked
+/// to accept if they are empty. As soon as one has, phase 1 is known to be complete, and the
+/// question becomes an ordinary one. Only then is the own replica asked
+/// ([Rule#ACCEPT_OWN_FIRST_WRITE_LAST]).
 final class Acceptance extends RoundTrip {
 
   /// Exactly one of the two is called.
@@ -35,18 +40,28 @@ final class Acceptance extends RoundTrip {
   private final Term term;
   private final Proposal proposal;
 
+  /// Whether phase 1 still needs a second voter.
+  private boolean ifEmpty;
+
   /// Null once the proposal is chosen, so that lingering does not keep the batches in memory.
   private Listener listener;
 
   private BooleanSupplier mayLinger = () -> false;
   private Runnable lingered = () -> {};
 
+  /// @param isFirstWrite whether only this node has promised
   Acceptance(
-      ProposerContext context, Topic topic, Term term, Proposal proposal, Listener listener) {
+      ProposerContext context,
+      Topic topic,
+      Term term,
+      Proposal proposal,
+      boolean isFirstWrite,
+      Listener listener) {
     super(context.trips(), topic);
     this.context = context;
     this.term = term;
     this.proposal = proposal;
+    this.ifEmpty = isFirstWrite;
     this.listener = listener;
   }
 
@@ -66,13 +81,22 @@ final class Acceptance extends RoundTrip {
 
   @Override
   protected Ask question(RoundId roundId, KeyLocation location) {
-    return new Accept(roundId, location, proposal);
+    return new Accept(roundId, location, proposal, ifEmpty);
   }
 
   /// A repair must reach every voter. Other proposals leave out a voter that cannot keep up.
   @Override
   protected List<NodeId> recipients() {
-    return proposal.isRepair() ? super.recipients() : trips.live().withRoomOf(tally.voters());
+    List<NodeId> voters =
+        proposal.isRepair() ? super.recipients() : trips.live().withRoomOf(tally.voters());
+    return mayAsk(context.self()) ? voters : trips.live().othersOf(voters);
+  }
+
+  @Override
+  protected boolean mayAsk(NodeId voter) {
+    return !ifEmpty
+        || !voter.equals(context.self())
+        || !context.rules().contains(Rule.ACCEPT_OWN_FIRST_WRITE_LAST);
   }
 
   @Override
@@ -86,6 +110,10 @@ final class Acceptance extends RoundTrip {
     // a newer prepare shows that the term is over.
     if (tally.isRefused() && tally.highestBid().withStep(0).above(term.lastProposed())) {
       term.end();
+    }
+    if (!mayAsk(context.self()) && !tally.granted().isEmpty()) {
+      ifEmpty = false;
+      askAlso(context.self(), turn);
     }
     if (!isChosen() && tally.isQuorum()) {
       choose(turn);

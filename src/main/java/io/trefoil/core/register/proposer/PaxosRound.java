@@ -17,6 +17,7 @@ import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.RoundTrip;
 import io.trefoil.core.register.quorum.Tally;
 import io.trefoil.core.register.replica.Retention;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,12 @@ import java.util.function.BiFunction;
 /// lies between two steps, so the promises of the term cover all its steps. The prepare of a rival
 /// shares a voter with the quorum of a step. That voter either promised first and refuses the step,
 /// or accepted first and reports the step to the rival.
+///
+/// The *first write* of a key saves the round trip of the prepare, if any two voters are a quorum.
+/// Only the own replica is asked to promise. If it is empty, the round evaluates the empty state,
+/// and asks the other voters to accept the result if they are empty, too. Such a voter promises and
+/// accepts in one step. Together with this node it is a quorum that has promised and reported
+/// nothing, so it accepts only what an ordinary prepare would have allowed (decision 0091).
 ///
 /// A round makes one attempt, and reports one [Result]. Its [KeyQueue] decides when to try again.
 final class PaxosRound {
@@ -79,6 +86,9 @@ final class PaxosRound {
 
   /// The newest state of the key that this round has seen.
   private Register state = Register.EMPTY;
+
+  /// Whether only the own replica has promised, so that [#state] is an assumption.
+  private boolean isFirstWrite;
 
   private boolean wasEvaluated;
   private Optional<Proposal> proposal = Optional.empty();
@@ -128,9 +138,25 @@ final class PaxosRound {
     Ballot ballot = context.clock().draw(voters().epoch(), term.ballotToBeat(), turn.now());
     boolean mayBeAhead = work.isRepair() || ballot.at().millis() > reachMillis(turn);
     callQuorum(
+        seemsNewKey() ? QuorumCall.Audience.SELF : work.audience(),
         (id, location) -> new Prepare(id, location, ballot, mayBeAhead),
-        (promises, later) -> recall(promises.newestState(ballot), later),
+        (promises, later) -> {
+          isFirstWrite = !promises.isQuorum();
+          recall(promises.newestState(ballot), later);
+        },
         turn);
+  }
+
+  /// Whether to try a first write. After a failed round the audience is larger, so a key that only
+  /// the other voters have costs one wasted round.
+  ///
+  /// Without a live quorum we prepare, for the same reason as in [Term#continuesFrom].
+  private boolean seemsNewKey() {
+    return work.audience() == QuorumCall.Audience.NEAREST
+        && state.equals(Register.EMPTY)
+        && !work.hasOnlyReads()
+        && Quorum.isMetByAnyTwo(voters())
+        && context.trips().live().areQuorum(voters());
   }
 
   /// Looks up the round's Idempotency-Keys in the key's idempotency table, if it has one. Otherwise
@@ -150,6 +176,7 @@ final class PaxosRound {
       propose(List.of(), turn);
     } else {
       callQuorum(
+          work.audience(),
           (id, location) -> new Recall(id, location, wanted),
           (rows, later) -> propose(rows.recalled(), later),
           turn);
@@ -165,7 +192,7 @@ final class PaxosRound {
       return;
     }
     Evaluation evaluation = change.evaluate(state, recalled, turn);
-    wasEvaluated = true;
+    wasEvaluated = !isFirstWrite;
     if (skippedPrepare && evaluation.hasNoEffect()) {
       ended.accept(new Result.Postponed(), turn);
     } else if (skippedPrepare && !acceptAtOwnReplica(evaluation.proposal(), turn)) {
@@ -203,7 +230,9 @@ final class PaxosRound {
         new Acceptance.Listener(
             (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
             this::failed);
-    ask(new Acceptance(context, work.topic(), term, evaluation.proposal(), listener), turn);
+    ask(
+        new Acceptance(context, work.topic(), term, evaluation.proposal(), isFirstWrite, listener),
+        turn);
   }
 
   /// No quorum granted a question. Ends the term, and notes which ballot the next one has to beat.
@@ -235,12 +264,12 @@ final class PaxosRound {
   }
 
   private void callQuorum(
+      QuorumCall.Audience audience,
       BiFunction<RoundId, KeyLocation, Ask> question,
       BiConsumer<Tally, RegisterTurn> granted,
       RegisterTurn turn) {
     ask(
-        new QuorumCall(
-            context.trips(), work.topic(), work.audience(), question, granted, this::failed),
+        new QuorumCall(context.trips(), work.topic(), audience, question, granted, this::failed),
         turn);
   }
 

@@ -19,6 +19,10 @@ final class QuorumCall extends RoundTrip {
 
   /// Which voters are asked and waited for.
   enum Audience {
+    /// Only this node, for the prepare of a first write. Its promise is enough if it has no record
+    /// for the key. Otherwise, or if it is late, the other voters are asked, and a quorum is
+    /// needed.
+    SELF,
     /// The nearest quorum, and the other voters only if it is late. One refusal ends the call.
     NEAREST,
     /// All live voters that have room for a question. A quorum is enough.
@@ -55,6 +59,7 @@ final class QuorumCall extends RoundTrip {
   @Override
   protected List<NodeId> recipients() {
     return switch (audience) {
+      case SELF -> trips.live().nearestOf(tally.voters());
       case NEAREST -> trips.live().nearestQuorumOf(tally.voters());
       case LIVE -> trips.live().withRoomOf(tally.voters());
       case EVERYONE -> super.recipients();
@@ -70,6 +75,17 @@ final class QuorumCall extends RoundTrip {
         && (audience != Audience.EVERYONE || late || trips.live().haveAnswered(tally))) {
       close(turn);
       granted.accept(tally, turn);
+    } else if (audience == Audience.SELF && trips.live().isOnlySelf(tally.granted().keySet())) {
+      promisedBySelf(turn);
+    }
+  }
+
+  private void promisedBySelf(RegisterTurn turn) {
+    if (tally.isEmptyKey()) {
+      close(turn);
+      granted.accept(tally, turn);
+    } else {
+      askOthers(turn);
     }
   }
 

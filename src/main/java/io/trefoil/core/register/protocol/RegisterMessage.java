@@ -64,7 +64,17 @@ public sealed interface RegisterMessage {
       implements Ask {}
 
   /// Phase 2 of Paxos: asks the voter to accept a proposal. Answered by [Accepted].
-  record Accept(RoundId roundId, KeyLocation location, Proposal proposal) implements Ask {}
+  ///
+  /// @param ifEmpty whether this is a first write, for which only the sender has promised. The
+  ///   voter accepts it only if its own promise would have reported nothing new
+  record Accept(RoundId roundId, KeyLocation location, Proposal proposal, boolean ifEmpty)
+      implements Ask {
+
+    /// A proposal for which a quorum has promised.
+    public Accept(RoundId roundId, KeyLocation location, Proposal proposal) {
+      this(roundId, location, proposal, false);
+    }
+  }
 
   /// Asks the voter to store idempotency records as rows of the key's idempotency table. Answered
   /// by [Accepted].
@@ -186,7 +196,8 @@ public sealed interface RegisterMessage {
   /// Answers [Accept] and [StoreOutcomes] once the data is durable.
   record Accepted(RoundId roundId) implements Answer {}
 
-  /// Refuses a [Prepare] or an [Accept] because its ballot is too low.
+  /// Refuses a [Prepare] or an [Accept] because its ballot is too low, or a first write because the
+  /// voter is not empty.
   ///
   /// @param highest the voter's promise or floor, which the next ballot must exceed
   record Outbid(RoundId roundId, Ballot highest) implements Answer {}

@@ -138,6 +138,11 @@ public final class LiveVoters {
     return voters.all();
   }
 
+  /// Whether the given nodes are just this node.
+  public boolean isOnlySelf(Set<NodeId> nodes) {
+    return nodes.size() == 1 && nodes.contains(self);
+  }
+
   /// The given nodes without this node.
   public List<NodeId> othersOf(List<NodeId> nodes) {
     List<NodeId> others = new ArrayList<>(nodes);

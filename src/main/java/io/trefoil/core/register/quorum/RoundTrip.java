@@ -84,6 +84,11 @@ public abstract class RoundTrip {
     return trips.live().quorumOf(tally.voters());
   }
 
+  /// Whether a voter that was left out may be asked when the others are late.
+  protected boolean mayAsk(NodeId voter) {
+    return true;
+  }
+
   /// Whether an answer is counted. If not, its voter is asked again.
   protected boolean counts(Answer answer) {
     return true;
@@ -95,8 +100,9 @@ public abstract class RoundTrip {
   }
 
   /// Starts the question, or starts it again and forgets all earlier answers. The first timeout
-  /// depends only on the other nodes, because this node usually answers sooner. If some voters are
-  /// left out at first, at least half of the remaining time is kept for them.
+  /// depends only on the other nodes, because this node usually answers sooner. That holds even if
+  /// only this node is asked. If some voters are left out at first, at least half of the remaining
+  /// time is kept for them.
   public final void ask(RegisterTurn turn) {
     id = new RoundId(id.operation(), id.round() + 1);
     tally = new Tally(trips.voters(topic.partition));
@@ -105,7 +111,8 @@ public abstract class RoundTrip {
     asked = recipients();
     trips.add(this);
     send(asked, turn);
-    long wait = waitNanos(trips.live().othersOf(asked));
+    List<NodeId> others = trips.live().othersOf(asked);
+    long wait = waitNanos(others.isEmpty() ? trips.live().othersOf(tally.voters().all()) : others);
     boolean areAllAsked = asked.size() == tally.voters().all().size();
     wake(areAllAsked ? wait : Math.min(wait, topic.deadline.leftNanos(turn.now()) / 2), turn);
   }
@@ -144,6 +151,12 @@ public abstract class RoundTrip {
       send(others, turn);
       wake(waitNanos(others), turn);
     }
+  }
+
+  /// Asks one voter that was left out. The running timeout stays.
+  protected final void askAlso(NodeId voter, RegisterTurn turn) {
+    asked = Stream.concat(asked.stream(), Stream.of(voter)).toList();
+    send(List.of(voter), turn);
   }
 
   final void heard(NodeId voter, Answer answer, RegisterTurn turn) {
@@ -192,7 +205,7 @@ public abstract class RoundTrip {
   private List<NodeId> takeLeftOut() {
     List<NodeId> others = tally.missing();
     others.removeAll(asked);
-    others.removeIf(voter -> trips.live().isSpared(voter, tally.voters()));
+    others.removeIf(voter -> !mayAsk(voter) || trips.live().isSpared(voter, tally.voters()));
     asked = Stream.concat(asked.stream(), others.stream()).toList();
     return others;
   }

@@ -18,6 +18,7 @@ import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.ReplicaTable;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -245,10 +246,9 @@ public final class PartitionReplicas {
   }
 
   /// Whether the source of a page and this node are a quorum, so that what both hold is chosen.
-  /// That is so for any two of up to three voters.
   private boolean isChosenOnceCopied(Merge merge) {
     return merge.voters.equals(directory.replicaSet(merge.partition))
-        && merge.voters.filter(set -> !set.isMoving() && set.all().size() <= 3).isPresent();
+        && merge.voters.filter(Quorum::isMetByAnyTwo).isPresent();
   }
 
   private boolean isNewer(Register ours, Register theirs, Merge merge, RegisterTurn turn) {

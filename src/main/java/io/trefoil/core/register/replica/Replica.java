@@ -474,11 +474,24 @@ public final class Replica {
     boolean isRepeated = ballot.equals(register.accepted());
     if (!isRepeated && isTooFarAhead(ballot, bid, turn.now())) {
       turn.send(from.peer(), new TooFarAhead(accept.roundId(), clock.wallMillis(turn.now())));
-    } else if (!isRepeated && (register.promised().above(ballot) || !ballot.above(floor))) {
+    } else if (!isRepeated
+        && (register.promised().above(ballot)
+            || !ballot.above(floor)
+            || accept.ifEmpty() && !isEmptyFor(accept.proposal(), entry))) {
       turn.send(from.peer(), new Outbid(accept.roundId(), bid));
     } else if (isRepeated || take(entry, accept.proposal(), from.sinceNanos(), turn)) {
       store.answer(entry, later -> later.send(from.peer(), new Accepted(accept.roundId())), turn);
     }
+  }
+
+  /// Whether a [promise][#promise] of this voter would report nothing that the proposer of a first
+  /// write has not assumed: no record, and no later horizon. The proposer and this voter are then a
+  /// quorum for phase 1 (`Rule.ACCEPT_FIRST_WRITE_IF_EMPTY`).
+  private boolean isEmptyFor(Proposal proposal, Entry entry) {
+    long horizonMillis = replicaTable.floor(entry.partition).at().millis();
+    return !rules.contains(Rule.ACCEPT_FIRST_WRITE_IF_EMPTY)
+        || entry.latest.record().isEmpty()
+            && horizonMillis <= proposal.dedupState().horizonMillis();
   }
 
   /// Stores a proposal whose ballot has passed the checks, and marks the key as pending. A proposal
