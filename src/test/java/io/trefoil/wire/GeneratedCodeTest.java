@@ -31,7 +31,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -190,25 +189,20 @@ class GeneratedCodeTest {
   /// Each line of `checks.txt` has a field, a wrong value, and the reason for which it is rejected.
   @Test
   void everyCheckRejectsItsWrongValues() throws IOException {
-    Map<String, String> reasons = new TreeMap<>();
+    Map<String, Set<Object>> verdicts = verdicts();
     try (InputStream checks = getClass().getResourceAsStream("checks.txt")) {
       for (String line : new String(checks.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
         String[] parts = line.split(": ");
-        reasons.put(parts[0], parts[1]);
+        assertEquals(Set.of(parts[1]), verdicts.get(parts[0]), line);
       }
     }
-    Map<String, Set<Object>> verdicts = verdicts(reasons.keySet());
-    reasons.forEach((change, reason) -> assertEquals(Set.of(reason), verdicts.get(change), change));
   }
 
   /// Gives each field of each sample each wrong value, and collects what the direct codec says.
-  /// Some fields are rare, so it takes more samples until it has tried all `wanted` changes.
-  private static Map<String, Set<Object>> verdicts(Set<String> wanted) {
+  static Map<String, Set<Object>> verdicts() {
     Map<String, Set<Object>> verdicts = new TreeMap<>();
-    Map<Format, List<byte[]>> samples = new EnumMap<>(Format.class);
-    for (int i = 0; i < SAMPLES && (i < 300 || !verdicts.keySet().containsAll(wanted)); i++) {
-      for (Format format : Format.values()) {
-        byte[] sample = samples.computeIfAbsent(format, Format::samples).get(i);
+    for (Format format : Format.values()) {
+      for (byte[] sample : format.samples().subList(0, 300)) {
         variants(
             format.name().toLowerCase(Locale.ROOT),
             format.generated(sample).orElseThrow(),

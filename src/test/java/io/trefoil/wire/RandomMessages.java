@@ -259,8 +259,7 @@ public final class RandomMessages {
       case RegisterMessage.Reported _ ->
           new RegisterMessage.Prepare(roundId(), location(), values.ballot(), values.coin());
       case RegisterMessage.Prepare _ -> promised();
-      case RegisterMessage.Promised _ ->
-          new RegisterMessage.Accept(roundId(), location(), proposal(), values.coin());
+      case RegisterMessage.Promised _ -> accept();
       case RegisterMessage.Accept _ -> new RegisterMessage.Outbid(roundId(), values.ballotOrZero());
       case RegisterMessage.Outbid _ -> new RegisterMessage.TooFarAhead(roundId(), values.bits());
       case RegisterMessage.TooFarAhead _ ->
@@ -288,6 +287,11 @@ public final class RandomMessages {
     Ballot accepted = values.ballotOrZero();
     Optional<Record> record = values.maybe(values::record);
     return new RegisterMessage.Promised(roundId(), accepted, record, values.dedupState(accepted));
+  }
+
+  private RegisterMessage.Accept accept() {
+    RoundId id = roundId();
+    return new RegisterMessage.Accept(id, location(), proposal(), id.operation() % 2 == 0);
   }
 
   private RegisterMessage.Settled settled() {

@@ -17,7 +17,7 @@ record RegisterWords(Names names) {
       case RegisterMessage.Prepare m ->
           "Prepare " + names.ballot(m.ballot()) + " for " + location(m.location());
       case RegisterMessage.Accept m ->
-          "Accept "
+          (m.ifEmpty() ? "Accept if empty " : "Accept ")
               + names.ballot(m.proposal().ballot())
               + " for "
               + location(m.location())
