@@ -1,5 +1,6 @@
 package io.trefoil.core.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /// What a write leaves in a register: a value, or a tombstone for a deleted key.
@@ -11,8 +12,19 @@ import java.util.Optional;
 /// @param base present only if the record was written while its partition was waiting for an absent
 ///   voter. It is the version that the key had when the wait began, from which the returning voter
 ///   can tell whether the writer knew its value (see [OtherVersion])
+/// @param lock present while a transaction holds the key. The value is then the one from before the
+///   transaction, even if the transaction has already committed
 public record Record(
-    Version version, Optional<Value> value, long expiresAtMillis, Optional<Version> base) {
+    Version version,
+    Optional<Value> value,
+    long expiresAtMillis,
+    Optional<Version> base,
+    Optional<KeyLock> lock) {
+  /// A record without a lock.
+  public Record(
+      Version version, Optional<Value> value, long expiresAtMillis, Optional<Version> base) {
+    this(version, value, expiresAtMillis, base, Optional.empty());
+  }
 
   /// A record without a base.
   public Record(Version version, Optional<Value> value, long expiresAtMillis) {
@@ -57,5 +69,25 @@ public record Record(
   /// @param wallMillis the cluster time, in milliseconds since 1970
   public boolean visibleAt(long wallMillis) {
     return value.isPresent() && (expiresAtMillis == 0 || wallMillis < expiresAtMillis);
+  }
+
+  /// The same record with another lock, or without one.
+  public Record withLock(Optional<KeyLock> other) {
+    return lock.isEmpty() && other.isEmpty()
+        ? this
+        : new Record(version, value, expiresAtMillis, base, other);
+  }
+
+  /// The writes of the transaction whose primary lock has this version. Empty if the key does not
+  /// have that lock, or if the transaction has not committed.
+  public List<DecidedWrite> decisionOf(Version primary) {
+    return lock.filter(held -> held.version().equals(primary))
+        .map(KeyLock::decision)
+        .orElse(List.of());
+  }
+
+  /// The size of the value and of the lock's decision, in bytes.
+  public int payloadBytes() {
+    return valueBytes() + (lock.isPresent() ? DecidedWrite.bytesOf(lock.get().decision()) : 0);
   }
 }

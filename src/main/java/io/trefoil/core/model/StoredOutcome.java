@@ -1,5 +1,7 @@
 package io.trefoil.core.model;
 
+import java.util.Collection;
+
 /// An idempotency record: the result of a change that had an Idempotency-Key. A retry with the same
 /// Idempotency-Key gets this result instead of being applied.
 ///
@@ -9,4 +11,13 @@ package io.trefoil.core.model;
 /// @param untilMillis the record is kept at least until this cluster time, in milliseconds since
 ///   1970
 public record StoredOutcome(
-    long idempotency, long fingerprint, long untilMillis, ChangeResult result) {}
+    long idempotency, long fingerprint, long untilMillis, ChangeResult result) {
+  /// The total size of the replies in some records, in bytes.
+  public static int replyBytes(Collection<StoredOutcome> outcomes) {
+    int bytes = 0;
+    for (StoredOutcome each : outcomes) {
+      bytes += each.result.replyBytes();
+    }
+    return bytes;
+  }
+}
